@@ -22,7 +22,6 @@ import java.util.zip.CRC32C;
  * are read little by little. Until then nobody knows how much of a segment lives.
  */
 final class SavedIndex implements UnreadPages, IndexParts.Visitor {
-    private static final int SIZE_UNIT = 512;
     private static final int SIZE_BITS = 7;
     private static final int IS_LEAF = 1 << SIZE_BITS;
     private static final int AT_SHIFT = SIZE_BITS + 1;
@@ -43,7 +42,6 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
 
     private int[] checksums = new int[1_024];
     private int pages;
-    private long bytes;
 
     private final IndexWalk walk;
     private final ListWalk leaves;
@@ -76,11 +74,6 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
         content.index.endRestoring();
     }
 
-    /** Returns the bytes of all pages. */
-    long bytes() {
-        return bytes;
-    }
-
     @Override
     public void row(int slot, byte[] name, byte[] row) {
         content.slotRows.put(slot, name, row);
@@ -111,9 +104,8 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
             checksums = Arrays.copyOf(checksums, 2 * pages);
         }
         int kind = saved.slot() < 0 ? IS_LEAF : 0;
-        places[pages] = saved.at() << AT_SHIFT | kind | saved.size() / SIZE_UNIT;
+        places[pages] = saved.at() << AT_SHIFT | kind | saved.size() / SavedPage.SIZE_UNIT;
         checksums[pages] = saved.checksum();
-        bytes += saved.size();
         return pages++;
     }
 
@@ -141,7 +133,7 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     @Override
     public int read(int number) {
         long place = places[number];
-        int size = (int) (place & IS_LEAF - 1) * SIZE_UNIT;
+        int size = (int) (place & IS_LEAF - 1) * SavedPage.SIZE_UNIT;
         int known = memory.take(size);
         ByteBuffer read = memory.bytes(known, size);
         try {

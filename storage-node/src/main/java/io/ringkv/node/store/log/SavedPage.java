@@ -27,7 +27,7 @@ record SavedPage(
         int entries,
         byte @Nullable [] first) {
     static final int HEAD = 24;
-    private static final int SIZE_UNIT = 512;
+    static final int SIZE_UNIT = 512;
 
     static SavedPage of(int slot, HashPage page, long at, int checksum) {
         return new SavedPage(
