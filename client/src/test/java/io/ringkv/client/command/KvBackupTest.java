@@ -118,9 +118,9 @@ class KvBackupTest extends InProcessKv {
         assertThat(run("backup", "list", dir.toString(), "--output=jsonl")).isZero();
         assertThat(out().lines())
                 .hasSize(2)
-                .anyMatch(line -> line.contains("\"keys\":3") && line.endsWith("\"whole\":true}"))
+                .anyMatch(line -> line.contains("\"keys\":3") && line.endsWith("\"complete\":true}"))
                 .anyMatch(
-                        line -> line.contains("old.partial") && line.endsWith("\"whole\":false}"));
+                        line -> line.contains("old.partial") && line.endsWith("\"complete\":false}"));
     }
 
     @Test
