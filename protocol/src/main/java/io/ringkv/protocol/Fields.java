@@ -4,8 +4,6 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Arrays;
-
 /**
  * The {@code name=value} pairs of one line, in the order written. Immutable. A line has a handful of them at most, so
  * searching an array costs less than a map. A version becomes text only where text is asked for, because nearly every
@@ -27,6 +25,10 @@ public final class Fields {
     /** @param pairs names and values in turn, the names valid and distinct; the array is not copied */
     public static Fields taking(String[] pairs) {
         return pairs.length == 0 ? NONE : new Fields(pairs);
+    }
+
+    static Fields ofVersion(Version version) {
+        return new Fields(new Object[] {"v", version});
     }
 
     public int size() {
@@ -68,11 +70,12 @@ public final class Fields {
     }
 
     private Fields withObject(String name, Object value) {
-        if (!isName(name) || name.equals(LENGTH)) {
+        int i = indexOf(name);
+        if (i < 0 && (!isName(name) || name.equals(LENGTH))) {
             throw new IllegalArgumentException("a field cannot be called '" + name + "'");
         }
-        int i = indexOf(name);
-        Object[] changed = Arrays.copyOf(pairs, i < 0 ? pairs.length + 2 : pairs.length);
+        Object[] changed = new Object[i < 0 ? pairs.length + 2 : pairs.length];
+        System.arraycopy(pairs, 0, changed, 0, pairs.length);
         int at = i < 0 ? pairs.length : 2 * i;
         changed[at] = name;
         changed[at + 1] = value;

@@ -26,7 +26,7 @@ public record Line(
 
     public Line {
         words = List.copyOf(words);
-        text = oneLine(text);
+        text = text.isEmpty() ? text : oneLine(text);
     }
 
     static Line of(String... words) {
@@ -51,6 +51,12 @@ public record Line(
 
     byte @Nullable [] blockBytes() {
         return block == null ? null : block.bytes;
+    }
+
+    /** Whether this line was made from the other one, which tells its words without reading them. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean hasWordsOf(Line other) {
+        return words == other.words;
     }
 
     String word(int i) {

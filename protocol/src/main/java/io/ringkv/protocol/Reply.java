@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The answer to one request: items, then the status line that ends it. Immutable; {@code with...} returns a changed
@@ -25,6 +26,12 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
 
     public Reply {
         items = List.copyOf(items);
+        if (!line.hasWordsOf(OK) && !(line.hasWordsOf(VALUE) && line.block() != null)) {
+            check(line);
+        }
+    }
+
+    private static void check(Line line) {
         if (!isWord(line.word(0))) {
             throw new IllegalArgumentException(
                     "a status line starts with a word in capitals: " + line);
@@ -42,6 +49,14 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
 
     public static Reply value(byte[] value) {
         return new Reply(null, List.of(), VALUE.withBlock(value));
+    }
+
+    /** Returns the answer to a GET in one step, which costs half of what two do. */
+    public static Reply value(byte[] value, Version version) {
+        return new Reply(
+                null,
+                List.of(),
+                new Line(VALUE.words(), Fields.ofVersion(version), "", new Line.Block(value)));
     }
 
     public static Reply notFound() {
@@ -98,11 +113,16 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
     }
 
     public Reply withTag(@Nullable String newTag) {
-        return new Reply(newTag == null ? null : Tags.check(newTag), items, line);
+        return Objects.equals(tag, newTag)
+                ? this
+                : new Reply(newTag == null ? null : Tags.check(newTag), items, line);
     }
 
     public Status status() {
-        return Status.named(line.word(0));
+        if (line.hasWordsOf(VALUE)) {
+            return Status.VALUE;
+        }
+        return line.hasWordsOf(OK) ? Status.OK : Status.named(line.word(0));
     }
 
     public boolean isOk() {

@@ -44,6 +44,19 @@ public final class Request implements Inbound {
         return builder(verb).build();
     }
 
+    /** Returns a request about one key, without options. */
+    public static Request of(Verb verb, byte[] key, byte @Nullable [] value) {
+        requireShape(verb, 1, value);
+        return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of());
+    }
+
+    private static void requireShape(Verb verb, int arguments, byte @Nullable [] value) {
+        String problem = verb.shape().problem(arguments, value != null);
+        if (problem != null) {
+            throw new IllegalArgumentException(verb + ": " + problem);
+        }
+    }
+
     public static Builder builder(Verb verb) {
         return new Builder(verb);
     }
@@ -119,6 +132,15 @@ public final class Request implements Inbound {
     /** Returns the arguments in order, including a key but not the value. */
     public List<byte[]> arguments() {
         return Collections.unmodifiableList(Arrays.asList(arguments));
+    }
+
+    public int argumentCount() {
+        return arguments.length;
+    }
+
+    /** Returns the length of an argument, without the list that {@link #arguments} makes. */
+    public int argumentBytes(int i) {
+        return arguments[i].length;
     }
 
     /** Returns an argument as text; {@code i} must be below the number of {@link #arguments}. */
@@ -296,10 +318,7 @@ public final class Request implements Inbound {
 
         /** @throws IllegalArgumentException when the arguments or the value do not fit the verb */
         public Request build() {
-            String problem = verb.shape().problem(count, value != null);
-            if (problem != null) {
-                throw new IllegalArgumentException(verb + ": " + problem);
-            }
+            requireShape(verb, count, value);
             byte[][] exact =
                     count == arguments.length ? arguments : Arrays.copyOf(arguments, count);
             return new Request(tag, verb, options, exact, value, parts);

@@ -4,10 +4,6 @@ import io.ringkv.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
-
 /**
  * Keeps the replies of one accepted connection in the order of its requests, and gives each its request's tag. After
  * {@link #allowOvertaking}, tagged replies leave as they come. The transport and the simulator both use this class.
@@ -19,27 +15,41 @@ public final class ReplyOrder {
         void leaves(long sequence, Reply reply);
     }
 
-    private static final class Place {
-        final long sequence;
-        final @Nullable String tag;
+    /** Stands in the place of a reply that has overtaken others. */
+    private static final Reply LEFT = Reply.ok().withText("left");
 
-        @Nullable
-        Reply reply;
-
-        Place(long sequence, @Nullable String tag) {
-            this.sequence = sequence;
-            this.tag = tag;
-        }
-    }
-
-    private final Deque<Place> places = new ArrayDeque<>();
-    private long nextSequence;
+    // A ring with a place for each request from the oldest open one on.
+    private @Nullable String[] tags = new String[4];
+    private @Nullable Reply[] replies = new Reply[4];
+    private long first;
+    private long next;
+    private int open;
     private boolean overtaking;
 
     /** Registers a request, and returns the sequence to answer it with. */
     public long arrived(@Nullable String tag) {
-        places.add(new Place(nextSequence, tag));
-        return nextSequence++;
+        if (next - first == tags.length) {
+            grow();
+        }
+        tags[at(next)] = tag;
+        open++;
+        return next++;
+    }
+
+    private void grow() {
+        @Nullable String[] oldTags = tags;
+        @Nullable Reply[] oldReplies = replies;
+        tags = new String[2 * oldTags.length];
+        replies = new Reply[tags.length];
+        for (long sequence = first; sequence < next; sequence++) {
+            int from = (int) sequence & oldTags.length - 1;
+            tags[at(sequence)] = oldTags[from];
+            replies[at(sequence)] = oldReplies[from];
+        }
+    }
+
+    private int at(long sequence) {
+        return (int) sequence & tags.length - 1;
     }
 
     /** From the next reply on, each tagged reply leaves when it is given. */
@@ -47,41 +57,46 @@ public final class ReplyOrder {
         overtaking = true;
     }
 
+    public boolean allowsOvertaking() {
+        return overtaking;
+    }
+
     /** Returns the number of requests without a reply, or whose reply waits for an earlier one. */
     public int open() {
-        return places.size();
+        return open;
     }
 
     /** Takes the reply of one request, and passes to {@code out} all replies that may leave now. */
     public void answer(long sequence, Reply reply, Out out) {
-        Place head = places.peek();
-        if (head != null && head.sequence == sequence) {
-            places.remove();
-            out.leaves(sequence, reply.withTag(head.tag));
-        } else if (!keep(sequence, reply, out)) {
+        if (sequence < first || sequence >= next || replies[at(sequence)] != null) {
             throw new IllegalStateException("request " + sequence + " was answered already");
         }
-        while (!places.isEmpty() && places.element().reply != null) {
-            Place next = places.remove();
-            if (next.reply != null) {
-                out.leaves(next.sequence, next.reply.withTag(next.tag));
+        if (sequence == first) {
+            leave(first++, reply, out);
+            releaseWaiting(out);
+        } else if (overtaking && tags[at(sequence)] != null) {
+            replies[at(sequence)] = LEFT;
+            leave(sequence, reply, out);
+        } else {
+            replies[at(sequence)] = reply;
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The mark is this very object.
+    private void releaseWaiting(Out out) {
+        for (Reply reply = replies[at(first)]; reply != null; reply = replies[at(first)]) {
+            long sequence = first++;
+            replies[at(sequence)] = null;
+            if (reply != LEFT) {
+                leave(sequence, reply, out);
             }
         }
     }
 
-    private boolean keep(long sequence, Reply reply, Out out) {
-        for (Iterator<Place> i = places.iterator(); i.hasNext(); ) {
-            Place place = i.next();
-            if (place.sequence == sequence && place.reply == null) {
-                if (overtaking && place.tag != null) {
-                    i.remove();
-                    out.leaves(sequence, reply.withTag(place.tag));
-                } else {
-                    place.reply = reply;
-                }
-                return true;
-            }
-        }
-        return false;
+    private void leave(long sequence, Reply reply, Out out) {
+        String tag = tags[at(sequence)];
+        tags[at(sequence)] = null;
+        open--;
+        out.leaves(sequence, reply.withTag(tag));
     }
 }

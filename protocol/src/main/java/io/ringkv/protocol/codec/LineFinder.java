@@ -42,6 +42,11 @@ public final class LineFinder {
         return length <= bytesMax ? length : TOO_LONG;
     }
 
+    /** Whether the last search has ended in the middle of a line, where the next one goes on. */
+    public boolean isWithinLine() {
+        return looked > 0;
+    }
+
     int bytesMax() {
         return bytesMax;
     }

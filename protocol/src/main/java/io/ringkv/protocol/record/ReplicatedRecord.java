@@ -5,6 +5,7 @@ import io.ringkv.hashing.Slots;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -123,8 +124,8 @@ public record ReplicatedRecord(
 
     private int bytesOfForgotten() {
         int bytes = forgotten.isEmpty() ? 0 : 1;
-        for (RememberedId id : forgotten) {
-            bytes += id.bytes();
+        for (int i = 0; i < forgotten.size(); i++) {
+            bytes += forgotten.get(i).bytes();
         }
         return bytes;
     }
@@ -161,10 +162,10 @@ public record ReplicatedRecord(
         }
         if (!forgotten.isEmpty()) {
             to[p++] = (byte) forgotten.size();
-        }
-        for (RememberedId id : forgotten) {
-            System.arraycopy(id.encode(), 0, to, p, id.bytes());
-            p += id.bytes();
+            for (RememberedId id : forgotten) {
+                System.arraycopy(id.encode(), 0, to, p, id.bytes());
+                p += id.bytes();
+            }
         }
         return p;
     }
@@ -197,8 +198,7 @@ public record ReplicatedRecord(
             RememberedId remembered = (flags & REMEMBERS) == 0
                     ? null
                     : RememberedId.decode(take(RememberedId.length(block, at)));
-            int replacedBytes =
-                    (flags & TELLS_BYTES) != 0 ? Bytes.getInt(take(Integer.BYTES), 0) : UNTOLD;
+            int replacedBytes = (flags & TELLS_BYTES) != 0 ? takeInt() : UNTOLD;
             List<RememberedId> forgotten = List.of();
             if ((flags & FORGETS) != 0) {
                 int count = take(1)[0];
@@ -237,10 +237,15 @@ public record ReplicatedRecord(
             return all;
         }
 
+        private int takeInt() {
+            need(Integer.BYTES);
+            at += Integer.BYTES;
+            return Bytes.getInt(block, at - Integer.BYTES);
+        }
+
         private byte[] take(int length) {
             need(length);
-            byte[] part = new byte[length];
-            System.arraycopy(block, at, part, 0, length);
+            byte[] part = Arrays.copyOfRange(block, at, at + length);
             at += length;
             return part;
         }

@@ -23,7 +23,7 @@ final class Answers {
     private static final String WRONG_PASSWORD =
             "WRONGPASS invalid username-password pair or user is disabled.";
 
-    static final Answer OK = one((reply, to) -> to.simple("OK"));
+    static final Answer OK = one((reply, to) -> to.ok());
     /** The value, or nothing. */
     static final Answer VALUE = one((reply, to) -> value(reply.block(), to));
     /** 1 if something was written, else 0. */
@@ -31,7 +31,7 @@ final class Answers {
     /** OK if something was written, else nothing. */
     static final Answer OK_OR_NOTHING = one((reply, to) -> {
         if (reply.isOk()) {
-            to.simple("OK");
+            to.ok();
         } else {
             to.nothing();
         }

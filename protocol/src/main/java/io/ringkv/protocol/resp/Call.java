@@ -84,7 +84,11 @@ final class Call {
 
     /** Answers from the reply to one request. */
     void ask(Request.Builder request, Answer answer) throws RespException {
-        codec.ask(List.of(request.build()), answer);
+        codec.ask(request.build(), answer);
+    }
+
+    void ask(Request request, Answer answer) throws RespException {
+        codec.ask(request, answer);
     }
 
     /** Answers from the replies to several requests. */

@@ -27,6 +27,7 @@ final class CommandReader {
 
     private final LineFinder finder = new LineFinder(LINE_BYTES_MAX);
     private final BlockReader bulk;
+    private final WholeCommand whole;
     private final Limits limits;
     /** The last line, in an array that later ones use too. */
     private byte[] line = new byte[LINE_BYTES_KEPT];
@@ -40,6 +41,7 @@ final class CommandReader {
     /** @param mayHold whether an incomplete command may take so many bytes */
     CommandReader(Limits limits, LongPredicate mayHold) {
         this.limits = limits;
+        this.whole = new WholeCommand(argumentBytesMax());
         this.bulk = new BlockReader(size -> mayHold.test(held + size), true);
     }
 
@@ -50,6 +52,19 @@ final class CommandReader {
      */
     @Nullable
     List<byte[]> next(ByteBuf in) throws RespProtocolException {
+        List<byte[]> command = expected == 0 && !finder.isWithinLine() ? whole.read(in) : null;
+        if (command == null) {
+            return nextInPieces(in);
+        }
+        tooLarge = false;
+        return command;
+    }
+
+    private int argumentBytesMax() {
+        return Math.max(limits.valueBytesMax(), limits.keyBytesMax());
+    }
+
+    private @Nullable List<byte[]> nextInPieces(ByteBuf in) throws RespProtocolException {
         while (in.isReadable()) {
             if (inBulk) {
                 if (!readBulk(in)) {
@@ -144,7 +159,7 @@ final class CommandReader {
         if (length < 0 || length > limits.blockBytesMax()) {
             throw new RespProtocolException("invalid bulk length");
         }
-        boolean fits = length <= Math.max(limits.valueBytesMax(), limits.keyBytesMax());
+        boolean fits = length <= argumentBytesMax();
         tooLarge |= !fits;
         bulk.start((int) length, fits);
         inBulk = true;

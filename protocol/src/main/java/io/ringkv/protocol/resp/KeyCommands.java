@@ -56,7 +56,7 @@ final class KeyCommands {
             } else if (onlyNew) {
                 to.number(reply.isOk() ? 1 : 0);
             } else {
-                to.simple("OK");
+                to.ok();
             }
         }));
     }

@@ -24,11 +24,10 @@ import java.util.function.LongPredicate;
  * replies become its one answer. A command that needs no request is answered in its place among the others.
  */
 public final class RespCodec implements ClientCodec {
-    /** An answer that is due, in the version that the client had chosen when it sent the command. */
     private static final String POST = "post";
-
     private static final String HOST = "host:";
 
+    /** An answer that is due, in the version that the client had chosen when it sent the command. */
     private record Due(Answer answer, boolean resp3) {}
 
     private static final Reply PLACE = Reply.ok();
@@ -158,6 +157,16 @@ public final class RespCodec implements ClientCodec {
                 || length == HOST.length() && call.word(0).equals(HOST);
     }
 
+    void ask(Request request, Answer answer) throws RespException {
+        if (gathered != null) {
+            ask(List.of(request), answer);
+            return;
+        }
+        requireKeys(request);
+        due.add(new Due(answer, client.resp3()));
+        send(KeyRouting.routed(request, ofClusterNode, client.readOnly()));
+    }
+
     void ask(List<Request> requests, Answer answer) throws RespException {
         for (Request request : requests) {
             requireKeys(request);
@@ -168,9 +177,11 @@ public final class RespCodec implements ClientCodec {
         }
         List<Request> routed = KeyRouting.routed(requests, ofClusterNode, client.readOnly());
         due.add(new Due(answer, client.resp3()));
-        for (Request request : routed) {
-            found.add(login.withRights(request).in(client.database()));
-        }
+        routed.forEach(this::send);
+    }
+
+    private void send(Request request) {
+        found.add(login.withRights(request).in(client.database()));
     }
 
     /** Sends more requests for the answer that is due. No later command may have been read. */
@@ -179,13 +190,15 @@ public final class RespCodec implements ClientCodec {
     }
 
     private void requireKeys(Request request) throws RespException {
-        for (Request part : request.parts()) {
-            requireKeys(part);
+        for (int i = 0; i < request.parts().size(); i++) {
+            requireKeys(request.parts().get(i));
         }
-        for (byte[] key : request.hasKey() ? request.arguments() : List.<byte[]>of()) {
-            if (key.length < 1 || key.length > limits.keyBytesMax()) {
+        int keys = request.hasKey() ? request.argumentCount() : 0;
+        for (int i = 0; i < keys; i++) {
+            int length = request.argumentBytes(i);
+            if (length < 1 || length > limits.keyBytesMax()) {
                 throw new RespException(
-                        "ERR a key has 1 to " + limits.keyBytesMax() + " bytes, not " + key.length);
+                        "ERR a key has 1 to " + limits.keyBytesMax() + " bytes, not " + length);
             }
         }
     }

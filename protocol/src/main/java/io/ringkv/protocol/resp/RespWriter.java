@@ -7,7 +7,11 @@ import java.nio.charset.StandardCharsets;
 
 /** Writes replies in version 2 or 3 of RESP. Reused from reply to reply. */
 final class RespWriter {
-    private static final byte[] CRLF = {'\r', '\n'};
+    private static final int CRLF = '\r' << 8 | '\n';
+    private static final int OK = '+' << 16 | 'O' << 8 | 'K';
+
+    /** With its mark and the line end, such a number has eight bytes at most. */
+    private static final int SHORT_NUMBER_MAX = 99_999;
 
     private ByteBuf out = io.netty.buffer.Unpooled.EMPTY_BUFFER;
     private boolean resp3;
@@ -16,6 +20,10 @@ final class RespWriter {
         out = newOut;
         resp3 = version3;
         return this;
+    }
+
+    void ok() {
+        out.writeMedium(OK).writeShort(CRLF);
     }
 
     void simple(String text) {
@@ -30,8 +38,7 @@ final class RespWriter {
     }
 
     void number(long value) {
-        out.writeByte(':');
-        end(value);
+        head(':', value);
     }
 
     void bulk(String text) {
@@ -39,10 +46,9 @@ final class RespWriter {
     }
 
     void bulk(byte[] bytes) {
-        out.writeByte('$');
-        end(bytes.length);
+        head('$', bytes.length);
         out.writeBytes(bytes);
-        out.writeBytes(CRLF);
+        out.writeShort(CRLF);
     }
 
     /** Writes a text of several lines, which version 3 marks as such. */
@@ -52,11 +58,10 @@ final class RespWriter {
             return;
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        out.writeByte('=');
-        end(bytes.length + 4);
+        head('=', bytes.length + 4);
         ascii("txt:");
         out.writeBytes(bytes);
-        out.writeBytes(CRLF);
+        out.writeShort(CRLF);
     }
 
     /** Writes the reply for something that is not there. */
@@ -70,19 +75,16 @@ final class RespWriter {
     }
 
     void array(int size) {
-        out.writeByte('*');
-        end(size);
+        head('*', size);
     }
 
     /** Begins a map, whose keys and values follow in turn. */
     void map(int pairs) {
-        out.writeByte(resp3 ? '%' : '*');
-        end(resp3 ? pairs : 2L * pairs);
+        head(resp3 ? '%' : '*', resp3 ? pairs : 2L * pairs);
     }
 
     void set(int size) {
-        out.writeByte(resp3 ? '~' : '*');
-        end(size);
+        head(resp3 ? '~' : '*', size);
     }
 
     /** Writes a reply that is in RESP already. */
@@ -90,14 +92,28 @@ final class RespWriter {
         out.writeBytes(bytes);
     }
 
-    private void end(long number) {
-        ascii(Long.toString(number));
-        out.writeBytes(CRLF);
+    /** Writes the line of a number. Each write to a buffer has its checks, so a short line is one write. */
+    private void head(char mark, long number) {
+        if (number < 0 || number > SHORT_NUMBER_MAX) {
+            out.writeByte(mark);
+            ascii(Long.toString(number));
+            out.writeShort(CRLF);
+            return;
+        }
+        long bytes = (long) CRLF << 48;
+        int end = out.writerIndex() + 3;
+        int rest = (int) number;
+        do {
+            bytes = bytes >>> Byte.SIZE | (long) ('0' + rest % 10) << 56;
+            rest /= 10;
+            end++;
+        } while (rest > 0);
+        out.writeLong(bytes >>> Byte.SIZE | (long) mark << 56).writerIndex(end);
     }
 
     private void line(String text) {
         ByteBufUtil.writeUtf8(out, text);
-        out.writeBytes(CRLF);
+        out.writeShort(CRLF);
     }
 
     private void ascii(String text) {

@@ -144,7 +144,7 @@ final class ScriptCommands {
         }
         call.ask(request("kill"), Answers.one((reply, to) -> {
             if (reply.longField("ended", 0) > 0) {
-                to.simple("OK");
+                to.ok();
             } else {
                 to.error("NOTBUSY No scripts in execution right now.");
             }

@@ -102,7 +102,7 @@ final class ServerCommands {
         call.ask(Request.builder(Verb.STATS), Answers.one((reply, to) -> {
             String problem = problemOfSetting(call, settings(reply));
             if (problem == null) {
-                to.simple("OK");
+                to.ok();
             } else {
                 to.error(problem);
             }

@@ -26,10 +26,18 @@ final class StringCommands {
     }
 
     static void get(Call call) throws RespException {
-        call.ask(about(Verb.GET, call.bytes(1)), Answers.VALUE);
+        call.ask(Request.of(Verb.GET, call.bytes(1), null), Answers.VALUE);
     }
 
     static void set(Call call) throws RespException {
+        if (call.count() == 3) {
+            call.ask(Request.of(Verb.PUT, call.bytes(1), call.bytes(2)), Answers.OK);
+        } else {
+            setWithOptions(call);
+        }
+    }
+
+    private static void setWithOptions(Call call) throws RespException {
         Request.Builder put = about(Verb.PUT, call.bytes(1)).value(call.bytes(2));
         ExpiryOption expiry = new ExpiryOption("set");
         String condition = "";
@@ -124,7 +132,7 @@ final class StringCommands {
             throw RespCommand.wrongNumber("mset");
         }
         List<Request> puts = puts(call, false);
-        Together.ask(call, puts, Answers.gathered(puts.size(), (all, to) -> to.simple("OK")));
+        Together.ask(call, puts, Answers.gathered(puts.size(), (all, to) -> to.ok()));
     }
 
     private static List<Request> puts(Call call, boolean ifAbsent) {

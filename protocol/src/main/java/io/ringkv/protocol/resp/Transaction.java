@@ -95,7 +95,7 @@ final class Transaction {
                                         .argument(call.bytes(i + 1))
                                         .build());
                             }
-                            to.simple("OK");
+                            to.ok();
                         })));
         unanswered++;
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 class ReplyOrderTest {
     private final ReplyOrder order = new ReplyOrder();
@@ -57,6 +58,35 @@ class ReplyOrderTest {
         assertThat(left).containsExactly("3=c");
         answer(a, "a");
         assertThat(left).containsExactly("3=c", "null=a", "null=b");
+    }
+
+    @Test
+    void each_reply_leaves_once_however_many_are_open() {
+        Random random = new Random(1);
+        List<Long> unanswered = new ArrayList<>();
+        List<Long> untagged = new ArrayList<>();
+        List<Long> all = new ArrayList<>();
+        order.allowOvertaking();
+        int requests = 5_000;
+        for (long next = 0; next < requests || !unanswered.isEmpty(); ) {
+            if (next < requests && (unanswered.isEmpty() || random.nextBoolean())) {
+                unanswered.add(order.arrived(next % 3 == 0 ? "t" + next : null));
+                next++;
+            } else {
+                long one = unanswered.remove(random.nextInt(unanswered.size()));
+                order.answer(one, Reply.ok().with("of", one), (which, reply) -> {
+                    assertThat(reply.longField("of", -1)).isEqualTo(which);
+                    assertThat(reply.tag()).isEqualTo(which % 3 == 0 ? "t" + which : null);
+                    all.add(which);
+                    if (reply.tag() == null) {
+                        untagged.add(which);
+                    }
+                });
+            }
+            assertThat(order.open()).isEqualTo(next - all.size());
+        }
+        assertThat(all).hasSize(requests).doesNotHaveDuplicates();
+        assertThat(untagged).isSorted();
     }
 
     @Test
