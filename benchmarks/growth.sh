@@ -56,5 +56,5 @@ done
 for connections in 1 50 500 5000; do run "$connections connections" --connections="$connections"; done
 run 'as much as it can' --pipeline=16
 peak=$(number requests/s)
-run 'twice as much offered' --rate=$((2 * peak)) --connections=500 --pipeline=16
+run 'twice as much offered' --rate=$((2 * peak)) --connections=500 --pipeline=1000
 for keys in 10000 1000000 "$most_keys"; do run "$keys keys" --pipeline=16 --keys="$keys"; done

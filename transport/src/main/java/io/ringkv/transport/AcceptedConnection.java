@@ -14,7 +14,6 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClusterSecret;
-import io.ringkv.protocol.actor.ReplyOrder;
 import io.ringkv.protocol.codec.LineCodec;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.resp.RespClient;
@@ -38,18 +37,16 @@ final class AcceptedConnection extends Connection {
 
     private static final int INTRODUCTION_SECONDS = 2;
 
-    /** The longest time that one connection may hold the loop. */
-    private static final long SLICE_NANOS = 5_000_000L;
-
     private final LocalAnswers localAnswers;
+    private final AnswerClock clock;
+
     private final boolean loopback;
     private final String clientAddress;
     private final String peer;
     private final Limits limits;
     private final Limits nodeLimits;
     private final SpokenProtocol protocol;
-    private final ReplyOrder order = new ReplyOrder();
-    private final OpenRequests open;
+    private final Pipeline pipeline;
     private final Login login;
     private final SecretRequests secretRequests;
     private final RequestTimes times;
@@ -58,7 +55,6 @@ final class AcceptedConnection extends Connection {
     /** How many things have to happen before the next request is read. */
     private int holds;
 
-    private long parkedBytes;
     private long nodeHello = -1;
     private boolean promoted;
     private boolean serversAlone;
@@ -72,6 +68,7 @@ final class AcceptedConnection extends Connection {
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
         this.localAnswers = owner.localAnswers();
+        this.clock = owner.turns().clock();
         this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
         this.clientAddress = Sockets.text(channel.remoteAddress());
@@ -84,7 +81,7 @@ final class AcceptedConnection extends Connection {
         this.secretRequests = owner.secretRequests();
         this.protocol = new SpokenProtocol(
                 new LineCodec(login, limits, unfinished::tryHold), () -> respCodec(false));
-        this.open = new OpenRequests(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
+        this.pipeline = new Pipeline(limits, owner.crowd(), this::write);
         this.times = owner.requestTimes(clientAddress);
     }
 
@@ -167,14 +164,16 @@ final class AcceptedConnection extends Connection {
     }
 
     private void decodeAll(Actor actor, ByteBuf bytes) {
-        long began = System.nanoTime();
+        Slice slice = turns().slice();
+        slice.begin();
         while (!ending && !closing() && !mustPause()) {
             Inbound found = protocol.next(bytes);
             if (found == null) {
                 return;
             }
-            long now = System.nanoTime();
-            if (now - began > SLICE_NANOS) {
+            long now = slice.take(found);
+            clock.event();
+            if (slice.isOver(promoted)) {
                 yieldLoop();
             }
             if (found instanceof Request request) {
@@ -198,8 +197,7 @@ final class AcceptedConnection extends Connection {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
-        boolean full = paused ? !open.halfEmpty() : open.full();
-        return unsent || !promoted && (full || share.mustWait());
+        return unsent || !promoted && (pipeline.isFull(paused) || share.mustWait());
     }
 
     /** Postpones the next requests of this connection until the loop has served the others, ticks included. */
@@ -229,8 +227,7 @@ final class AcceptedConnection extends Connection {
     }
 
     private void serve(long now, Actor actor, Request request) {
-        long sequence = order.arrived(request.tag());
-        open.arrived(sequence, request);
+        long sequence = pipeline.arrived(request);
         if (serversAlone
                 && !promoted
                 && !(request.verb() == Verb.HELLO && ClusterSecret.isOfServer(request))) {
@@ -288,9 +285,7 @@ final class AcceptedConnection extends Connection {
         Reply reply = refusal.reply();
         byte[] raw = refusal.raw();
         if (reply != null) {
-            long sequence = order.arrived(reply.tag());
-            open.arrived(sequence, 0);
-            answer(sequence, reply);
+            answer(pipeline.refused(reply.tag()), reply);
         } else if (raw != null && channel() != null) {
             // Raw bytes are only ever the first answer on a connection, so no reply is due before
             // them.
@@ -335,11 +330,10 @@ final class AcceptedConnection extends Connection {
             return;
         }
         Reply fitting = share.fitting(reply);
-        parkedBytes += sizeOf(fitting);
-        open.answered(sequence, fitting);
-        order.answer(sequence, fitting, this::write);
-        times.answered(sequence, fitting);
-        share.changed();
+        long before = pipeline.parkedBytes() + outBytes();
+        pipeline.answer(sequence, fitting);
+        times.answered(sequence, clock.now(), fitting);
+        share.grew(clock.now(), pipeline.parkedBytes() + outBytes() - before);
         if (sequence == nodeHello && reply.isOk() && !promoted) {
             promoted = true;
             times.ofServer();
@@ -350,22 +344,15 @@ final class AcceptedConnection extends Connection {
         mark();
     }
 
-    private static int sizeOf(Reply reply) {
-        byte[] block = reply.block();
-        return block == null ? 0 : block.length;
-    }
-
     /**
      * Returns the bytes of answers that have not reached the client. They wait for earlier replies, for the end of the
      * turn, or for the client to read.
      */
     long unsentBytes() {
-        return parkedBytes + outBytes() + pendingBytes();
+        return pipeline.parkedBytes() + outBytes() + pendingBytes();
     }
 
-    private void write(long sequence, Reply reply) {
-        open.left(sequence);
-        parkedBytes -= sizeOf(reply);
+    private void write(Reply reply) {
         Channel to = channel();
         if (to != null) {
             protocol.codec().write(reply, out(to));
@@ -373,7 +360,7 @@ final class AcceptedConnection extends Connection {
     }
 
     void allowOvertaking() {
-        order.allowOvertaking();
+        pipeline.allowOvertaking();
     }
 
     void push(Push push) {
@@ -409,15 +396,16 @@ final class AcceptedConnection extends Connection {
     @Override
     void freeResources() {
         times.clientLeft();
+        pipeline.release();
         share.release();
         unfinished.release();
     }
 
     @Override
     void flushed() {
-        share.changed();
+        share.count(clock.now());
         if (ending) {
-            if (order.open() == 0) {
+            if (pipeline.isEmpty()) {
                 close();
             }
         } else if (paused && !mustPause()) {

@@ -34,7 +34,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
 
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
-    private static final int OUT_BYTES = 512;
+    private static final int OUT_BYTES_MIN = 512;
+    private static final int OUT_BYTES_MAX = 8 << 10;
     private static final long LAST_BYTES_SECONDS = 1;
     private static final long DROPPED_BYTES_MAX = 8 << 20;
 
@@ -49,6 +50,9 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     private boolean lingers;
     private long dropped;
     private long handedBytes;
+
+    /** The first size of a turn's buffer, which is about that of the last output, so that it seldom has to grow. */
+    private int expectedBytes = OUT_BYTES_MIN;
 
     Connection(long id, Connections owner) {
         this.id = id;
@@ -122,7 +126,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     final ByteBuf out(Channel to) {
         ByteBuf bytes = out;
         if (bytes == null) {
-            bytes = to.alloc().ioBuffer(OUT_BYTES);
+            bytes = to.alloc().ioBuffer(expectedBytes);
             out = bytes;
             mark();
         }
@@ -152,6 +156,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         if (!closing) {
             if (bytes != null) {
                 handedBytes += bytes.readableBytes();
+                expectedBytes =
+                        Math.max(OUT_BYTES_MIN, Math.min(OUT_BYTES_MAX, bytes.readableBytes()));
                 ChannelFuture unused = to.writeAndFlush(bytes, to.voidPromise());
             }
             flushed();

@@ -56,6 +56,7 @@ final class Connections implements Network {
     private final Limits nodeLimits;
     private final Dialer dialer;
     private final SlowLog slowLog;
+    private final Crowd crowd = new Crowd();
     private final Latencies latencies = new Latencies();
     private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
     private final LocalAnswers localAnswers;
@@ -97,6 +98,10 @@ final class Connections implements Network {
 
     Turns turns() {
         return turns;
+    }
+
+    Crowd crowd() {
+        return crowd;
     }
 
     UnsentOutput unsentOutput() {

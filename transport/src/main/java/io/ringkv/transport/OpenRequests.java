@@ -4,7 +4,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * Estimates the memory that the open requests of one connection take. It counts their own bytes, and the replies that
@@ -47,9 +46,8 @@ final class OpenRequests {
 
     void arrived(long sequence, Request request) {
         long size = request.value() == null ? 0 : request.requiredValue().length;
-        List<byte[]> arguments = request.arguments();
-        for (int i = 0; i < arguments.size(); i++) {
-            size += arguments.get(i).length;
+        for (int i = 0; i < request.argumentCount(); i++) {
+            size += request.argumentBytes(i);
         }
         arrived(sequence, (int) Math.min(size, Integer.MAX_VALUE));
     }

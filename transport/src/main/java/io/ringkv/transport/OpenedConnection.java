@@ -69,7 +69,7 @@ final class OpenedConnection extends Connection {
                 opened(actor);
             }
             if (!closing() && unheard != null && !unheard.isEmpty()) {
-                deliver(actor, answer.withTag(unheard.get(0).tag()));
+                deliver(System.nanoTime(), actor, answer.withTag(unheard.get(0).tag()));
             }
         });
         end(actor -> actor.disconnected(System.nanoTime(), id()));
@@ -91,10 +91,11 @@ final class OpenedConnection extends Connection {
 
     @Override
     void decode(Actor actor, ByteBuf bytes) {
+        long now = System.nanoTime();
         try {
             Incoming found = decoder.next(bytes);
             while (found != null && !closing()) {
-                deliver(actor, found);
+                deliver(now, actor, found);
                 found = closing() ? null : decoder.next(bytes);
             }
         } catch (ProtocolException | IllegalArgumentException malformed) {
@@ -102,16 +103,16 @@ final class OpenedConnection extends Connection {
         }
     }
 
-    private void deliver(Actor actor, Incoming found) {
+    private void deliver(long now, Actor actor, Incoming found) {
         boolean first = unheard != null;
         if (first && isRefusal(found) && owner.dialWithTls(host, port, this)) {
             return;
         }
         unheard = null;
         if (found instanceof Reply reply) {
-            actor.reply(System.nanoTime(), id(), reply);
+            actor.reply(now, id(), reply);
         } else if (found instanceof Push push) {
-            actor.push(System.nanoTime(), id(), push);
+            actor.push(now, id(), push);
         }
     }
 

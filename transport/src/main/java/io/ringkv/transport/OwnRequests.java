@@ -107,7 +107,7 @@ final class OwnRequests {
         CompletableFuture<Reply> answer =
                 ofConnection == connection ? open.remove(ofSequence) : null;
         if (answer != null) {
-            times.answered(ofSequence, reply);
+            times.answered(ofSequence, System.nanoTime(), reply);
             answer.complete(reply);
         }
     }

@@ -55,14 +55,13 @@ final class RequestTimes {
     }
 
     /** The actor has answered the request. The time that its reply waits for earlier ones does not count. */
-    void answered(long sequence, Reply reply) {
+    void answered(long sequence, long now, Reply reply) {
         Request request = sequence >= first && sequence < next ? requests[at(sequence)] : null;
         if (request == null) {
             return;
         }
         requests[at(sequence)] = null;
         open--;
-        long now = System.nanoTime();
         long took = now - began[at(sequence)];
         if (request.verb().isData()) {
             latencies.add(now, took);

@@ -18,6 +18,9 @@ final class Turns {
     private final EventLoop loop;
     private final Consumer<Throwable> onFailure;
     private final List<Consumer<Actor>> early = new ArrayList<>();
+    private final AnswerClock clock = new AnswerClock();
+    private final Slice slice = new Slice();
+    private final Runnable end = this::end;
     private List<Connection> written = new ArrayList<>();
     private List<Connection> flushing = new ArrayList<>();
     private @Nullable Actor actor;
@@ -34,6 +37,14 @@ final class Turns {
     /** Returns when the last turn ended, in nanoseconds, or 0 before the first one; callable from any thread. */
     long endedAt() {
         return endedAt;
+    }
+
+    AnswerClock clock() {
+        return clock;
+    }
+
+    Slice slice() {
+        return slice;
     }
 
     boolean running() {
@@ -60,6 +71,7 @@ final class Turns {
             return;
         }
         openTurn();
+        clock.event();
         try {
             what.accept(current);
         } catch (Throwable failure) {
@@ -70,7 +82,7 @@ final class Turns {
     private void openTurn() {
         if (!open) {
             open = true;
-            loop.execute(this::end);
+            loop.execute(end);
         }
     }
 
@@ -82,12 +94,14 @@ final class Turns {
 
     private void end() {
         open = false;
+        slice.endTurn();
         long now = System.nanoTime();
         endedAt = now;
         Actor current = actor;
         if (current == null || stopped) {
             return;
         }
+        clock.event();
         try {
             current.endTurn(now);
         } catch (Throwable failure) {

@@ -92,7 +92,7 @@ final class UnsentOutput {
         private long taken;
         private long movedAt;
         private boolean released;
-        /** Whether it is in the set, which is asked with each answer. */
+        /** Whether it is in the set, which is asked at each flush. */
         private boolean isWaiting;
 
         private Share(AcceptedConnection of) {
@@ -131,13 +131,17 @@ final class UnsentOutput {
                     .with("retry-after", "50ms");
         }
 
-        /** Output was written or taken. */
-        void changed() {
-            boolean moves = unsent == 0 || of.takenBytes() > taken;
-            count(moves ? System.nanoTime() : movedAt);
+        /** Counts an answer. What the client has taken meanwhile is counted at the end of the turn. */
+        void grew(long now, long more) {
+            if (!released) {
+                movedAt = unsent == 0 ? now : movedAt;
+                unsent += more;
+                bytes += more;
+            }
         }
 
-        private void count(long now) {
+        /** Counts anew, after output was written or taken. */
+        void count(long now) {
             if (released) {
                 return;
             }

@@ -38,9 +38,9 @@ class RequestTimesTest {
         times.began(0, LONG_AGO, get("a"));
         times.began(1, System.nanoTime(), get("quick"));
         times.began(2, LONG_AGO, get("b"));
-        times.answered(0, Reply.ok());
-        times.answered(1, Reply.ok());
-        times.answered(2, Reply.ok());
+        times.answered(0, System.nanoTime(), Reply.ok());
+        times.answered(1, System.nanoTime(), Reply.ok());
+        times.answered(2, System.nanoTime(), Reply.ok());
         assertThat(keys()).containsExactly("b", "a");
         assertThat(log.reply(1).items()).hasSize(1);
         assertThat(log.reply(1).field("slow-after-ms")).isEqualTo("60000");
@@ -56,7 +56,7 @@ class RequestTimesTest {
                 .value(new byte[] {'s', 'e', 'c', 'r', 'e', 't'})
                 .build();
         times.began(0, LONG_AGO, put);
-        times.answered(0, Reply.error(ErrorCode.TIMEOUT, "too few"));
+        times.answered(0, System.nanoTime(), Reply.error(ErrorCode.TIMEOUT, "too few"));
         Item item = log.reply(1).items().get(0);
         assertThat(item.word(0)).isEqualTo("PUT");
         assertThat(item.word(1)).startsWith("k\\x0Axxx").endsWith("...").hasSizeLessThan(60);
@@ -77,10 +77,10 @@ class RequestTimesTest {
             times.began(i, LONG_AGO, get("k" + i));
         }
         for (int i = 299; i >= 0; i--) {
-            times.answered(i, Reply.ok());
+            times.answered(i, System.nanoTime(), Reply.ok());
         }
         times.began(1_000_000, LONG_AGO, get("last"));
-        times.answered(1_000_000, Reply.ok());
+        times.answered(1_000_000, System.nanoTime(), Reply.ok());
         assertThat(keys()).hasSize(101).startsWith("last", "k0", "k3").endsWith("k297");
     }
 
@@ -101,11 +101,11 @@ class RequestTimesTest {
         Request request = get("k");
         Reply reply = Reply.ok();
         times.began(0, System.nanoTime(), request);
-        times.answered(0, reply);
+        times.answered(0, System.nanoTime(), reply);
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 1; i <= 10_000; i++) {
             times.began(i, System.nanoTime(), request);
-            times.answered(i, reply);
+            times.answered(i, System.nanoTime(), reply);
         }
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10_000);
         assertThat(keys()).isEmpty();
@@ -115,7 +115,7 @@ class RequestTimesTest {
     void soManyAreKeptAndNoMore() {
         for (int i = 0; i < 1000; i++) {
             times.began(i, LONG_AGO, get("k" + i));
-            times.answered(i, Reply.ok());
+            times.answered(i, System.nanoTime(), Reply.ok());
         }
         assertThat(keys()).hasSize(SlowLog.REQUESTS_MAX).startsWith("k999").endsWith("k872");
     }

@@ -21,6 +21,7 @@ final class TestActor implements Actor {
     final AtomicLong disconnects = new AtomicLong();
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
+    final AtomicLong mostHeld = new AtomicLong();
     /** Why a connection could not be opened; empty if all could. */
     volatile String problem = "";
     /** What a new connection asks at once; null for nothing. */
@@ -73,6 +74,7 @@ final class TestActor implements Actor {
         Runnable answer = () -> network.answer(connection, sequence, Reply.value(value));
         if (key.startsWith("later")) {
             held.add(answer);
+            mostHeld.accumulateAndGet(held.size(), Math::max);
         } else {
             answer.run();
         }

@@ -1,5 +1,7 @@
 package io.ringkv.transport.process;
 
+import io.netty.util.ResourceLeakDetector;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +72,10 @@ public final class ServerMain {
             problems.all().forEach(problem -> System.err.println(name + ": " + problem));
             System.err.println("See " + name + " --help");
             System.exit(USAGE);
+        }
+        if (System.getProperty("io.netty.leakDetection.level") == null) {
+            // Its stack traces are a twentieth of a short request.
+            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
         }
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> failed(failure));
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));

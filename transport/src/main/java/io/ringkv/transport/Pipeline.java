@@ -1,0 +1,96 @@
+package io.ringkv.transport;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.ReplyOrder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+
+/** The requests of one connection from their arrival until their replies leave, and whether there is room for more. */
+final class Pipeline {
+    private final ReplyOrder order = new ReplyOrder();
+    private final ReplyOrder.Out leaving = this::leave;
+    private final OpenRequests open;
+    private final Crowd crowd;
+    private final Consumer<Reply> out;
+    private long parkedBytes;
+    private boolean released;
+
+    /** @param out takes each reply when its turn has come */
+    Pipeline(Limits limits, Crowd crowd, Consumer<Reply> out) {
+        this.open = new OpenRequests(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
+        this.crowd = crowd;
+        this.out = out;
+    }
+
+    /** Returns the sequence to answer the request with. */
+    long arrived(Request request) {
+        long sequence = next(request.tag());
+        open.arrived(sequence, request);
+        return sequence;
+    }
+
+    /** Returns the sequence for the answer to something that was no request. */
+    long refused(@Nullable String tag) {
+        long sequence = next(tag);
+        open.arrived(sequence, 0);
+        return sequence;
+    }
+
+    private long next(@Nullable String tag) {
+        crowd.add(released ? 0 : 1);
+        return order.arrived(tag);
+    }
+
+    void answer(long sequence, Reply reply) {
+        parkedBytes += sizeOf(reply);
+        open.answered(sequence, reply);
+        order.answer(sequence, reply, leaving);
+    }
+
+    private void leave(long sequence, Reply reply) {
+        open.left(sequence);
+        crowd.add(released ? 0 : -1);
+        parkedBytes -= sizeOf(reply);
+        out.accept(reply);
+    }
+
+    private static int sizeOf(Reply reply) {
+        byte[] block = reply.block();
+        return block == null ? 0 : block.length;
+    }
+
+    /** Returns the bytes of the values in replies that wait for earlier ones. */
+    long parkedBytes() {
+        return parkedBytes;
+    }
+
+    void allowOvertaking() {
+        order.allowOvertaking();
+    }
+
+    boolean isEmpty() {
+        return order.open() == 0;
+    }
+
+    /**
+     * A pipeline whose replies overtake keeps its length in a crowd, because a few requests for a slot without a majority must not
+     * hold up those for other slots.
+     *
+     * @param wasFull it then has room again only once it is half empty
+     */
+    boolean isFull(boolean wasFull) {
+        return (wasFull ? !open.halfEmpty() : open.full())
+                || !order.allowsOvertaking()
+                        && crowd.holdsUp(wasFull ? 2 * order.open() : order.open());
+    }
+
+    /** Leaves the crowd, because the connection has ended. */
+    void release() {
+        crowd.add(released ? 0 : -order.open());
+        released = true;
+    }
+}

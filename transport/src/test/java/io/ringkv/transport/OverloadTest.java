@@ -1,0 +1,100 @@
+package io.ringkv.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Many clients with deep pipelines get all their answers, while the process takes on little at a time. */
+@Timeout(60)
+class OverloadTest {
+    private static final int CLIENTS = 50;
+    private static final int DEPTH = 1_000;
+
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failure::set);
+    private final TestActor actor = new TestActor(loop.network(), 0);
+    private final List<Socket> sockets = new ArrayList<>();
+
+    @AfterEach
+    void close() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+        loop.close();
+        assertThat(failure.get()).isNull();
+    }
+
+    /** All requests have arrived before the loop reads the first. */
+    private void allGet(String key) throws IOException {
+        loop.bind("127.0.0.1", 0);
+        for (int i = 0; i < CLIENTS; i++) {
+            sockets.add(new Socket("127.0.0.1", loop.boundPort()));
+            sockets.get(i).getOutputStream().write(repeated("GET " + key + "\n"));
+        }
+        loop.run(actor);
+        byte[] answers = repeated("VALUE " + key.length() + "\r\n" + key + "\r\n");
+        for (Socket socket : sockets) {
+            socket.setSoTimeout(30_000);
+            assertThat(socket.getInputStream().readNBytes(answers.length)).isEqualTo(answers);
+        }
+    }
+
+    private static byte[] repeated(String text) {
+        return text.repeat(DEPTH).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Test
+    void few_requests_are_open() throws IOException {
+        allGet("later");
+
+        assertThat(actor.mostHeld.get())
+                .isLessThanOrEqualTo(Crowd.OPEN_MAX + CLIENTS * Crowd.SHORT_PIPELINE);
+    }
+
+    @Test
+    void turns_stay_short() throws IOException {
+        AtomicLong before = new AtomicLong();
+        AtomicLong most = new AtomicLong();
+        actor.eachTurn(() -> {
+            long requests = actor.requests.get();
+            most.accumulateAndGet(requests - before.getAndSet(requests), Math::max);
+        });
+
+        allGet("k");
+
+        // A client may have a slice for the rest of its last read, and one for the next read.
+        assertThat(most.get())
+                .isLessThanOrEqualTo(Slice.FULL_TURN + 2 * CLIENTS * Slice.REQUESTS_MIN);
+    }
+
+    @Test
+    void a_client_that_leaves_takes_its_requests_out_of_the_crowd_once() {
+        Crowd crowd = new Crowd();
+        crowd.add(Crowd.OPEN_MAX - 1);
+        Pipeline pipeline = new Pipeline(Limits.DEFAULT, crowd, reply -> {});
+        pipeline.arrived(Request.of(Verb.PING));
+        assertThat(crowd.holdsUp(DEPTH)).isTrue();
+        assertThat(crowd.holdsUp(1)).isFalse();
+
+        pipeline.release();
+        pipeline.release();
+
+        assertThat(crowd.holdsUp(DEPTH)).isFalse();
+        crowd.add(1);
+        assertThat(crowd.holdsUp(DEPTH)).isTrue();
+    }
+}
