@@ -35,7 +35,7 @@ final class PeerReplies {
         if (Peer.isOfStream(reply)) {
             acknowledged(now, peer, reply);
         } else if (ReadConfirmation.CONFIRM_TAG.equals(reply.tag())) {
-            confirmed(peer, reply);
+            confirmed(now, peer, reply);
         } else if (Peers.HELLO_TAG.equals(reply.tag())) {
             peers.greeted(now, peer, reply);
             reads.askSoon();
@@ -61,10 +61,11 @@ final class PeerReplies {
         reads.changed();
     }
 
-    private void confirmed(Peer peer, Reply reply) {
+    private void confirmed(long now, Peer peer, Reply reply) {
         if (reply.isOk()) {
             long round = reply.longField("round", 0);
             peer.confirmed(round);
+            peer.roundTrip().confirmed(now, round);
             peer.excess().tell(reply);
             long leased = reply.longField("lease", 0);
             if (leased > 0) {

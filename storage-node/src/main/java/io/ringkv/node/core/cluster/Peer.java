@@ -79,6 +79,7 @@ public final class Peer {
     private Lease lease = Lease.NONE;
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final PeerExcess excess = new PeerExcess();
+    private final RoundTrip roundTrip = new RoundTrip();
 
     public Peer(Network network, String id) {
         this.network = network;
@@ -174,6 +175,10 @@ public final class Peer {
     /** Whether the peer has confirmed this node's terms in a round sent at this time or later. */
     public boolean hasConfirmedSince(long time) {
         return confirms && confirmedRound >= time;
+    }
+
+    public RoundTrip roundTrip() {
+        return roundTrip;
     }
 
     public PeerSyncs syncs() {

@@ -16,7 +16,9 @@ public final class ReadReply {
             return Reply.notFound();
         }
         boolean isGet = verb == Verb.GET;
-        Reply reply = (isGet ? Reply.value(row.value()) : Reply.ok()).with("v", row.version());
+        Reply reply = isGet
+                ? Reply.value(row.value(), row.version())
+                : Reply.ok().with("v", row.version());
         if (row.expiryMs() != Row.NEVER) {
             reply = reply.with("ttl-ms", Math.max(0, row.expiryMs() - nowMs));
         }

@@ -2,73 +2,119 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.request.Operation;
 
-import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The writes of one role that have versions and wait for replicas. The writes of each level are in the order of their
- * sequences.
+ * The writes of one role that have versions and wait for replicas: a queue for one level, in the order of their sequences, with
+ * the queues of other levels behind it. A node has thousands of roles, so each further object of a role would cost a write a
+ * cache miss. Most roles never see a second level.
  */
 final class PendingWrites {
-    private final Deque<PendingWrite> atOne = new ArrayDeque<>(0);
-    private final Deque<PendingWrite> atQuorum = new ArrayDeque<>(0);
-    private final Deque<PendingWrite> atAll = new ArrayDeque<>(0);
+    private static final class Link {
+        final PendingWrite write;
+
+        @Nullable
+        Link next;
+
+        Link(PendingWrite write) {
+            this.write = write;
+        }
+    }
+
+    private final Operation.Level level;
+    private @Nullable Link first;
+    private @Nullable Link last;
+    private @Nullable PendingWrites others;
+
+    PendingWrites(Operation.Level level) {
+        this.level = level;
+    }
+
+    Operation.Level level() {
+        return level;
+    }
+
+    /** Returns the queue of the next level that was ever used. */
+    @Nullable
+    PendingWrites others() {
+        return others;
+    }
 
     boolean isEmpty() {
-        return atQuorum.isEmpty() && atOne.isEmpty() && atAll.isEmpty();
+        return first == null && (others == null || others.isEmpty());
     }
 
-    boolean anyAt(Operation.Level level) {
-        return !at(level).isEmpty();
+    boolean anyAt(Operation.Level wanted) {
+        return wanted == level ? first != null : others != null && others.anyAt(wanted);
     }
 
-    private Deque<PendingWrite> at(Operation.Level level) {
-        return switch (level) {
-            case ONE -> atOne;
-            case QUORUM -> atQuorum;
-            case ALL -> atAll;
-        };
-    }
-
-    /** Adds the newest write of its level. */
+    /** Adds a write of any level. A repeated one may be older than others that wait. */
     void add(PendingWrite write) {
-        at(write.operation().level()).add(write);
+        if (write.operation().level() != level) {
+            others = others == null ? new PendingWrites(write.operation().level()) : others;
+            others.add(write);
+            return;
+        }
+        Link link = new Link(write);
+        Link before = lastThrough(write.sequence());
+        if (before == null) {
+            link.next = first;
+            first = link;
+        } else {
+            link.next = before.next;
+            before.next = link;
+        }
+        if (link.next == null) {
+            last = link;
+        }
     }
 
-    /** Inserts a repeated write, whose version may be older than those of other waiting writes. */
-    void insert(PendingWrite write) {
-        Deque<PendingWrite> writes = at(write.operation().level());
-        Deque<PendingWrite> later = new ArrayDeque<>();
-        while (!writes.isEmpty() && writes.getLast().sequence() > write.sequence()) {
-            later.push(writes.removeLast());
+    private @Nullable Link lastThrough(long sequence) {
+        if (last == null || last.write.sequence() <= sequence) {
+            return last;
         }
-        writes.add(write);
-        writes.addAll(later);
+        Link found = null;
+        for (Link at = first; at != null && at.write.sequence() <= sequence; at = at.next) {
+            found = at;
+        }
+        return found;
     }
 
-    /** Removes the writes of a level up to this sequence. */
-    void removeThrough(long sequence, Operation.Level level, Consumer<PendingWrite> held) {
-        Deque<PendingWrite> writes = at(level);
-        while (!writes.isEmpty() && writes.peek().sequence() <= sequence) {
-            held.accept(writes.remove());
+    /** Removes the oldest write of this queue's level, unless it comes after this sequence. */
+    @Nullable
+    PendingWrite poll(long sequence) {
+        Link oldest = first;
+        if (oldest == null || oldest.write.sequence() > sequence) {
+            return null;
         }
+        first = oldest.next;
+        if (first == null) {
+            last = null;
+        }
+        return oldest.write;
     }
 
     void removeIf(Predicate<PendingWrite> ended) {
-        atOne.removeIf(ended);
-        atQuorum.removeIf(ended);
-        atAll.removeIf(ended);
+        for (PendingWrite write : removeAll()) {
+            if (!ended.test(write)) {
+                add(write);
+            }
+        }
     }
 
     List<PendingWrite> removeAll() {
-        List<PendingWrite> all = new ArrayList<>(atQuorum);
-        all.addAll(atOne);
-        all.addAll(atAll);
-        removeIf(write -> true);
+        List<PendingWrite> all = new ArrayList<>();
+        for (PendingWrites queue = this; queue != null; queue = queue.others) {
+            for (Link at = queue.first; at != null; at = at.next) {
+                all.add(at.write);
+            }
+            queue.first = null;
+            queue.last = null;
+        }
         return all;
     }
 }

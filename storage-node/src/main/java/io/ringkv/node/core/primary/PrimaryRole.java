@@ -41,6 +41,7 @@ public final class PrimaryRole {
 
     private final RoleTable roles;
     private final Slot slot;
+    private final int slotNumber;
     private Assignment assignment;
     private final int selfIndex;
     private final QuorumTracker tracker;
@@ -49,8 +50,9 @@ public final class PrimaryRole {
     private final Consumer<PrimaryRole> busy;
     private final List<Follower> followers = new ArrayList<>(2);
     private final Promises promises = new Promises();
-    private final PendingWrites pending = new PendingWrites();
-    private final KeptIds keptIds = new KeptIds();
+    private final PendingWrites pending = new PendingWrites(Operation.Level.QUORUM);
+    private @Nullable KeptIds keptIds;
+    private boolean listedBusy;
     private Phase phase = Phase.PROMISES;
     private @Nullable SlotReport recovered;
     private long lastSequence;
@@ -63,7 +65,7 @@ public final class PrimaryRole {
     private int openReads;
     private long committed = QuorumTracker.NOTHING;
 
-    /** @param busy is notified when writes begin to wait in this role */
+    /** @param busy lists this role when writes begin to wait, until {@link #expire} finds none */
     public PrimaryRole(
             RoleTable roles,
             Slot slot,
@@ -76,6 +78,7 @@ public final class PrimaryRole {
         this.busy = busy;
         this.roles = roles;
         this.slot = slot;
+        this.slotNumber = slot.number();
         this.assignment = assignment;
         this.selfIndex = assignment.voters().indexOf(self);
         this.tracker = new QuorumTracker(assignment.voters().size());
@@ -86,11 +89,16 @@ public final class PrimaryRole {
         return slot;
     }
 
+    /** Returns the number without a look at the slot, which a read needs for nothing else. */
+    public int slotNumber() {
+        return slotNumber;
+    }
+
     /**
      * Returns the slot's present role on this node. This may be a later role, or null if another node is the primary.
      */
     public @Nullable PrimaryRole current() {
-        return roles.of(slot.number());
+        return roles.of(slotNumber);
     }
 
     /** Whether the slot's next term has begun, here or on another node. */
@@ -158,7 +166,12 @@ public final class PrimaryRole {
     }
 
     public KeptIds keptIds() {
+        keptIds = keptIds == null ? new KeptIds() : keptIds;
         return keptIds;
+    }
+
+    public boolean hasKeptIds() {
+        return keptIds != null;
     }
 
     public Promises promises() {
@@ -230,14 +243,11 @@ public final class PrimaryRole {
 
     /** Adds a new write with its version. */
     public void add(PendingWrite write) {
-        tellOfFirst();
-        pending.add(write);
-    }
-
-    private void tellOfFirst() {
-        if (pending.isEmpty()) {
+        if (!listedBusy) {
+            listedBusy = true;
             busy.accept(this);
         }
+        pending.add(write);
     }
 
     /** Adds a repeated write. If enough replicas already have it, it is answered at once. */
@@ -245,8 +255,7 @@ public final class PrimaryRole {
         if (write.sequence() <= held(write.operation().level())) {
             succeed(write);
         } else {
-            tellOfFirst();
-            pending.insert(write);
+            add(write);
         }
     }
 
@@ -344,17 +353,18 @@ public final class PrimaryRole {
     private void progress() {
         long majority = rules.keep(Rule.W2) ? tracker.majority() : tracker.held(selfIndex);
         committed = Math.max(committed, majority);
-        pending.removeThrough(committed, Operation.Level.QUORUM, this::succeed);
-        if (pending.anyAt(Operation.Level.ONE)) {
-            pending.removeThrough(held(Operation.Level.ONE), Operation.Level.ONE, this::succeed);
-        }
-        if (pending.anyAt(Operation.Level.ALL)) {
-            pending.removeThrough(held(Operation.Level.ALL), Operation.Level.ALL, this::succeed);
+        for (PendingWrites queue = pending; queue != null; queue = queue.others()) {
+            long through = held(queue.level());
+            for (PendingWrite next = queue.poll(through);
+                    next != null;
+                    next = queue.poll(through)) {
+                succeed(next);
+            }
         }
     }
 
     private void succeed(PendingWrite write) {
-        String acks = tracker.count(write.sequence()) + "/" + tracker.voters();
+        String acks = tracker.acks(write.sequence());
         if (Traces.isTraced(write.operation())) {
             answers.traces().acknowledged(write.operation(), holders(write.sequence()));
         }
@@ -372,9 +382,13 @@ public final class PrimaryRole {
         return holders;
     }
 
-    /** Answers the writes whose time is over. They may still take effect (rule W5). */
-    public void expire(long now) {
-        pending.removeIf(write -> answerIfExpired(write, now));
+    /** Answers the writes whose time is over. They may still take effect (rule W5). Returns whether none is left. */
+    public boolean expire(long now) {
+        if (!idle()) {
+            pending.removeIf(write -> answerIfExpired(write, now));
+        }
+        listedBusy = !idle();
+        return !listedBusy;
     }
 
     private boolean answerIfExpired(PendingWrite write, long now) {

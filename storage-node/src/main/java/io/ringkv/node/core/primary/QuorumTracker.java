@@ -12,6 +12,8 @@ import java.util.Arrays;
 final class QuorumTracker {
     static final long NOTHING = -1;
 
+    private static final String[] OF_THREE = {"0/3", "1/3", "2/3", "3/3"};
+
     private final long[] held;
 
     QuorumTracker(int voters) {
@@ -62,6 +64,11 @@ final class QuorumTracker {
             count += h >= sequence ? 1 : 0;
         }
         return count;
+    }
+
+    /** Returns how many of how many voters have this sequence, as a reply says it. */
+    String acks(long sequence) {
+        return held.length == 3 ? OF_THREE[count(sequence)] : count(sequence) + "/" + held.length;
     }
 
     int voters() {

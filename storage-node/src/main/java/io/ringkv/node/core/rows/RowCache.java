@@ -81,6 +81,9 @@ final class RowCache {
             remove(key);
             return;
         }
+        if (known >= 0 && overwrite(position(index[known]), keyBytes.length, rowBytes)) {
+            return;
+        }
         if (newest < 0 || filled[newest] + length > blockBytes) {
             beginBlock();
         }
@@ -94,6 +97,17 @@ final class RowCache {
         filled[newest] += length;
         index[known < 0 ? freePlace(key.hash()) : known] =
                 entry(key.hash(), newest * blockBytes + at);
+    }
+
+    /** Writes a row over a recent one of the same length, so that keys which are often written push no others out. */
+    private boolean overwrite(int position, int keyLength, byte[] row) {
+        byte[] block = blocks.get(position / blockBytes);
+        int at = position % blockBytes;
+        boolean fits = !isOld(position / blockBytes) && Bytes.getInt(block, at + 12) == row.length;
+        if (fits) {
+            System.arraycopy(row, 0, block, at + HEAD + keyLength, row.length);
+        }
+        return fits;
     }
 
     void remove(Key key) {

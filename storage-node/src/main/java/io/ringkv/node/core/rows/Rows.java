@@ -39,7 +39,7 @@ public final class Rows {
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
-    private final Map<Key, Row> writtenThisTurn = new LinkedHashMap<>();
+    private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
     private final Map<Key, RememberedId> rememberedThisTurn = new LinkedHashMap<>();
     /** Keys whose newest row is only in the batch. */
     private final Set<Key> onlyInBatch = new LinkedHashSet<>();
@@ -87,8 +87,8 @@ public final class Rows {
     }
 
     private @Nullable Row inMemory(Key key) {
-        Row written = writtenThisTurn.get(key);
-        return written != null ? written : cache.find(key);
+        Row cached = cache.find(key);
+        return cached != null ? cached : writtenThisTurn.find(key);
     }
 
     private byte @Nullable [] inStore(int slot, Key key) {
@@ -136,7 +136,7 @@ public final class Rows {
 
     private void write(int slot, Key key, Row row) {
         batch.put(RowSpace.DATA, slot, key.bytes(), row.bytes());
-        writtenThisTurn.put(key, row);
+        writtenThisTurn.add(key, row);
     }
 
     /** Notes that a key has got a value, or has lost it. */

@@ -263,12 +263,12 @@ public final class DataRequests implements Counted {
             held.add(now, operation);
             return;
         }
-        Slot slot = slots.get(operation.slot());
+
         if (operation.level() == Operation.Level.ONE
                 && !operation.isWrite()
-                && holdsCopy(slot, assignment)) {
+                && holdsCopy(slots.get(operation.slot()), assignment)) {
             answers.answer(
-                    operation, show(now, operation, rows.find(slot.number(), operation.key())));
+                    operation, show(now, operation, rows.find(operation.slot(), operation.key())));
             return;
         }
         boolean here = assignment.primary().equals(config.id());

@@ -8,6 +8,9 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.SlotSet;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,7 +35,7 @@ final class Forwarding {
         final SortedMap<Long, Operation> refused = new TreeMap<>();
 
         /** The clients with open requests, by connection. */
-        final Map<Long, Client> clients = new LinkedHashMap<>();
+        final Map<Long, Client> clients = new LinkedHashMap<>(2);
 
         Flight(Peer to) {
             this.to = to;
@@ -48,7 +51,8 @@ final class Forwarding {
 
     private final Answers answers;
     private final Consumer<Deque<Operation>> again;
-    private final Map<Integer, Flight> flights = new LinkedHashMap<>();
+    private final @Nullable Flight[] flights = new Flight[SlotSet.SLOTS];
+    private int flightCount;
     private long count;
     private long lastMillis = -1;
     private long lastEpoch = -1;
@@ -70,14 +74,19 @@ final class Forwarding {
      * primary, or one that was refused.
      */
     boolean holds(int slot, String primary) {
-        Flight flight = flights.isEmpty() ? null : flights.get(slot);
+        Flight flight = flightCount == 0 ? null : flights[slot];
         return flight != null && (!flight.refused.isEmpty() || !flight.to.id().equals(primary));
     }
 
     void forward(long now, Operation operation, Peer primary, long epoch) {
         count++;
         answers.traces().forwarded(operation, primary.id());
-        Flight flight = flights.computeIfAbsent(operation.slot(), slot -> new Flight(primary));
+        Flight flight = flights[operation.slot()];
+        if (flight == null) {
+            flight = new Flight(primary);
+            flights[operation.slot()] = flight;
+            flightCount++;
+        }
         flight.open++;
         Client client = flight.clients.computeIfAbsent(operation.connection(), c -> new Client());
         client.open++;
@@ -164,6 +173,9 @@ final class Forwarding {
          */
         private void giveUpOvertaken() {
             client.newestDone = Math.max(client.newestDone, order);
+            if (flight.refused.isEmpty()) {
+                return;
+            }
             flight.refused.headMap(order).values().removeIf(earlier -> {
                 boolean overtaken = earlier.connection() == operation.connection();
                 if (overtaken) {
@@ -185,8 +197,11 @@ final class Forwarding {
             }
             flight.open--;
             if (flight.open == 0) {
-                flights.remove(operation.slot(), flight);
-                again.accept(new ArrayDeque<>(flight.refused.values()));
+                flights[operation.slot()] = null;
+                flightCount--;
+                if (!flight.refused.isEmpty()) {
+                    again.accept(new ArrayDeque<>(flight.refused.values()));
+                }
             }
         }
     }

@@ -7,13 +7,9 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.replica.GrantedLeases;
 import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.request.Operation;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +24,14 @@ import java.util.function.LongSupplier;
 /**
  * Holds back answers until they are known to be correct (rules Q1 and I4). The state behind an answer must be
  * committed. A majority of the list must have confirmed the term in reply to a message sent after the read began, or
- * must have granted a lease that still lasts ({@link Leases}). One small CONFIRM to each peer serves all reads of a
- * turn.
+ * must have granted a lease that still lasts ({@link Leases}). One small CONFIRM serves all reads of a turn
+ * ({@link Rounds}).
  */
 public final class ReadConfirmation {
     private static final class Read {
         final Operation operation;
         final Reply reply;
+        final long bytes;
         PrimaryRole role;
         long sequence;
         private long lastWrite;
@@ -47,6 +44,7 @@ public final class ReadConfirmation {
             this.sequence = sequence;
             this.lastWrite = role.lastSequence();
             this.reply = reply;
+            this.bytes = bytesOf(reply);
         }
 
         /**
@@ -80,7 +78,7 @@ public final class ReadConfirmation {
 
     private record Round(long number, List<Read> reads) {}
 
-    private final Peers peers;
+    private final Rounds rounds;
     private final Answers answers;
     private final NodeTiming timing;
     private final Leases leases;
@@ -91,10 +89,9 @@ public final class ReadConfirmation {
     private final Deque<Round> open = new ArrayDeque<>();
     private final Verdicts verdicts = new Verdicts();
     private List<Read> gathering = new ArrayList<>();
-    private long lastRound;
-    private long lastSentAt;
+
     private boolean dirty;
-    private boolean askAgain;
+
     private long heldBytes;
 
     /** @param again takes reads whose term ended before their confirmation; no answer was sent, so they start over */
@@ -104,10 +101,11 @@ public final class ReadConfirmation {
             NodeConfig config,
             LongSupplier epoch,
             Consumer<Operation> again) {
-        this.peers = peers;
+
         this.answers = answers;
         this.timing = config.timing();
         this.leases = new Leases(config);
+        this.rounds = new Rounds(peers, config, leases, epoch);
         this.enforced = config.rules().keep(Rule.Q1);
         this.ownTermCounts = config.rules().keep(Rule.Q1_OWN);
         this.epoch = epoch;
@@ -122,9 +120,10 @@ public final class ReadConfirmation {
         if (!enforced && sequence <= role.committed()) {
             answers.answer(operation, reply);
         } else {
-            gathering.add(new Read(operation, role, sequence, reply));
+            Read read = new Read(operation, role, sequence, reply);
+            gathering.add(read);
             role.readBegun();
-            heldBytes += bytesOf(reply);
+            heldBytes += read.bytes;
         }
     }
 
@@ -182,13 +181,13 @@ public final class ReadConfirmation {
 
     /** Makes the end of the turn send a CONFIRM without a pause, because a peer or the view has changed. */
     public void askSoon() {
-        askAgain = true;
+        rounds.askAll();
     }
 
     /** Has the end of the turn send a CONFIRM. Returns its round, which confirms what was read before. */
     public long askForRound(long now) {
         askSoon();
-        return nextRound(now);
+        return rounds.next(now);
     }
 
     /** Whether a majority has confirmed the role's term in this round, or a later one. Leases do not count. */
@@ -205,23 +204,32 @@ public final class ReadConfirmation {
         return leases;
     }
 
-    /** Sends one CONFIRM for this turn's reads, unless leases cover them. Then answers all reads that are confirmed. */
+    /** Answers all reads that are confirmed, and sends one CONFIRM for this turn's reads unless leases cover them. */
     void endTurn(long now) {
         leases.endTurn(now);
-        long pause = open.isEmpty() ? timing.heartbeatNanos() : timing.resendNanos();
-        boolean isDue = askAgain || now - lastSentAt > pause;
         if (!gathering.isEmpty()) {
-            isDue |= !gathering.stream().allMatch(read -> confirmed(NO_ROUND, read.role, true));
-            open.add(new Round(nextRound(now), gathering));
-            gathering = new ArrayList<>();
+            askForGathered(now);
+            open.add(new Round(rounds.next(now), gathering));
+            gathering = new ArrayList<>(gathering.size());
             dirty = true;
-        }
-        if (isDue || leases.areDue(lastSentAt)) {
-            send(now);
         }
         if (dirty) {
             dirty = false;
             answerConfirmed();
+        }
+        for (Round round : open) {
+            rounds.awaited(now, round.number);
+        }
+        rounds.endTurn(now);
+    }
+
+    private void askForGathered(long now) {
+        verdicts.clear();
+        for (int i = 0; i < gathering.size(); i++) {
+            PrimaryRole role = gathering.get(i).role;
+            if (verdicts.of(role.assignment()) == null && !isConfirmedNow(NO_ROUND, role)) {
+                rounds.askMajority(now, role);
+            }
         }
     }
 
@@ -259,52 +267,25 @@ public final class ReadConfirmation {
         return over;
     }
 
-    /**
-     * Returns the next round number, which is also the time of sending. It stays valid if the process pauses before it
-     * reads the answer.
-     */
-    private long nextRound(long now) {
-        return Math.max(lastRound + 1, now);
-    }
-
-    private void send(long now) {
-        askAgain = false;
-        lastRound = nextRound(now);
-        lastSentAt = now;
-        Request.Builder question = Request.builder(Verb.CONFIRM)
-                .tag(CONFIRM_TAG)
-                .option(Option.EPOCH, epoch.getAsLong())
-                .option(Option.ROUND, lastRound);
-        if (leases.ask(lastRound)) {
-            question.option(Option.MODE, GrantedLeases.MODE);
-        }
-        Request confirm = question.build();
-        for (Peer peer : peers.all()) {
-            if (peer.ready()) {
-                peer.tell(confirm);
-            }
-        }
-    }
-
     public static final String CONFIRM_TAG = "c";
 
     /** A round that no confirmation reaches, so that only leases count. */
     private static final long NO_ROUND = Long.MAX_VALUE;
 
     private void answerConfirmed() {
-        for (Iterator<Round> rounds = open.iterator(); rounds.hasNext(); ) {
-            Round round = rounds.next();
+        for (Iterator<Round> all = open.iterator(); all.hasNext(); ) {
+            Round round = all.next();
             verdicts.clear();
             round.reads.removeIf(read -> releaseIf(read, answerIfConfirmed(round.number, read)));
             if (round.reads.isEmpty()) {
-                rounds.remove();
+                all.remove();
             }
         }
     }
 
     private boolean releaseIf(Read read, boolean ended) {
         if (ended) {
-            heldBytes -= bytesOf(read.reply);
+            heldBytes -= read.bytes;
             read.role.readEnded();
         }
         return ended;

@@ -115,7 +115,7 @@ final class SlotOrder {
 
     /** Returns the record as one that drops the settled request ids of its key. */
     private ReplicatedRecord withoutSettled(PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<RememberedId> settled = views.view().format() < FORMAT_OF_BOTH
+        List<RememberedId> settled = !role.hasKeptIds() || views.view().format() < FORMAT_OF_BOTH
                 ? List.of()
                 : role.keptIds().take(key, isSettled);
         if (record.remembered() != null) {

@@ -106,7 +106,7 @@ public final class Writes {
      * because the operation would have to begin anew.
      */
     boolean isTaken(PrimaryRole role) {
-        return longOnes.have(role.slot().number());
+        return longOnes.have(role.slotNumber());
     }
 
     public Refusals refusals() {

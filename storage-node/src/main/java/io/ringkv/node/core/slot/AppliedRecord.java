@@ -28,7 +28,8 @@ public final class AppliedRecord {
         } else if (!row.isNote()) {
             applyRow(rows, slot, key, record, here);
         }
-        for (RememberedId forgotten : record.forgotten()) {
+        for (int i = 0; i < record.forgotten().size(); i++) {
+            RememberedId forgotten = record.forgotten().get(i);
             rows.dropRemembered(slot.number(), key, forgotten.id());
             slot.sessions().forgot();
             slot.changeDigest(SlotDigest.of(key, forgotten), 0);

@@ -24,9 +24,8 @@ import io.ringkv.protocol.view.View;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Keeps the roles of the slots that this node leads. It begins and ends roles when views arrive, and updates followers
@@ -47,7 +46,9 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
     private long expireAt;
     private final List<PrimaryRole> roles = new ArrayList<>();
     /** Roles with waiting writes. Some of them may have none left. */
-    private final Set<PrimaryRole> busy = new LinkedHashSet<>();
+    private final List<PrimaryRole> busy = new ArrayList<>();
+
+    private final Consumer<PrimaryRole> listBusy = busy::add;
 
     private @Nullable TakeOver takeOver;
 
@@ -125,7 +126,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
     private void begin(Slot slot, Assignment assignment, @Nullable PrimaryRole before) {
         Disk self = config.disk();
         PrimaryRole role =
-                new PrimaryRole(table, slot, assignment, self, answers, config.rules(), busy::add);
+                new PrimaryRole(table, slot, assignment, self, answers, config.rules(), listBusy);
         InvariantViolation.require(role.inOwnList(), "a primary is a voter of its own list");
         for (int i = 0; i < assignment.voters().size(); i++) {
             Disk voter = assignment.voters().get(i);
@@ -207,7 +208,6 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
             return;
         }
         expireAt = now + EXPIRE_NANOS;
-        busy.forEach(role -> role.expire(now));
-        busy.removeIf(PrimaryRole::idle);
+        busy.removeIf(role -> role.expire(now));
     }
 }

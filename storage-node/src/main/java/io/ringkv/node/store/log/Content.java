@@ -18,6 +18,7 @@ final class Content {
     private final Segments segments;
     private final OrderedKeys[] listed = new OrderedKeys[Slots.DATABASES];
     private final KeyRef key;
+    private final Prefetch prefetch;
     private boolean isStarting = true;
 
     Content(PageMemory memory, Segments segments, long seed) {
@@ -25,6 +26,7 @@ final class Content {
         this.orders = new SlotOrders(memory, index);
         this.segments = segments;
         this.key = new KeyRef(seed);
+        this.prefetch = new Prefetch(index, slotRows, seed);
         for (int database = 0; database < Slots.DATABASES; database++) {
             listed[database] = new OrderedKeys(memory);
         }
@@ -41,7 +43,11 @@ final class Content {
      */
     void apply(byte[] text, int batch, Segment segment, long offset) {
         int end = batch + Records.batchLength(text, batch);
+        int prefetched = 0;
         for (int record = batch + Records.BATCH_HEAD; record < end; ) {
+            if (record >= prefetched) {
+                prefetched = prefetch.from(text, record, end);
+            }
             int size = Records.size(text, record);
             if (Records.space(text, record) == SlotRows.SPACE) {
                 slotRows.apply(text, record);

@@ -3,14 +3,13 @@ package io.ringkv.node.store.log;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.Records;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,41 +22,99 @@ import java.util.TreeMap;
 final class SlotRows {
     static final int SPACE = Records.number(RowSpace.SLOT);
 
-    private final List<NavigableMap<byte[], byte[]>> slots = new ArrayList<>(Slots.ALL);
+    private static final int HEAD = 2 * Integer.BYTES;
+
+    /** All rows of a slot in one array, each as {@code key length 4 | row length 4 | key | row}. Most changes happen in place. */
+    private final byte[][] slots = new byte[Slots.ALL][];
 
     SlotRows() {
-        for (int slot = 0; slot < Slots.ALL; slot++) {
-            slots.add(new TreeMap<>(Arrays::compareUnsigned));
-        }
+        Arrays.fill(slots, new byte[0]);
     }
 
     byte @Nullable [] get(int slot, byte[] key) {
-        return slots.get(slot).get(key);
+        byte[] rows = slots[slot];
+        int at = find(rows, key, 0, key.length);
+        return at == rows.length
+                ? null
+                : Arrays.copyOfRange(rows, rowOf(rows, at), endOf(rows, at));
     }
 
-    Map<byte[], byte[]> of(int slot) {
-        return slots.get(slot);
+    /** Reads both ends of the slot's rows, for {@link Prefetch}. */
+    int touch(int slot) {
+        byte[] rows = slots[slot];
+        return rows.length == 0 ? 0 : rows[rows.length - 1];
+    }
+
+    /** Returns a copy of the slot's rows. */
+    NavigableMap<byte[], byte[]> of(int slot) {
+        NavigableMap<byte[], byte[]> copy = new TreeMap<>(Arrays::compareUnsigned);
+        byte[] rows = slots[slot];
+        for (int at = 0; at < rows.length; at = endOf(rows, at)) {
+            copy.put(
+                    Arrays.copyOfRange(rows, at + HEAD, rowOf(rows, at)),
+                    Arrays.copyOfRange(rows, rowOf(rows, at), endOf(rows, at)));
+        }
+        return copy;
     }
 
     void put(int slot, byte[] key, byte[] row) {
-        slots.get(slot).put(key, row);
+        byte[] both = Arrays.copyOf(key, key.length + row.length);
+        System.arraycopy(row, 0, both, key.length, row.length);
+        put(slot, both, 0, key.length, row.length);
     }
 
     /** Applies a record of the log. */
     void apply(byte[] text, int record) {
         int from = record + Records.HEAD;
-        int end = from + Records.keyLength(text, record);
-        byte[] key = Arrays.copyOfRange(text, from, end);
+        int keyLength = Records.keyLength(text, record);
         int slot = Records.slot(text, record);
         if ((Records.changes(text, record) & Records.PUT) != 0) {
-            put(slot, key, Arrays.copyOfRange(text, end, end + Records.rowLength(text, record)));
+            put(slot, text, from, keyLength, Records.rowLength(text, record));
         } else {
-            slots.get(slot).remove(key);
+            resize(slot, find(slots[slot], text, from, keyLength), 0);
         }
     }
 
+    /** @param text has the key, and the row behind it */
+    private void put(int slot, byte[] text, int from, int keyLength, int rowLength) {
+        int at = find(slots[slot], text, from, keyLength);
+        resize(slot, at, HEAD + keyLength + rowLength);
+        byte[] rows = slots[slot];
+        LittleEndian.putInt(rows, at, keyLength);
+        LittleEndian.putInt(rows, at + Integer.BYTES, rowLength);
+        System.arraycopy(text, from, rows, at + HEAD, keyLength + rowLength);
+    }
+
+    /** Gives the entry at this place another size; at the end, that adds one. */
+    private void resize(int slot, int at, int size) {
+        byte[] rows = slots[slot];
+        int end = at == rows.length ? at : endOf(rows, at);
+        if (end - at != size) {
+            slots[slot] = Arrays.copyOf(rows, rows.length - (end - at) + size);
+            System.arraycopy(rows, end, slots[slot], at + size, rows.length - end);
+        }
+    }
+
+    /** Returns the place of the key's entry, or the end of all entries. */
+    private static int find(byte[] rows, byte[] key, int from, int length) {
+        int at = 0;
+        while (at < rows.length
+                && !Arrays.equals(rows, at + HEAD, rowOf(rows, at), key, from, from + length)) {
+            at = endOf(rows, at);
+        }
+        return at;
+    }
+
+    private static int rowOf(byte[] rows, int at) {
+        return at + HEAD + LittleEndian.getInt(rows, at);
+    }
+
+    private static int endOf(byte[] rows, int at) {
+        return rowOf(rows, at) + LittleEndian.getInt(rows, at + Integer.BYTES);
+    }
+
     RowCursor scan(int slot, byte @Nullable [] after) {
-        NavigableMap<byte[], byte[]> rows = slots.get(slot);
+        NavigableMap<byte[], byte[]> rows = of(slot);
         return new Cursor(slot, after == null ? rows : rows.tailMap(after, false));
     }
 
@@ -69,9 +126,7 @@ final class SlotRows {
 
         Cursor(int slot, Map<byte[], byte[]> rows) {
             this.slot = slot;
-            List<Map.Entry<byte[], byte[]>> copy = new ArrayList<>();
-            rows.forEach((key, row) -> copy.add(Map.entry(key, row)));
-            this.rows = copy.iterator();
+            this.rows = rows.entrySet().iterator();
         }
 
         @Override

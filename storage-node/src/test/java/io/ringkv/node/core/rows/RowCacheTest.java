@@ -98,6 +98,17 @@ class RowCacheTest {
     }
 
     @Test
+    void a_key_that_is_written_again_and_again_pushes_no_other_out() {
+        cache.put(key(0), row(key(0), 7, 100));
+        for (int i = 1; i <= 10_000; i++) {
+            cache.put(key(1), row(key(1), i, 100));
+        }
+
+        assertThat(sequenceOf(0)).isEqualTo(7);
+        assertThat(sequenceOf(1)).isEqualTo(10_000);
+    }
+
+    @Test
     void it_may_have_no_room_at_all() {
         RowCache none = new RowCache(0);
         none.put(key(1), row(key(1), 1, 1));

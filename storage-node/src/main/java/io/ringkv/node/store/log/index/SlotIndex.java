@@ -5,6 +5,7 @@ import io.ringkv.node.store.log.segment.Place;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -21,6 +22,7 @@ public final class SlotIndex {
     private static final int SPLIT_FROM_ENTRIES = 16;
 
     static final int DEPTH_MAX = 24;
+    private static final int CACHE_LINE_BYTES = 64;
 
     private final PageMemory memory;
     private final HashPage page;
@@ -151,6 +153,23 @@ public final class SlotIndex {
     public HashPage page(int slot, long hash) {
         int[] directory = directories[slot];
         return directory == null ? null : go(directory, position(directory, hash));
+    }
+
+    /** Returns the number of the page for keys with this hash; below 0 if memory has no such page. */
+    public int pageNumber(int slot, long hash) {
+        int[] directory = directories[slot];
+        return directory == null ? -1 : directory[position(directory, hash)];
+    }
+
+    /** Reads the head of a page, and the place where the smallest ones have their first entries. The result means nothing. */
+    public int touch(int number) {
+        if (number < 0) {
+            return 0;
+        }
+        ByteBuffer slab = memory.slab(number);
+        int start = PageMemory.offset(number);
+        int last = start + PageMemory.PAGE_BYTES_MIN - 1;
+        return slab.get(start) + slab.get(last) + slab.get(last - CACHE_LINE_BYTES);
     }
 
     /** Names the file of the pages that are restored. */

@@ -1,0 +1,52 @@
+package io.ringkv.node.store.log;
+
+import io.ringkv.node.store.log.index.KeyRef;
+import io.ringkv.node.store.log.index.SlotIndex;
+import io.ringkv.node.store.log.segment.Records;
+
+/**
+ * Brings what the next records will change into the processor's cache. Applied one by one, each record waits for the memory two or
+ * three times. In these short loops no read depends on the one before, so the processor waits for many at once.
+ */
+final class Prefetch {
+    private static final int RECORDS = 32;
+
+    private final SlotIndex index;
+    private final SlotRows slotRows;
+    private final KeyRef key;
+    private final int[] slots = new int[RECORDS];
+    private final long[] hashes = new long[RECORDS];
+    private final int[] pages = new int[RECORDS];
+
+    /** The compiler would drop reads whose results go nowhere. */
+    @SuppressWarnings("UnusedVariable")
+    private int sum;
+
+    Prefetch(SlotIndex index, SlotRows slotRows, long seed) {
+        this.index = index;
+        this.slotRows = slotRows;
+        this.key = new KeyRef(seed);
+    }
+
+    /** Prepares some of these records. Returns where the others begin. */
+    int from(byte[] text, int first, int end) {
+        int keys = 0;
+        int record = first;
+        for (int i = 0; i < RECORDS && record < end; i++) {
+            if (Records.space(text, record) == SlotRows.SPACE) {
+                sum += slotRows.touch(Records.slot(text, record));
+            } else {
+                slots[keys] = key.set(text, record).slot;
+                hashes[keys++] = key.hash;
+            }
+            record += Records.size(text, record);
+        }
+        for (int i = 0; i < keys; i++) {
+            pages[i] = index.pageNumber(slots[i], hashes[i]);
+        }
+        for (int i = 0; i < keys; i++) {
+            sum += index.touch(pages[i]);
+        }
+        return record;
+    }
+}

@@ -1,0 +1,84 @@
+package io.ringkv.node.core.serving;
+
+import static io.ringkv.node.core.Messages.get;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.core.ScriptedNode;
+import io.ringkv.node.core.ScriptedPrimary;
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+/** Whom a primary asks to confirm its reads. */
+class RoundsTest {
+    private final ScriptedNode node = ScriptedPrimary.create().node;
+
+    /** Lets both replicas answer a heartbeat, the second one later. */
+    private void answerInOrder(String quick, String slow) {
+        int before = questions(slow);
+        while (questions(slow) == before) {
+            node.seconds(0.01);
+        }
+        node.confirms(quick);
+        node.seconds(0.02);
+        node.confirms(slow);
+    }
+
+    private int questions(String peer) {
+        return node.sentTo(peer, Verb.CONFIRM).size();
+    }
+
+    private List<String> askedBy(Runnable event) {
+        int n2 = questions("n2");
+        int n3 = questions("n3");
+        event.run();
+        return List.of("n2", "n3").stream()
+                .filter(peer -> questions(peer) > (peer.equals("n2") ? n2 : n3))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n2,n3", "n3,n2"})
+    void a_read_asks_the_quicker_replica_alone(String quick, String slow) {
+        answerInOrder(quick, slow);
+
+        assertThat(askedBy(() -> node.client(get()))).containsExactly(quick);
+        node.confirms(slow);
+        assertThat(node.clientAnswers())
+                .as("after an answer to an earlier round")
+                .isEmpty();
+        node.confirms(quick);
+        assertThat(node.clientAnswers()).hasSize(1);
+    }
+
+    @Test
+    void a_replica_that_stands_still_holds_up_one_read_until_the_next_tick() {
+        answerInOrder("n2", "n3");
+        node.client(get());
+
+        assertThat(askedBy(() -> node.seconds(0.05))).contains("n3");
+        node.confirms("n3");
+
+        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(askedBy(() -> node.client(get()))).containsExactly("n3");
+    }
+
+    @Test
+    void the_slower_replica_gets_its_heartbeats_while_reads_go_on() {
+        answerInOrder("n2", "n3");
+        int before = questions("n3");
+
+        for (int i = 0; i < 12; i++) {
+            node.seconds(0.1);
+            node.client(get());
+            node.confirms("n2");
+        }
+
+        assertThat(questions("n3") - before).isBetween(2, 4);
+    }
+}
