@@ -55,9 +55,12 @@ load() {
     java -XX:+UseSerialGC -Dconnections=48 -cp "distribution/target/lib/*:benchmarks/target/classes" \
         io.ringkv.benchmarks.LoadCommand "$kind" "$2" "127.0.0.1:${port[$1]}" "$3" "$4" "${pids[$1]}"
 }
-for servers in confirm lease redis cluster; do
+for servers in redis cluster; do load "$servers" put-batch 16 6 >/dev/null; done
+# Java compiles while it works, and on two busy cores that takes a while.
+for servers in confirm lease confirm; do
     load "$servers" put-batch 16 8 >/dev/null
-    load "$servers" put 1 6 >/dev/null
+    load "$servers" put 1 3 >/dev/null
+    load "$servers" get 16 3 >/dev/null
     load "$servers" get 1 6 >/dev/null
 done
 
