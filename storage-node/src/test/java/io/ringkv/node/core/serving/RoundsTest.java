@@ -61,7 +61,7 @@ class RoundsTest {
         answerInOrder("n2", "n3");
         node.client(get());
 
-        assertThat(askedBy(() -> node.seconds(0.05))).contains("n3");
+        assertThat(askedBy(() -> node.seconds(0.01))).contains("n3");
         node.confirms("n3");
 
         assertThat(node.clientAnswers()).hasSize(1);
