@@ -237,7 +237,7 @@ public final class DataRequests implements Counted {
         longOnes.giveUp().forEach(redirects::refuseAtTheEnd);
     }
 
-    /** Lets the writes of clients wait that arrive from now on (rule B3). Reads go on. */
+    /** Lets the writes of clients wait that arrive from now on (rule B3). Reads go on, unless they would overtake such a write. */
     public void holdWrites() {
         writesWait = true;
     }
@@ -287,7 +287,7 @@ public final class DataRequests implements Counted {
     }
 
     private void executeOnceRecovered(long now, Operation operation, PrimaryRole role) {
-        boolean waits = writesWait && operation.isWrite();
+        boolean waits = writesWait && (operation.isWrite() || held.isBehindAnother(operation));
         if (role.serves() && !role.holding() && !waits && !writes.isTaken(role)) {
             execute(now, operation, role);
         } else {

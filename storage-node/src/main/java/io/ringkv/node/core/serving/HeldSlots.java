@@ -23,6 +23,7 @@ final class HeldSlots implements Counted {
     private static final class Queue {
         final Deque<Operation> waiting = new ArrayDeque<>();
         long since;
+        boolean keepsOne;
     }
 
     /** The queues by slot. An empty queue is kept for reuse. */
@@ -33,18 +34,26 @@ final class HeldSlots implements Counted {
 
     /** Adds an operation after all others of its slot. */
     void add(long now, Operation operation) {
-        hold(now, operation.slot()).add(operation);
+        Queue queue = hold(now, operation.slot());
+        queue.waiting.add(operation);
+        queue.keepsOne = true;
+    }
+
+    /** Whether an operation that is tried now came after one that goes on waiting. */
+    boolean isBehindAnother(Operation operation) {
+        Queue queue = queues[operation.slot()];
+        return queue != null && queue.keepsOne;
     }
 
     /** Adds operations before all waiting ones, in their order, because they arrived earlier. */
     void addFirst(long now, Deque<Operation> operations) {
         while (!operations.isEmpty()) {
             Operation last = operations.removeLast();
-            hold(now, last.slot()).addFirst(last);
+            hold(now, last.slot()).waiting.addFirst(last);
         }
     }
 
-    private Deque<Operation> hold(long now, int number) {
+    private Queue hold(long now, int number) {
         Queue queue = queues[number];
         if (queue == null) {
             queue = new Queue();
@@ -54,7 +63,7 @@ final class HeldSlots implements Counted {
             held.set(number);
             queue.since = now;
         }
-        return queue.waiting;
+        return queue;
     }
 
     boolean isHeld(int slot) {
@@ -65,6 +74,7 @@ final class HeldSlots implements Counted {
     void retry(long now, Consumer<Operation> again) {
         for (int number = held.nextSetBit(0); number >= 0; number = held.nextSetBit(number + 1)) {
             Queue queue = Objects.requireNonNull(queues[number]);
+            queue.keepsOne = false;
             for (int left = queue.waiting.size(); left > 0; left--) {
                 again.accept(queue.waiting.remove());
             }

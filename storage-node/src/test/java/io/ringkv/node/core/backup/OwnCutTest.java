@@ -77,6 +77,27 @@ class OwnCutTest {
     }
 
     @Test
+    void no_read_overtakes_a_write_that_waits() {
+        put("a", "1");
+        primary.sends(step(Cut.HOLD));
+        answers();
+        primary.sends("PUT" + KEY + "a 2");
+        primary.sends("GET" + KEY + "a");
+        primary.sends("EXISTS" + KEY + "a");
+        primary.node.seconds(0.1);
+        primary.follows();
+        assertThat(answers()).isEmpty();
+
+        primary.sends(step(Cut.FREEZE));
+        primary.follows();
+
+        assertThat(answers())
+                .filteredOn(reply -> reply.field("v") != null)
+                .extracting(reply -> reply.field("v"))
+                .containsExactly("5.2", "5.2", "5.2");
+    }
+
+    @Test
     void nobody_waits_for_the_trial_and_it_leaves_nothing() {
         primary.sends(step(Cut.TRY));
         primary.sends("PUT" + KEY + "a 1");
