@@ -118,6 +118,17 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
                 : new Reply(newTag == null ? null : Tags.check(newTag), items, line);
     }
 
+    /** Returns the bytes of all blocks, those of the items included. */
+    public long blockBytes() {
+        byte[] block = block();
+        long bytes = block == null ? 0 : block.length;
+        for (int i = 0; i < items.size(); i++) {
+            byte[] ofItem = items.get(i).block();
+            bytes += ofItem == null ? 0 : ofItem.length;
+        }
+        return bytes;
+    }
+
     public Status status() {
         if (line.hasWordsOf(VALUE)) {
             return Status.VALUE;

@@ -37,6 +37,9 @@ final class AcceptedConnection extends Connection {
 
     private static final int INTRODUCTION_SECONDS = 2;
 
+    /** Netty's longest read, behind the rest of the one before. */
+    private static final int READ_BYTES_MAX = 128 << 10;
+
     private final LocalAnswers localAnswers;
     private final AnswerClock clock;
 
@@ -158,9 +161,14 @@ final class AcceptedConnection extends Connection {
         }
     }
 
-    /** A buffer stays in memory as a whole while any part of it is unread. */
+    /**
+     * A buffer stays in memory as a whole while any part of it is unread. One read of requests that only wait for their turn does not
+     * count: in a crowd, these would leave no room for any request that arrives in two pieces.
+     */
     private long heldBytes(ByteBuf bytes) {
-        return protocol.codec().heldBytes() + (bytes.isReadable() ? bytes.capacity() : 0);
+        boolean waitsForTurn = paused && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
+        return protocol.codec().heldBytes()
+                + (bytes.isReadable() && !waitsForTurn ? bytes.capacity() : 0);
     }
 
     private void decodeAll(Actor actor, ByteBuf bytes) {
@@ -329,7 +337,7 @@ final class AcceptedConnection extends Connection {
         if (closing() || channel() == null) {
             return;
         }
-        Reply fitting = share.fitting(reply);
+        Reply fitting = share.fitting(times.open(sequence), reply);
         long before = pipeline.parkedBytes() + outBytes();
         pipeline.answer(sequence, fitting);
         times.answered(sequence, clock.now(), fitting);

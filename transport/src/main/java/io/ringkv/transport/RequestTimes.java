@@ -54,9 +54,15 @@ final class RequestTimes {
         open++;
     }
 
+    /** Returns the request while the actor has it. */
+    @Nullable
+    Request open(long sequence) {
+        return sequence >= first && sequence < next ? requests[at(sequence)] : null;
+    }
+
     /** The actor has answered the request. The time that its reply waits for earlier ones does not count. */
     void answered(long sequence, long now, Reply reply) {
-        Request request = sequence >= first && sequence < next ? requests[at(sequence)] : null;
+        Request request = open(sequence);
         if (request == null) {
             return;
         }

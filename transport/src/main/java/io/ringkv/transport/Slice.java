@@ -7,7 +7,7 @@ import io.ringkv.protocol.Verb;
 /**
  * How much of one connection is read before the others have their turn. Without a bound over all connections, hundreds of deep
  * pipelines would make one turn last for seconds: its requests would fill the heap, and other nodes would take this one for dead.
- * What is not read waits in the sockets, where it costs nothing. For the loop's own thread.
+ * What is not read waits in the sockets. For the loop's own thread.
  */
 final class Slice {
     /** Larger turns save no more messages or writes. */

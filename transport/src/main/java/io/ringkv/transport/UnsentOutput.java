@@ -3,6 +3,9 @@ package io.ringkv.transport;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +25,10 @@ final class UnsentOutput {
     private static final long BYTES_MAX = 64L << 20;
     private static final int HEAP_SHARE = 4;
     private static final long RECOUNT_NANOS = 1_000_000L;
+
+    private static final Reply LOST = Reply.error(
+            ErrorCode.TIMEOUT,
+            "clients of this process leave too many answers unread, so this one was dropped; the write may have taken effect. Read what was answered, then the key");
 
     private final long bytesMax;
     private final Set<Share> waiting = new LinkedHashSet<>();
@@ -105,9 +112,10 @@ final class UnsentOutput {
         }
 
         /**
-         * Returns the reply, or a refusal if there is no room. Only values are large, and refusing a read does no harm.
+         * Returns the reply, or an error if there is no room. Only values are large, and refusing a read does no harm. A write has
+         * happened, so its value gets twice the room, and beyond that its client must not be told to repeat it.
          */
-        Reply fitting(Reply reply) {
+        Reply fitting(@Nullable Request request, Reply reply) {
             byte[] value = reply.block();
             if (released || value == null || hasRoom(value.length)) {
                 return reply;
@@ -115,6 +123,9 @@ final class UnsentOutput {
             long now = System.nanoTime();
             if (now - recountedAt > RECOUNT_NANOS) {
                 recount(now);
+            }
+            if (request != null && request.changes()) {
+                return bytes + value.length <= 2 * bytesMax ? reply : LOST;
             }
             return hasRoom(value.length) ? reply : refusal();
         }

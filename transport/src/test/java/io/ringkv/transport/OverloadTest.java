@@ -66,6 +66,21 @@ class OverloadTest {
     }
 
     @Test
+    void requests_that_wait_for_their_turn_leave_the_room_for_incomplete_ones() throws IOException {
+        AtomicLong whileAllWait = new AtomicLong(-1);
+        actor.eachTurn(() -> {
+            if (actor.requests.get() >= CLIENTS * Crowd.SHORT_PIPELINE) {
+                whileAllWait.compareAndSet(-1, loop.unfinishedBytes());
+            }
+        });
+
+        // Lines of 16 bytes end where reads do, so that none is incomplete.
+        allGet("later-still");
+
+        assertThat(whileAllWait.get()).isZero();
+    }
+
+    @Test
     void turns_stay_short() throws IOException {
         AtomicLong before = new AtomicLong();
         AtomicLong most = new AtomicLong();

@@ -4,6 +4,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 
@@ -54,7 +55,7 @@ final class TestActor implements Actor {
     @Override
     public void request(long now, long connection, long sequence, Request request) {
         requests.incrementAndGet();
-        switch (request.verb()) {
+        switch (request.has(Option.GET) ? Verb.GET : request.verb()) {
             case GET -> get(connection, sequence, request);
             case HELLO -> {
                 if (request.has(Option.OOO)) {

@@ -11,10 +11,12 @@ import org.junit.jupiter.api.Timeout;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
@@ -102,6 +104,37 @@ class UnsentOutputTest {
         awaitClosed(1);
         read(reader, 50);
         assertThat(actor.disconnects.get()).isLessThan(DEAF);
+    }
+
+    @Test
+    void aWriteWhoseValueFindsNoRoomIsNeverCalledUnapplied() throws IOException {
+        int writes = 12;
+        for (int i = 0; i < 4; i++) {
+            send(connect(), "PUT --get later v\n".repeat(writes));
+        }
+        List<CompletableFuture<List<String>>> readers = open.stream()
+                .map(socket -> CompletableFuture.supplyAsync(
+                        () -> statusLines(socket, writes), work -> new Thread(work).start()))
+                .toList();
+
+        assertThat(readers)
+                .flatMap(CompletableFuture::join)
+                .contains(VALUE_LINE)
+                .allMatch(line -> line.equals(VALUE_LINE) || line.startsWith("ERR UNKNOWN"));
+    }
+
+    private static List<String> statusLines(Socket socket, int count) {
+        List<String> lines = new ArrayList<>();
+        try {
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            for (int i = 0; i < count; i++) {
+                lines.add(line(in));
+                in.skipNBytes(lines.get(i).equals(VALUE_LINE) ? VALUE_BYTES + 2 : 0);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return lines;
     }
 
     @Test

@@ -247,6 +247,7 @@ public final class PrimaryRole {
             listedBusy = true;
             busy.accept(this);
         }
+        answers.hold(write.success());
         pending.add(write);
     }
 
@@ -267,6 +268,7 @@ public final class PrimaryRole {
         continues = true;
         for (PendingWrite write : before.pending.removeAll()) {
             underWaySince = Math.min(underWaySince, write.operation().arrivedAt());
+            answers.release(write.success());
             add(write.inNextTerm());
         }
     }
@@ -358,6 +360,7 @@ public final class PrimaryRole {
             for (PendingWrite next = queue.poll(through);
                     next != null;
                     next = queue.poll(through)) {
+                answers.release(next.success());
                 succeed(next);
             }
         }
@@ -404,6 +407,7 @@ public final class PrimaryRole {
     }
 
     private void unknown(PendingWrite write, ErrorCode code, String text) {
+        answers.release(write.success());
         int need = write.operation().level() == Operation.Level.ALL ? tracker.voters() : majority();
         answers.answer(
                 write.operation(),

@@ -16,6 +16,7 @@ public final class Answers {
     private long epoch;
     private long open;
     private long openBytes;
+    private long heldBytes;
 
     public Answers(Network network, Traces traces) {
         this.network = network;
@@ -45,6 +46,19 @@ public final class Answers {
     /** Returns the bytes of the values in unanswered operations. */
     public long openBytes() {
         return openBytes;
+    }
+
+    /** Counts the values in the answer to a write that waits for its replicas. */
+    public void hold(Reply success) {
+        heldBytes += success.blockBytes();
+    }
+
+    public void release(Reply success) {
+        heldBytes -= success.blockBytes();
+    }
+
+    public long heldBytes() {
+        return heldBytes;
     }
 
     public void answer(Operation operation, Reply reply) {

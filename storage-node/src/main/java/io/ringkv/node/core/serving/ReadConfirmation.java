@@ -44,7 +44,7 @@ public final class ReadConfirmation {
             this.sequence = sequence;
             this.lastWrite = role.lastSequence();
             this.reply = reply;
-            this.bytes = bytesOf(reply);
+            this.bytes = reply.blockBytes();
         }
 
         /**
@@ -157,16 +157,6 @@ public final class ReadConfirmation {
     /** Returns the bytes of the values in unconfirmed answers. */
     public long heldBytes() {
         return heldBytes;
-    }
-
-    private static long bytesOf(Reply reply) {
-        byte[] block = reply.block();
-        long bytes = block == null ? 0 : block.length;
-        for (int i = 0; i < reply.items().size(); i++) {
-            byte[] ofItem = reply.items().get(i).block();
-            bytes += ofItem == null ? 0 : ofItem.length;
-        }
-        return bytes;
     }
 
     /**

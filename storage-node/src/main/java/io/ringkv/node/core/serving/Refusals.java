@@ -8,6 +8,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.StoreRoom;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -57,12 +58,24 @@ public final class Refusals {
                     "50ms");
             return true;
         }
+        if (answers.heldBytes() + reads.heldBytes() > bounds.heldValuesBytes()
+                && returnsValues(operation.request())) {
+            answers.overloaded(
+                    operation,
+                    "too many large values are being read on this node; nothing was written. Slow down and try again",
+                    "50ms");
+            return true;
+        }
         String unreachable = reads.unreachable(now, operation.level(), role);
         if (unreachable != null) {
             answers.unavailable(operation, unreachable);
             return true;
         }
         return false;
+    }
+
+    private static boolean returnsValues(Request request) {
+        return request.has(Option.GET) || Groups.isGroup(request);
     }
 
     /** Whether the request may need room, as everything does but reads and deletes. */
