@@ -43,6 +43,7 @@ done
 sleep 1
 redis-cli --cluster create "${members[@]}" --cluster-replicas 2 --cluster-yes >/dev/null
 until redis-cli -p "$cluster_port" cluster info | grep -q cluster_state:ok; do sleep 0.2; done
+until [ "$(redis-cli -p "$redis_port" info replication | grep -c state=online)" = 2 ]; do sleep 0.2; done
 port[redis]=$redis_port pids[redis]=$(IFS=,; echo "${redis_pids[*]}")
 port[cluster]=$cluster_port pids[cluster]=$(IFS=,; echo "${cluster_pids[*]}")
 
@@ -55,14 +56,14 @@ load() {
     java -XX:+UseSerialGC -Dconnections=48 -cp "distribution/target/lib/*:benchmarks/target/classes" \
         io.ringkv.benchmarks.LoadCommand "$kind" "$2" "127.0.0.1:${port[$1]}" "$3" "$4" "${pids[$1]}"
 }
-for servers in redis cluster; do load "$servers" put-batch 16 6 >/dev/null; done
 # Java compiles while it works, and on two busy cores that takes a while.
-for servers in confirm lease confirm; do
+for servers in confirm lease; do
     load "$servers" put-batch 16 8 >/dev/null
     load "$servers" put 1 3 >/dev/null
     load "$servers" get 16 3 >/dev/null
     load "$servers" get 1 6 >/dev/null
 done
+for servers in redis cluster; do load "$servers" put-batch 16 6 >/dev/null; done
 
 median() { sort -n | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'; }
 field() { sed "s|.*$2=\([0-9.]*\).*|\1|" "$work/$1.runs" | median; }

@@ -118,9 +118,10 @@ class KvBackupTest extends InProcessKv {
         assertThat(run("backup", "list", dir.toString(), "--output=jsonl")).isZero();
         assertThat(out().lines())
                 .hasSize(2)
-                .anyMatch(line -> line.contains("\"keys\":3") && line.endsWith("\"complete\":true}"))
                 .anyMatch(
-                        line -> line.contains("old.partial") && line.endsWith("\"complete\":false}"));
+                        line -> line.contains("\"keys\":3") && line.endsWith("\"complete\":true}"))
+                .anyMatch(line ->
+                        line.contains("old.partial") && line.endsWith("\"complete\":false}"));
     }
 
     @Test
