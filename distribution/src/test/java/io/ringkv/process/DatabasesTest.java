@@ -8,6 +8,8 @@ import io.ringkv.client.RingKvClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,6 +100,37 @@ class DatabasesTest extends AtOneNode {
             assertThat(client.database(8).get("other").join()).isPresent();
             assertThat(redis.ask("FLUSHALL")).isEqualTo("+OK\r\n");
             assertThat(seven.count().join()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4})
+    void commandsAboutAllKeysKeepTheirPlaceInAPipeline(int number) throws IOException {
+        String slow = "for i=1,2000000 do end return redis.call('incr',KEYS[1])";
+        String[][] script = {
+            {"+OK", "SET", "early", "1"},
+            {"+OK", "FLUSHALL"},
+            {"$-1", "GET", "early"},
+            {":0", "DBSIZE"},
+            {"*0", "KEYS", "*"},
+            {":1", "EVAL", slow, "1", "p"},
+            {"*1\r\n$1\r\np", "KEYS", "*"},
+            {":2", "EVAL", slow, "1", "p"},
+            {"+OK", "FLUSHDB"},
+            {"+OK", "SET", "late", "1"},
+            {":1", "DBSIZE"},
+            {"*2\r\n$-1\r\n$1\r\n1", "MGET", "p", "late"},
+            {"+OK", "FLUSHDB"},
+        };
+        StringBuilder commands = new StringBuilder();
+        StringBuilder answers = new StringBuilder();
+        for (String[] step : script) {
+            answers.append(step[0]).append("\r\n");
+            commands.append(RespWire.command(List.of(step).subList(1, step.length)));
+        }
+        try (RespWire wire = database(node, number)) {
+            assertThat(wire.send(commands.toString()).finishSending().rest())
+                    .isEqualTo(answers.toString());
         }
     }
 

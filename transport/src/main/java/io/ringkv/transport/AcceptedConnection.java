@@ -50,6 +50,7 @@ final class AcceptedConnection extends Connection {
     private final Limits nodeLimits;
     private final SpokenProtocol protocol;
     private final Pipeline pipeline;
+    private final Barrier barrier = new Barrier();
     private final Login login;
     private final SecretRequests secretRequests;
     private final RequestTimes times;
@@ -168,6 +169,7 @@ final class AcceptedConnection extends Connection {
     private long heldBytes(ByteBuf bytes) {
         boolean waitsForTurn = paused && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
         return protocol.codec().heldBytes()
+                + barrier.heldBytes()
                 + (bytes.isReadable() && !waitsForTurn ? bytes.capacity() : 0);
     }
 
@@ -175,7 +177,7 @@ final class AcceptedConnection extends Connection {
         Slice slice = turns().slice();
         slice.begin();
         while (!ending && !closing() && !mustPause()) {
-            Inbound found = protocol.next(bytes);
+            Inbound found = barrier.holdsOne() ? barrier.release() : protocol.next(bytes);
             if (found == null) {
                 return;
             }
@@ -184,7 +186,7 @@ final class AcceptedConnection extends Connection {
             if (slice.isOver(promoted)) {
                 yieldLoop();
             }
-            if (found instanceof Request request) {
+            if (found instanceof Request request && barrier.lets(request, pipeline.keepsOrder())) {
                 serve(now, actor, request);
             } else if (found instanceof Refusal refusal) {
                 refuse(refusal);
@@ -201,7 +203,9 @@ final class AcceptedConnection extends Connection {
      * Connections between nodes have limits of their own, and requests forwarded on them must not hold up the stream.
      */
     private boolean mustPause() {
-        if (holds > 0 || protocol.codec().waitsForReplies()) {
+        boolean waits =
+                barrier.holdsOne() ? !pipeline.isEmpty() : protocol.codec().waitsForReplies();
+        if (holds > 0 || waits) {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();

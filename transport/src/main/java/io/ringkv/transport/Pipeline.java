@@ -76,6 +76,11 @@ final class Pipeline {
         return order.open() == 0;
     }
 
+    /** Whether requests are open that the client expects to come before its next one. */
+    boolean keepsOrder() {
+        return !isEmpty() && !order.allowsOvertaking();
+    }
+
     /**
      * A pipeline whose replies overtake keeps its length in a crowd, because a few requests for a slot without a majority must not
      * hold up those for other slots.

@@ -1,0 +1,40 @@
+package io.ringkv.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class BarrierTest {
+    private static final Request PUT = Request.of(Verb.PUT, new byte[1], new byte[7]);
+
+    private final Barrier barrier = new Barrier();
+
+    @ParameterizedTest
+    @EnumSource(names = {"SCAN", "COUNT", "DELETE_ALL"})
+    void a_request_about_all_keys_neither_passes_a_write_nor_is_passed(Verb verb) {
+        Request all = Request.of(verb);
+        assertThat(barrier.lets(PUT, false)).isTrue();
+        assertThat(barrier.lets(PUT, true)).isTrue();
+
+        assertThat(barrier.lets(all, true)).isFalse();
+        assertThat(barrier.release()).isSameAs(all);
+        assertThat(barrier.lets(all, false)).isTrue();
+
+        assertThat(barrier.lets(PUT, true)).isFalse();
+        assertThat(barrier.heldBytes()).isEqualTo(7);
+        assertThat(barrier.release()).isSameAs(PUT);
+        assertThat(barrier.holdsOne()).isFalse();
+    }
+
+    @Test
+    void the_deletes_of_all_databases_begin_together_and_a_count_waits_for_them() {
+        assertThat(barrier.lets(Request.of(Verb.DELETE_ALL), false)).isTrue();
+        assertThat(barrier.lets(Request.of(Verb.DELETE_ALL), true)).isTrue();
+        assertThat(barrier.lets(Request.of(Verb.COUNT), true)).isFalse();
+    }
+}
