@@ -28,9 +28,17 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
         return new KeyRange(prefix, to);
     }
 
-    /** Returns the part of the range that lies behind a key, or before it if the keys are read backwards. */
+    /**
+     * Returns the part of the range that lies behind a key, or before it if the keys are read backwards. The key may be any that a
+     * client names, and never widens the range, which the client's rights were judged by.
+     */
     public KeyRange beyond(byte[] key, boolean backwards) {
-        return backwards ? new KeyRange(from, key) : new KeyRange(after(key), to);
+        if (backwards) {
+            return to == null || Arrays.compareUnsigned(key, to) < 0
+                    ? new KeyRange(from, key)
+                    : this;
+        }
+        return Arrays.compareUnsigned(from, key) <= 0 ? new KeyRange(after(key), to) : this;
     }
 
     private static byte[] after(byte[] key) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 class KeyRangeTest {
     private static byte[] bytes(String text) {
@@ -31,6 +32,22 @@ class KeyRangeTest {
         assertThat(has(range, "b")).isFalse();
         assertThat(has(KeyRange.ofPrefix(bytes("\u00ff")), "\u00ff\u00ff")).isTrue();
         assertThat(has(KeyRange.ofPrefix(bytes("\u00ff")), "a")).isFalse();
+    }
+
+    @Test
+    void no_cursor_widens_a_range() {
+        KeyRange range = KeyRange.ofPrefix(bytes("b:"));
+        List<String> keys = List.of("", "a", "b", "b9", "b:", "b:1", "b:2", "b;", "b;0", "c", "z");
+        for (String cursor : keys) {
+            for (String key : keys) {
+                assertThat(has(range.beyond(bytes(cursor), false), key))
+                        .as("%s after %s", key, cursor)
+                        .isEqualTo(key.startsWith("b:") && key.compareTo(cursor) > 0);
+                assertThat(has(range.beyond(bytes(cursor), true), key))
+                        .as("%s before %s", key, cursor)
+                        .isEqualTo(key.startsWith("b:") && key.compareTo(cursor) < 0);
+            }
+        }
     }
 
     @Test
