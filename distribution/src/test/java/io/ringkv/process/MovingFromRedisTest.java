@@ -135,6 +135,9 @@ class MovingFromRedisTest extends AtOneNode {
             assertThat(copied.exitCode()).as("%s", copied).isZero();
             assertThat(copied.err()).contains("copying " + from + " into database 3", "5 too;");
             there.del("name");
+            String otherName = "localhost:" + redis.port() + "/2";
+            assertThat(intoDatabase(3, otherName, "--final", "--among-others").err())
+                    .contains("no keys are known to have been copied from " + otherName);
             Tool.Result last = intoDatabase(3, from, "--final", "--output=json");
             assertThat(last.exitCode()).as("%s", last).isZero();
             assertThat(last.out()).contains("\"result\":\"equal\"", "\"deleted\":1");

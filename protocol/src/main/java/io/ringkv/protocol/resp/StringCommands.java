@@ -111,11 +111,27 @@ final class StringCommands {
             call.ask(about(Verb.PERSIST, call.bytes(1)).option(Option.GET), Answers.VALUE);
         } else if (expiry.isGiven()) {
             Request.Builder expire = about(Verb.EXPIRE, call.bytes(1)).option(Option.GET);
-            expiry.addTo(expire);
+            try {
+                expiry.addTo(expire);
+            } catch (RespException wrongTime) {
+                refuseIfPresent(call, wrongTime);
+                return;
+            }
             call.ask(expire, Answers.VALUE);
         } else {
             get(call);
         }
+    }
+
+    /** Redis looks for the key of a GETEX before it reads the time. */
+    private static void refuseIfPresent(Call call, RespException refusal) throws RespException {
+        call.ask(about(Verb.EXISTS, call.bytes(1)), Answers.one((reply, to) -> {
+            if (reply.isOk()) {
+                to.error(refusal.words());
+            } else {
+                Answers.value(null, to);
+            }
+        }));
     }
 
     static void mget(Call call) throws RespException {

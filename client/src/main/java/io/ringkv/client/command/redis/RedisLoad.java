@@ -73,6 +73,7 @@ final class RedisLoad {
             tellDatabases();
             survey();
             if (chosen.last()) {
+                tellIfNoList();
                 return finish();
             }
             Pass pass = copyWhileOthersWrite();
@@ -101,6 +102,15 @@ final class RedisLoad {
         if (!others.isEmpty() && !chosen.last()) {
             options.say("this Redis has keys in database " + String.join(", ", others)
                     + " too; copy each by itself, with --from-redis=HOST:PORT/N and --database=N");
+        }
+    }
+
+    /** The list is found by the address, and among other keys nothing else tells which ones were copied. */
+    private void tellIfNoList() {
+        if (chosen.amongOthers() && !copied.any() && !target.isEmpty()) {
+            options.say("no keys are known to have been copied from " + redis
+                    + ", so none will be deleted; after an earlier load, write its address as you did"
+                    + " then, as the same user on the same machine");
         }
     }
 

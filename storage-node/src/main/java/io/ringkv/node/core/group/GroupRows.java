@@ -281,7 +281,11 @@ public final class GroupRows {
         }
         if (source != null) {
             Entry from = entry(request.key());
-            if (renames && from != entry) {
+            if (renames && from == entry) {
+                // Nothing changes, so those who watch the key must not be told of a change.
+                return Reply.ok().with("v", source.version());
+            }
+            if (renames) {
                 delete(from);
             }
             write(entry, source.value(), source.expiryMs());
