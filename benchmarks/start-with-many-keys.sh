@@ -19,7 +19,8 @@ trap finish EXIT
 server=127.0.0.1:$((port + 1))
 
 start_node() {
-    bin/kv node --id n1 --port $((port + 1)) --data-dir "$work/n1" --coordinator "127.0.0.1:$port" >>"$work/n1.log" 2>&1 &
+    KV_JAVA_OPTS="-Xmx$((256 + 3 * millions))m -XX:MaxDirectMemorySize=$((512 + 150 * millions))m" \
+        bin/kv node --id n1 --port $((port + 1)) --data-dir "$work/n1" --coordinator "127.0.0.1:$port" >>"$work/n1.log" 2>&1 &
     node=$!
 }
 # Answers once the node serves the key. A shell without a JVM measures finer than kv.

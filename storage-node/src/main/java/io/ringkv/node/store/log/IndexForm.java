@@ -23,6 +23,7 @@ import java.util.zip.CRC32C;
 final class IndexForm {
     static final String FILE = "index";
     static final String NEW = "index.new";
+    static final String NEW_TABLE = "index-table.new";
     static final int HEAD = 32;
     static final int PART_HEAD = 8;
     static final int SLOT = 4;

@@ -1,45 +1,92 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.LittleEndian;
+import io.ringkv.node.store.log.segment.LogFile;
+import io.ringkv.node.store.log.segment.LogFiles;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
  * The table of all pages, which a start reads instead of them. It lies behind the other parts of the saved index, in parts of
  * its own. The last one has only {@code where the rows of slots begin 8 | pages 8}.
+ *
+ * <p>The table grows while the pages are written, by a megabyte for each million keys. Its full parts wait in a file of their own,
+ * because the heap has no such room.
  */
 final class IndexTable {
     static final int LAST_PART = 16;
+
     private static final int PART_BYTES = 256 << 10;
 
-    private final List<byte[]> whole = new ArrayList<>();
-    private byte[] part = new byte[PART_BYTES];
+    /** Takes a part, whose first bytes are room for its head. The array is used again afterwards. */
+    @FunctionalInterface
+    interface Taker {
+        void part(byte[] part, int length) throws IOException;
+    }
+
+    private final LogFiles files;
+    private final List<Integer> waiting = new ArrayList<>();
+    private final byte[] part = new byte[PART_BYTES];
+    private @Nullable LogFile file;
+    private long fileEnd;
     private int end = IndexForm.PART_HEAD;
     private long pages;
 
-    void add(SavedPage page) {
+    IndexTable(LogFiles files) {
+        this.files = files;
+    }
+
+    void add(SavedPage page) throws IOException {
         if (end + page.length() > part.length) {
-            endPart();
+            LogFile to = file == null ? files.create(IndexForm.NEW_TABLE) : file;
+            file = to;
+            to.write(ByteBuffer.wrap(part, 0, end), fileEnd);
+            waiting.add(end);
+            fileEnd += end;
+            end = IndexForm.PART_HEAD;
         }
         page.encode(part, end);
         end += page.length();
         pages++;
     }
 
-    private void endPart() {
-        whole.add(Arrays.copyOf(part, end));
-        end = IndexForm.PART_HEAD;
+    /** Passes all parts on. */
+    void finish(long rowsAt, Taker taker) throws IOException {
+        if (file != null) {
+            byte[] earlier = new byte[PART_BYTES];
+            long at = 0;
+            for (int length : waiting) {
+                ByteBuffer read = ByteBuffer.wrap(earlier, 0, length);
+                file.read(read, at);
+                if (read.hasRemaining()) {
+                    throw new IOException(IndexForm.NEW_TABLE + " has lost its end");
+                }
+                taker.part(earlier, length);
+                at += length;
+            }
+        }
+        taker.part(part, end);
+        LittleEndian.putLong(part, IndexForm.PART_HEAD, rowsAt);
+        LittleEndian.putLong(part, IndexForm.PART_HEAD + 8, pages);
+        taker.part(part, IndexForm.PART_HEAD + LAST_PART);
     }
 
-    /** Returns all parts, each with room for its head. */
-    List<byte[]> parts(long rowsAt) {
-        endPart();
-        LittleEndian.putLong(part, end, rowsAt);
-        LittleEndian.putLong(part, end + 8, pages);
-        end += LAST_PART;
-        endPart();
-        return whole;
+    /** Makes the table empty, and removes its file. */
+    void clear() throws IOException {
+        waiting.clear();
+        fileEnd = 0;
+        end = IndexForm.PART_HEAD;
+        pages = 0;
+        LogFile open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+            files.delete(IndexForm.NEW_TABLE);
+        }
     }
 }

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 
 /** Writes the file of the saved index. Only the store's helper uses it. */
@@ -16,9 +18,11 @@ final class IndexWriter {
 
     private final LogFiles files;
     private final long storeId;
+    private final IndexTable table;
+    /** The pages of the present part. */
+    private final List<SavedPage> pages = new ArrayList<>();
 
     private @Nullable LogFile file;
-    private IndexTable table = new IndexTable();
     private IndexParts described = new IndexParts(new Described());
     private long rowsAt;
     private long end;
@@ -27,12 +31,12 @@ final class IndexWriter {
     IndexWriter(LogFiles files, long storeId) {
         this.files = files;
         this.storeId = storeId;
+        this.table = new IndexTable(files);
     }
 
     void begin() throws IOException {
         close();
         file = files.create(IndexForm.NEW);
-        table = new IndexTable();
         described = new IndexParts(new Described());
         rowsAt = 0;
         end = IndexForm.HEAD;
@@ -43,7 +47,7 @@ final class IndexWriter {
     private final class Described implements IndexParts.Visitor {
         @Override
         public void page(SavedPage page) {
-            table.add(page);
+            pages.add(page);
         }
 
         @Override
@@ -54,7 +58,11 @@ final class IndexWriter {
 
     /** Writes a part with pages or rows, but not with both. */
     void write(byte[] part, int length) throws IOException {
+        pages.clear();
         described.read(part, IndexForm.PART_HEAD, length, end + IndexForm.PART_HEAD);
+        for (SavedPage page : pages) {
+            table.add(page);
+        }
         writePart(part, length);
         if (end - forced > FORCED_EVERY_BYTES) {
             file().force();
@@ -72,9 +80,7 @@ final class IndexWriter {
     void finish(byte[] list) throws IOException {
         long listAt = end;
         writePart(list, list.length);
-        for (byte[] part : table.parts(rowsAt == 0 ? listAt : rowsAt)) {
-            writePart(part, part.length);
-        }
+        table.finish(rowsAt == 0 ? listAt : rowsAt, this::writePart);
         file().write(ByteBuffer.wrap(IndexForm.head(storeId, listAt)), 0);
         file().force();
         close();
@@ -94,6 +100,7 @@ final class IndexWriter {
         if (open != null) {
             open.close();
         }
+        table.clear();
     }
 
     private LogFile file() {

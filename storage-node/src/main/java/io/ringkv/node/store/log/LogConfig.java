@@ -23,12 +23,15 @@ public record LogConfig(
     /** Several nodes may share a machine, and the system's cache of files needs memory as well. */
     private static final int MACHINE_PART = 4;
 
+    /** The heap has an entry for each page of the index. With a larger index, collecting garbage takes most of the time. */
+    static final int INDEX_BYTES_PER_HEAP_BYTE = 24;
+
     /** What connections and other users of memory outside of the heap may need. */
     private static final long OTHER_MEMORY_BYTES = 128L << 20;
 
     /**
      * Returns sizes for this process and its machine. If the JVM has a limit for memory outside of the heap, the index may
-     * take all but 128 MB of it, or half. A limit above the machine's memory is none.
+     * take all but 128 MB of it, or half. A limit above the machine's memory is none. The size of the heap limits the index too.
      */
     public static LogConfig ofThisProcess() {
         long limit = directMemoryBytes();
@@ -37,7 +40,11 @@ public record LogConfig(
         long index = limit > machine
                 ? machine / MACHINE_PART
                 : Math.max(limit / 2, limit - OTHER_MEMORY_BYTES);
-        return new LogConfig(16L << 20, 256L << 20, SEGMENTS_MIN, index);
+        return new LogConfig(
+                16L << 20,
+                256L << 20,
+                SEGMENTS_MIN,
+                Math.min(index, INDEX_BYTES_PER_HEAP_BYTE * Runtime.getRuntime().maxMemory()));
     }
 
     /** The JVM takes the size of the heap unless it was told another one, and then reports 0. */

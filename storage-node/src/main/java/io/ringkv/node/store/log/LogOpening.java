@@ -89,7 +89,8 @@ final class LogOpening {
                 StoreException.Kind.FULL,
                 "the keys of this store need more than the " + (config.indexBytesMax() >> 20)
                         + " MB of memory for their places; give more with KV_JAVA_OPTS=-XX:MaxDirectMemorySize=,"
-                        + " or delete keys");
+                        + " and a " + LogConfig.INDEX_BYTES_PER_HEAP_BYTE
+                        + "th of that with -Xmx; or delete keys");
     }
 
     long firstBatch() {

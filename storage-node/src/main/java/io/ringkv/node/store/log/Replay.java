@@ -166,6 +166,7 @@ final class Replay {
             files.delete(name);
         }
         files.delete(IndexForm.NEW);
+        files.delete(IndexForm.NEW_TABLE);
         files.sync();
     }
 

@@ -24,10 +24,14 @@ final class SlotOrders {
     /** Ordering this many keys takes a few milliseconds. */
     private static final int BUILT_LATER_MAX = 10_000;
 
+    /** So many slots of middle size get an order. A store with more has few keys in each slot, but very many in all. */
+    static final int MIDDLE_ORDERS_MAX = 256;
+
     private final PageMemory memory;
     private final SlotIndex index;
     private final OrderedKeys[][] orders = new OrderedKeys[Slots.ALL][];
     private final List<Watcher> cursors = new ArrayList<>();
+    private int built;
     private boolean hasStarted;
 
     /** A cursor that must not see later writes, and so notes what they change. */
@@ -44,7 +48,7 @@ final class SlotOrders {
     /** Returns null for a small slot. */
     @Nullable
     OrderedKeys of(int space, int slot) {
-        buildIfLarge(slot, SORTED_MAX);
+        buildIfLarge(slot, sortedMax());
         OrderedKeys[] spaces = orders[slot];
         return spaces == null ? null : spaces[space];
     }
@@ -55,6 +59,11 @@ final class SlotOrders {
         for (int slot = 0; slot < Slots.ALL; slot++) {
             buildIfLarge(slot, BUILT_LATER_MAX);
         }
+    }
+
+    /** An order for every slot would be one more copy of all keys, and fill the heap with the leaves' entries. */
+    private int sortedMax() {
+        return built < MIDDLE_ORDERS_MAX ? SORTED_MAX : BUILT_LATER_MAX;
     }
 
     private void buildIfLarge(int slot, int entriesMax) {
@@ -78,7 +87,7 @@ final class SlotOrders {
         }
         OrderedKeys[] spaces = orders[key.slot];
         if (spaces == null) {
-            buildIfLarge(key.slot, SORTED_MAX);
+            buildIfLarge(key.slot, sortedMax());
         } else if (hasRow) {
             spaces[key.space].add(key.slot, key.bytes, key.from, key.length);
         } else {
@@ -93,6 +102,7 @@ final class SlotOrders {
             spaces[space] = new OrderedKeys(memory);
         }
         orders[slot] = spaces;
+        built++;
         index.forEach(slot, (page, i) -> {
             if (page.place(i) != Place.NONE) {
                 byte[] key = page.key(i);
@@ -108,6 +118,7 @@ final class SlotOrders {
                 order.free();
             }
             orders[slot] = null;
+            built--;
         }
     }
 

@@ -10,6 +10,7 @@ import static io.ringkv.node.store.Rows.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.Rows;
 import io.ringkv.node.store.log.segment.DiskFiles;
@@ -74,6 +75,30 @@ class SavedIndexTest {
         for (int start = 0; start < 2; start++) {
             try (LogStore store = open()) {
                 assertWhole(store);
+            }
+        }
+    }
+
+    @Test
+    void a_long_table_waits_in_a_file_that_is_gone_afterwards() throws IOException {
+        Path table = temp.resolve(IndexForm.NEW_TABLE);
+        try (LogStore store = open()) {
+            for (int slot = SLOTS; slot < Slots.ALL; slot++) {
+                Rows.put(store, slot, "one", "of " + slot);
+            }
+            for (boolean isThere : List.of(true, false)) {
+                for (int i = 0; Files.exists(table) != isThere; i++) {
+                    assertThat(i).isLessThan(100_000);
+                    Rows.put(store, SLOTS, "other", "x".repeat(1_000));
+                }
+            }
+        }
+        Path unused = Files.writeString(table, "left by a crash");
+        try (LogStore store = open()) {
+            assertThat(table).doesNotExist();
+            assertWhole(store);
+            for (int slot = SLOTS + 1; slot < Slots.ALL; slot++) {
+                assertThat(scan(store, slot)).containsExactly("one=of " + slot);
             }
         }
     }
