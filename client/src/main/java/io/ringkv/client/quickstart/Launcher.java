@@ -20,17 +20,6 @@ import java.util.stream.Collectors;
 final class Launcher {
     private static final String COORDINATOR_MAIN =
             "io.ringkv.coordinator.server.CoordinatorCommand";
-    /** The memory is small and bounded. A coordinator is never busy, so a fast start matters more than its speed. */
-    private static final List<String> JVM_OPTIONS = List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "-Xmx256m",
-            "-XX:MaxDirectMemorySize=1t",
-            "-XX:+UseSerialGC",
-            "-XX:+ExitOnOutOfMemoryError");
-
-    /** From this version on, Java warns about Netty's use of Unsafe, which does not help a reader of the log. */
-    private static final int UNSAFE_WARNS_SINCE = 24;
-
     private static final String SERVER_MAIN = "io.ringkv.server.BothRolesCommand";
     private static final String NODE_MAIN = "io.ringkv.node.server.NodeCommand";
 
@@ -153,13 +142,7 @@ final class Launcher {
         Path home = Files.createDirectories(dir.resolve(name)).toAbsolutePath();
         List<String> command = new ArrayList<>(detached());
         command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-        command.addAll(JVM_OPTIONS);
-        if (Runtime.version().feature() >= UNSAFE_WARNS_SINCE) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
-        if (main.equals(COORDINATOR_MAIN)) {
-            command.add("-XX:TieredStopAtLevel=1");
-        }
+        command.addAll(JvmOptions.ofThisMachine().of(main.equals(COORDINATOR_MAIN)));
         command.addAll(List.of("-cp", absolute(System.getProperty("java.class.path", ""))));
         command.addAll(List.of(main, "--port", Integer.toString(port)));
         command.addAll(List.of("--data-dir", home.resolve(DATA).toString()));
