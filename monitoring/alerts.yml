@@ -102,10 +102,35 @@ groups:
         annotations:
           summary: "{{ $value }} logins a second fail on {{ $labels.instance }}. A client has an old password, or somebody guesses."
       - alert: RingkvCertificateExpires
-        expr: ringkv_certificate_expiry_seconds - time() < 14 * 86400
+        expr: ringkv_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left. Renew its file; the server reads that by itself."
+      # Only the node that was told knows of a backup, and only until it ends. A cluster without backups never fires this.
+      - alert: RingkvBackupOld
+        expr: time() - max(max_over_time(ringkv_backup_last_success_timestamp_seconds[14d])) > 26 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup is {{ $value | humanizeDuration }} old. Run kv backup create, and read what it says."
+      - alert: RingkvStoreStalls
+        expr: rate(ringkv_store_stall_seconds_total[5m]) > 0.05
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} waits for its store {{ $value | humanizePercentage }} of the time. Its disk is too slow for these writes."
+      - alert: RingkvReplicasLag
+        expr: ringkv_unacknowledged_bytes > 32 * 1024 * 1024
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The replicas of {{ $labels.instance }} are {{ $value | humanize1024 }}B behind. Look at their disks and their network."
+      # Put your own target in the place of 0.25 s.
+      - alert: RingkvSlowRequests
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(ringkv_request_duration_seconds_bucket[5m]))) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "One request in a hundred takes {{ $value | humanizeDuration }} on {{ $labels.instance }}. kv slowlog shows which."
       - alert: RingkvDiskLied
         expr: increase(ringkv_repaired_slots_total[1h]) > 0
         labels: {severity: warning}

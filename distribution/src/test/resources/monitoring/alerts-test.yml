@@ -217,13 +217,69 @@ tests:
     input_series:
       - series: 'ringkv_coordinator_has_leader{instance="c"}'
         values: '1x130'
-      - series: 'ringkv_certificate_expiry_seconds{instance="a"}'
+      - series: 'ringkv_certificate_expiry_timestamp_seconds{instance="a"}'
         values: '1200000x130'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 2h
         exp_samples:
           - labels: '{alertname="RingkvCertificateExpires"}'
+            value: 1
+  - name: RingkvBackupOld
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_backup_last_success_timestamp_seconds{instance="a"}'
+        values: '-90000x10'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvBackupOld"}'
+            value: 1
+  - name: RingkvStoreStalls
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_store_stall_seconds_total{instance="a"}'
+        values: '0+6x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvStoreStalls"}'
+            value: 1
+  - name: RingkvReplicasLag
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_unacknowledged_bytes{instance="a"}'
+        values: '40000000x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvReplicasLag"}'
+            value: 1
+  - name: RingkvSlowRequests
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_request_duration_seconds_bucket{instance="a",le="0.25"}'
+        values: '0+90x130'
+      - series: 'ringkv_request_duration_seconds_bucket{instance="a",le="1"}'
+        values: '0+100x130'
+      - series: 'ringkv_request_duration_seconds_bucket{instance="a",le="+Inf"}'
+        values: '0+100x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvSlowRequests"}'
             value: 1
   - name: RingkvDiskLied
     interval: 1m
@@ -288,7 +344,7 @@ tests:
         values: '1x130'
       - series: 'ringkv_copied_bytes_total{instance="a"}'
         values: '7x130'
-      - series: 'ringkv_certificate_expiry_seconds{instance="a"}'
+      - series: 'ringkv_certificate_expiry_timestamp_seconds{instance="a"}'
         values: '1300000x130'
       - series: 'up{job="ringkv",instance="b"}'
         values: '1x130'

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.WriteOptions;
+import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,9 +63,13 @@ class BackupTest {
         RealCluster.Options rocksDb =
                 new RealCluster.Options(Map.of(), List.of(), List.of("--store=rocksdb"));
         String backup;
+        Version afterBackup;
         try (RealCluster cluster = RealCluster.start(3, rocksDb);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             fill(client);
+            assertThat(Tool.kv(dir, address(cluster), "", "users", "set", "app", "on", "nopass")
+                            .exitCode())
+                    .isZero();
             AtomicBoolean stop = new AtomicBoolean();
             CompletableFuture<Void> counting = count(client, stop);
             Tool.Result created = Tool.kv(
@@ -79,6 +84,11 @@ class BackupTest {
             counting.join();
             assertThat(created.exitCode()).as(created.err()).isZero();
             backup = created.out().strip();
+            afterBackup = client.put("key0", "later", PATIENT).join().version();
+            assertThat(cluster.nodes())
+                    .anyMatch(node -> HttpTest.send(node, "GET", "/metrics", "")
+                            .body()
+                            .contains("ringkv_backup_last_success_timestamp_seconds 1."));
             Tool.Result refused = Tool.kv(dir, address(cluster), "", "backup", "restore", backup);
             assertThat(refused.exitCode()).isEqualTo(4);
             assertThat(refused.err()).contains("keys already; nothing was written", "--replace");
@@ -89,9 +99,25 @@ class BackupTest {
                     dir, address(cluster), "", "backup", "restore", backup, "--timeout=60s");
             assertThat(restored.exitCode()).as(restored.err()).isZero();
             assertThat(number(client, "first") - number(client, "second")).isBetween(0, 1);
+            assertThat(client.get("key0").join().orElseThrow().version().term())
+                    .isGreaterThan(afterBackup.term() + 1_000_000_000);
             assertThat(client.count().join()).isEqualTo(KEYS + 4);
             assertThat(client.database(1).count().join()).isEqualTo(KEYS);
             assertThat(client.get("lasts").join().orElseThrow().timeToLive()).isPresent();
+
+            client.put("extra", "x", PATIENT).join();
+            Tool.Result again = Tool.kv(
+                    dir,
+                    address(cluster),
+                    "",
+                    "backup",
+                    "restore",
+                    backup,
+                    "--replace",
+                    "--users",
+                    "--timeout=60s");
+            assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
+            assertThat(again.err()).contains("restored 2 users", "differ");
         }
     }
 }

@@ -32,8 +32,8 @@ class DashboardTest {
         cluster.close();
     }
 
-    /** Returns the page as it is after some seconds. */
-    private static String page(RealServer server) {
+    /** Returns the page as it is after some seconds, and leaves a picture of it in {@code target}. */
+    private static String page(RealServer server, String picture, String... looks) {
         List<String> command = new ArrayList<>(List.of(
                 "chromium",
                 "--headless",
@@ -45,7 +45,9 @@ class DashboardTest {
                 "--disable-sync",
                 "--user-data-dir=" + cluster.dir().resolve("browser-" + server.name()),
                 "--virtual-time-budget=8000",
+                "--screenshot=" + Tool.ROOT.resolve("distribution/target/" + picture + ".png"),
                 "--dump-dom"));
+        command.addAll(List.of(looks));
         if (System.getProperty("user.name").equals("root")) {
             command.add("--no-sandbox");
         }
@@ -54,17 +56,32 @@ class DashboardTest {
     }
 
     @Test
-    void it_shows_health_and_nodes_and_takes_keys_for_text() {
+    void it_shows_health_nodes_moves_and_events_and_takes_keys_for_text() {
         RealServer node = cluster.nodes().get(0);
         String key = "<img/src=x/onerror=document.title=1>";
         String server = "127.0.0.1:" + node.port();
         assertThat(Tool.kv(cluster.dir(), server, "", "put", key, "v").exitCode())
                 .isZero();
-        assertThat(page(node))
+        assertThat(page(node, "dashboard-wide", "--window-size=1200,1700"))
                 .contains(
                         "Healthy: every key is served", "● up", "reads a second", "RingKV: healthy")
                 .contains("&lt;img/src=x/onerror=document.title=1&gt;")
                 .doesNotContain("<img");
-        assertThat(page(cluster.coordinator())).contains("Healthy: every key is served", "n3");
+        assertThat(Tool.kv(cluster.dir(), server, "", "rebalance", "pause").exitCode())
+                .isZero();
+        RealServer joins = cluster.join();
+        Await.until(
+                "moves are due",
+                PATIENCE,
+                () -> !HttpTest.send(cluster.coordinator(), "GET", "/v1/moves", "")
+                        .body()
+                        .contains("\"copies\":0"));
+        assertThat(page(
+                        cluster.coordinator(),
+                        "dashboard-phone",
+                        "--window-size=400,2200",
+                        "--force-dark-mode"))
+                .contains(joins.name(), "have still to be made; moves are paused")
+                .doesNotContain("<table id=\"events\"><tbody></tbody>");
     }
 }

@@ -16,6 +16,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -82,6 +85,9 @@ class HttpTest {
                 PATIENCE,
                 () -> get(cluster.coordinator(), "/metrics")
                         .contains("ringkv_nodes{state=\"down\"} 1.0"));
+        assertThat(get(cluster.coordinator(), "/v1/events"))
+                .contains("\"at-ms\":", dies.name(), "DOWN");
+        assertThat(get(cluster.coordinator(), "/v1/moves")).contains("\"moves\":\"running\"");
         assertThat(get(asked, "/readyz")).isEqualTo("ready\n");
         assertThat(get(asked, "/metrics"))
                 .contains(
@@ -90,6 +96,24 @@ class HttpTest {
 
         dies.start();
         Await.until("the node is ready again", PATIENCE, () -> isReady(dies));
+    }
+
+    @Test
+    void a_cursor_works_as_it_came_whatever_the_keys() {
+        RealServer asked = cluster.nodes().get(2);
+        List<String> keys = List.of(
+                "%20", "%23", "%2541", "%26", "%2B", "%3B", "%3D", "A", "~41", "%FF", "%FF%FF");
+        keys.forEach(key -> send(asked, "PUT", "/v1/keys/p;" + key, "v"));
+        send(asked, "PUT", "/v1/keys/p2", "v");
+        Set<String> pages = new LinkedHashSet<>();
+        for (String cursor = "a"; !cursor.equals("null"); ) {
+            String[] page =
+                    get(asked, "/v1/keys?prefix=p;&limit=1&cursor=" + cursor).split(",\"next\":");
+            assertThat(pages.add(page[0])).as("a new page after %s", cursor).isTrue();
+            cursor = page[1].replaceAll("[\"}]", "");
+        }
+        pages.remove("{\"keys\":[]");
+        assertThat(pages).hasSameSizeAs(keys);
     }
 
     @Test

@@ -84,6 +84,16 @@ class UsersTest {
         }
         assertThat(HttpTest.send(node, "GET", "/v1/keys/app:1", "").statusCode())
                 .isEqualTo(200);
+        assertThat(kv("", "put", "admin:token", "hidden").exitCode()).isZero();
+        // The password comes through a pipe, and the cursor lies before the user's keys.
+        Tool.Result exported = kv(
+                "s3cret",
+                "export",
+                "app:",
+                "--after=a",
+                "--user=app",
+                "--password-file=/dev/stdin");
+        assertThat(exported.out()).as(exported.err()).contains("app:1").doesNotContain("hidden");
 
         Tool.Result last = kv("", "users", "set", "default", "off");
         assertThat(last.err()).contains("nobody could change users any more");

@@ -22,7 +22,7 @@ public final class CertificateMetrics implements MetricSource {
                 end == null
                         ? metrics
                         : metrics.gauge(
-                                "certificate_expiry_seconds",
+                                "certificate_expiry_timestamp_seconds",
                                 "The Unix time at which the certificate for clients ends.",
                                 end.getEpochSecond()));
     }

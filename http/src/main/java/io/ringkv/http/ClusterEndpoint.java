@@ -29,16 +29,20 @@ import java.util.function.Function;
 
 /** The state of the cluster as JSON: {@code /v1/status}, {@code /v1/nodes} and so on. */
 public final class ClusterEndpoint implements Endpoint {
-    private static final int SECONDS_MAX = 5;
+    static final int SECONDS_MAX = 5;
 
     /** What answers a path, and how it is written. */
-    private record Source(Verb verb, Function<Reply, Answer> writer) {}
+    private record Source(Request request, Function<Reply, Answer> writer) {}
 
     private static final Map<String, Source> SOURCES = Map.of(
-            "/v1/status", new Source(Verb.STATUS, reply -> list(reply, "reasons")),
-            "/v1/nodes", new Source(Verb.LIST_NODES, reply -> list(reply, "nodes")),
-            "/v1/slots", new Source(Verb.GET_VIEW, ClusterEndpoint::slots),
-            "/v1/slowlog", new Source(Verb.SLOWLOG, reply -> list(reply, "requests")));
+            "/v1/status", new Source(Request.of(Verb.STATUS), reply -> list(reply, "reasons")),
+            "/v1/nodes", new Source(Request.of(Verb.LIST_NODES), reply -> list(reply, "nodes")),
+            "/v1/slots", new Source(Request.of(Verb.GET_VIEW), ClusterEndpoint::slots),
+            "/v1/moves",
+                    new Source(
+                            Request.builder(Verb.REBALANCE).argument("STATUS").build(),
+                            reply -> list(reply, "nodes")),
+            "/v1/slowlog", new Source(Request.of(Verb.SLOWLOG), reply -> list(reply, "requests")));
 
     /** The slot of a key follows from the key alone. */
     private static final String SLOT = "/v1/slot";
@@ -69,7 +73,7 @@ public final class ClusterEndpoint implements Endpoint {
             return CompletableFuture.completedStage(slot(question.parameter("key")));
         }
         Source source = requireNonNull(SOURCES.get(question.path()));
-        return BasicLogin.ask(loop, Request.of(source.verb), question)
+        return BasicLogin.ask(loop, source.request, question)
                 .completeOnTimeout(late(), SECONDS_MAX, TimeUnit.SECONDS)
                 // Off the loop: a list of all slots must not hold up requests.
                 .thenApplyAsync(
@@ -88,7 +92,7 @@ public final class ClusterEndpoint implements Endpoint {
         return JsonText.answer(json -> json.writeNumberField("slot", slot));
     }
 
-    private static Reply late() {
+    static Reply late() {
         return Reply.error(
                 ErrorCode.STARTING, "this process does not answer within " + SECONDS_MAX + " s");
     }

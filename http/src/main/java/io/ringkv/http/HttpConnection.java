@@ -149,8 +149,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                             + " --advertise=NAME:PORT"));
         }
         // Some programs name the whole address.
-        QueryStringDecoder uri =
-                new QueryStringDecoder(request.uri().replaceFirst("^https?://[^/]*", ""));
+        QueryStringDecoder uri = QueryStringDecoder.builder()
+                .semicolonIsNormalChar(true)
+                .build(request.uri().replaceFirst("^https?://[^/]*", ""));
         String path = uri.rawPath();
         if (lacksTls && !port.isForProbes(path)) {
             return done(Problem.tlsRequired());

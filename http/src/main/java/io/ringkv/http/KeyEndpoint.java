@@ -68,19 +68,24 @@ public final class KeyEndpoint implements Endpoint {
         return switch (reply.status()) {
             case ERR -> Problem.of(reply);
             case NOT_FOUND -> Problem.refused(404, "NOT_FOUND", "the key has no value");
-            case CONFLICT ->
-                tagged(
-                        Problem.refused(
-                                412,
-                                "CONFLICT",
-                                "the key is not in the state that the request names"),
-                        reply);
+            case CONFLICT -> conflict(reply);
             case VALUE -> value(question, reply);
             default -> request.verb() == Verb.SCAN ? list(reply) : written(request, reply);
         };
     }
 
+    private static Answer conflict(Reply reply) {
+        return tagged(
+                Problem.refused(
+                        412, "CONFLICT", "the key is not in the state that the request names"),
+                reply);
+    }
+
     private static Answer value(Question question, Reply reply) {
+        String match = question.headers().get(HttpHeaderNames.IF_MATCH);
+        if (match != null && !KeyRequests.isKnown(match, reply.field("v"))) {
+            return conflict(reply);
+        }
         byte[] value = reply.block();
         boolean isKnown = KeyRequests.isKnown(
                 question.headers().get(HttpHeaderNames.IF_NONE_MATCH), reply.field("v"));
@@ -109,7 +114,8 @@ public final class KeyEndpoint implements Endpoint {
                 JsonText.writeBytes(json, each.key());
             }
             json.writeEndArray();
-            json.writeStringField("next", reply.field("cursor"));
+            String next = reply.field("cursor");
+            json.writeStringField("next", next == null ? null : UrlCursor.of(next));
         });
     }
 }

@@ -80,7 +80,10 @@ final class KeyRequests {
                 .option(
                         Option.LIMIT,
                         limit == null ? KEYS_MAX : Math.min(KEYS_MAX, Long.parseLong(limit)));
-        Parameters.copy(question, "cursor", request, Option.CURSOR);
+        String cursor = question.parameter("cursor");
+        if (cursor != null && !cursor.isEmpty()) {
+            request.option(Option.CURSOR, UrlCursor.parse(cursor));
+        }
         Parameters.copy(question, "database", request, Option.DB);
         String prefix = question.parameter("prefix");
         if (prefix != null && !prefix.isEmpty()) {
@@ -111,11 +114,11 @@ final class KeyRequests {
         return version.group(1);
     }
 
-    /** Whether {@code If-None-Match} names this version of a value. */
-    static boolean isKnown(@Nullable String noneMatch, @Nullable String version) {
-        return noneMatch != null
-                && (noneMatch.trim().equals("*")
-                        || Arrays.stream(noneMatch.split(","))
+    /** Whether a header with ETags names this version of a value. */
+    static boolean isKnown(@Nullable String tags, @Nullable String version) {
+        return tags != null
+                && (tags.trim().equals("*")
+                        || Arrays.stream(tags.split(","))
                                 .anyMatch(tag -> tag.trim()
                                         .replaceFirst("^W/", "")
                                         .equals("\"" + version + "\"")));

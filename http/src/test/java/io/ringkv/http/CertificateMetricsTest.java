@@ -25,8 +25,9 @@ class CertificateMetricsTest {
             Metrics metrics =
                     new CertificateMetrics(tls).read().toCompletableFuture().join();
             return metrics.snapshots().stream()
-                    .filter(one ->
-                            one.getMetadata().getName().equals("ringkv_certificate_expiry_seconds"))
+                    .filter(one -> one.getMetadata()
+                            .getName()
+                            .equals("ringkv_certificate_expiry_timestamp_seconds"))
                     .map(one -> ((GaugeSnapshot) one).getDataPoints().get(0).getValue())
                     .toList();
         }

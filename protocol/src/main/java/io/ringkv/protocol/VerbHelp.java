@@ -108,6 +108,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " only in the epoch of that plan.",
                         "SET_REPLICAS 3",
                         "OK epoch=18");
+            case RAISE_EPOCH ->
+                help(
+                        "RAISE_EPOCH n",
+                        "Raises the epoch to n at least, and with it all versions that are given out from"
+                                + " now on. kv backup restore does this.",
+                        "RAISE_EPOCH 2000000000",
+                        "OK epoch=2000000000");
             case DRAIN ->
                 help(
                         "DRAIN [--cancel] [--plan] [--if-epoch=n] node",
@@ -379,9 +386,10 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " read-match=6 read-repaired=0 read-not-comparable=0");
             case BACKUP ->
                 help(
-                        "BACKUP BEGIN | BACKUP --pos=n READ id",
+                        "BACKUP BEGIN | BACKUP --pos=n READ id | BACKUP SAVED",
                         "Keeps the rows of one moment on all nodes, for kv backup. Each node named by"
-                                + " BEGIN is then asked for its parts, from 0 on, until one has last=1.",
+                                + " BEGIN is then asked for its parts, from 0 on, until one has last=1."
+                                + " SAVED is for the metrics.",
                         "BACKUP BEGIN",
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->

@@ -227,6 +227,18 @@ class MoveScenarioTest extends Scenario {
         everythingIsThere(list.get(1));
     }
 
+    @Test
+    void a_raised_epoch_raises_the_versions_of_all_slots_and_moves_go_on() {
+        long wanted = 3_000_000_000L;
+        assertThat(ask(Verb.RAISE_EPOCH, "many").isError()).isTrue();
+        assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
+        assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
+        assertThat(script.cluster().view().shares())
+                .allMatch(share -> share.assignment().term() >= wanted);
+        script.waitFor("two copies", () -> atRest() && copies() == 2L * SlotSet.SLOTS);
+        everythingIsThere(list.get(0));
+    }
+
     private long copies() {
         return script.cluster().nodes().stream().mapToLong(this::slotsOn).sum();
     }

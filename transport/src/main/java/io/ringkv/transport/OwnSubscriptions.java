@@ -58,6 +58,7 @@ final class OwnSubscriptions {
         for (Map.Entry<Long, Open> one : List.copyOf(byConnection.entrySet())) {
             Open open = one.getValue();
             if (!open.login.adopt(users) || open.login.refusal(open.request) != null) {
+                open.subscriber.pushed(Push.of("END").withText("this user may no longer follow"));
                 open.subscriber.ended();
                 later.accept(actor -> end(actor, one.getKey()));
             }

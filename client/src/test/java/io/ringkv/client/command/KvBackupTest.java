@@ -156,6 +156,15 @@ class KvBackupTest extends InProcessKv {
     }
 
     @Test
+    void the_latest_expiry_that_a_node_takes_is_restored() throws IOException {
+        pages.set(1, page(0, entry("far", "x", Long.MAX_VALUE)));
+        assertThat(run("backup", "restore", created().toString())).as(err()).isZero();
+        assertThat(written)
+                .extracting(Request::toString)
+                .anyMatch(put -> put.contains("--until=" + Long.MAX_VALUE));
+    }
+
+    @Test
     void nothing_is_left_of_a_backup_that_a_node_breaks_off() throws IOException {
         pages.set(1, Reply.error(ErrorCode.BAD_ARGUMENT, "this node has started anew"));
         assertThat(run("backup", "create", dir.toString())).isEqualTo(ExitCode.REJECTED);

@@ -3,12 +3,12 @@ package io.ringkv.coordinator.core;
 import io.ringkv.coordinator.core.group.RebuildInquiry;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
-import io.ringkv.coordinator.core.users.OpenDoor;
 import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
@@ -224,7 +224,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.versions.began();
             parts.ringMembership.began();
             if (parts.openDoor.isOpen()) {
-                parts.journal.accept(OpenDoor.NOTICE);
+                parts.journal.accept(Users.NOTICE_OF_NONE);
             }
             if (parts.rebuildAsked() && parts.metadata.created()) {
                 parts.journal.accept(

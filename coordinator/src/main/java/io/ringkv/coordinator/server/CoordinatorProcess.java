@@ -7,6 +7,7 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.http.CertificateMetrics;
 import io.ringkv.http.ClusterEndpoint;
+import io.ringkv.http.EventsEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.LoopMetrics;
@@ -47,6 +48,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final Consumer<Throwable> onFailure;
     private final CoordinatorDirectory directory;
     private final ActorLoop loop;
+    private final EventsEndpoint events;
     private final ServerTls tls;
     private final LateLog log;
     private final StillMember stillMember;
@@ -64,6 +66,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         }
         this.loop = ActorLoop.create(
                 "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);
+        this.events = new EventsEndpoint(loop);
         this.tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
         loop.protectBy(tls);
         this.log = new LateLog(settings.self(), settings.peers());
@@ -136,7 +139,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 loop.network(),
                 log,
                 System::currentTimeMillis,
-                JOURNAL::info);
+                event -> {
+                    JOURNAL.info(event);
+                    events.add(event);
+                });
         core.belongsTo(directory.cluster());
         core.whenCreated(directory::belongsTo);
         if (settings.rebuild()) {
@@ -201,7 +207,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                         new LoopMetrics("coordinator", loop),
                         new CoordinatorMetrics(loop),
                         new CertificateMetrics(tls)),
-                List.of(new ClusterEndpoint(loop)));
+                List.of(new ClusterEndpoint(loop), events));
     }
 
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */

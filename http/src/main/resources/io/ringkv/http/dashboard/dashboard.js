@@ -14,7 +14,7 @@ const HEALTH = {
 };
 
 const byId = id => document.getElementById(id);
-const state = { nodes: [], slots: [], silent: new Set(), takesOver: true, shown: '', pointed: null, dead: null, found: null, figures: new Map(), last: null };
+const state = { nodes: [], slots: [], silent: new Set(), takesOver: true, shown: '', pointed: null, dead: null, found: null, figures: new Map(), last: null, moves: [], movesMost: 0 };
 
 function element(name, text, attributes = {}) {
   const made = document.createElement(name);
@@ -282,12 +282,52 @@ async function readSlow() {
   byId('slow').tBodies[0].replaceChildren(...(rows.length ? rows : [none]));
 }
 
+async function readEvents() {
+  const { events } = await ask('v1/events');
+  byId('events').tBodies[0].replaceChildren(...events.slice(0, 10).map(one => {
+    const row = element('tr');
+    row.append(element('td', new Date(one['at-ms']).toLocaleTimeString()), element('td', one.text));
+    return row;
+  }));
+}
+
+// ---- moves
+
+const duration = seconds => seconds < 90 ? `${Math.ceil(seconds)} s`
+  : seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
+
+/** The time left at the pace of the last minute, or else at the pace that the throttle allows. */
+function timeLeft(plan) {
+  const now = { at: performance.now() / 1000, copies: plan.copies };
+  state.moves = [...state.moves.filter(one => one.at > now.at - 60 && one.copies >= now.copies), now];
+  const [first] = state.moves;
+  if (first.copies > now.copies) return `about ${duration(now.copies * (now.at - first.at) / (first.copies - now.copies))} left`;
+  return plan.seconds > 0 ? `at least ${duration(plan.seconds)} left` : 'the time left follows once the first have arrived';
+}
+
+/** Only coordinators know the moves that have not begun yet. */
+async function readMoves() {
+  const coordinates = state.last.values.has('ringkv_coordinator_has_leader');
+  const plan = coordinates ? await ask('v1/moves').catch(() => null) : null;
+  const copies = plan?.copies ?? state.nodes.reduce((all, node) => all + node.comes, 0);
+  state.movesMost = copies === 0 ? 0 : Math.max(state.movesMost, copies);
+  byId('moves').hidden = copies === 0;
+  byId('moves-done').hidden = !plan;
+  if (copies === 0) return;
+  byId('moves-done').value = 1 - copies / state.movesMost;
+  byId('moves-text').textContent = !plan
+    ? `${copies} copies of slots are under way. The page of a coordinator, and kv rebalance status, have the time left.`
+    : `${copies} copies of slots with about ${bytes(plan.bytes)} have still to be made; ${
+      plan.moves === 'running' ? timeLeft(plan) : `moves are ${plan.moves}, until kv rebalance start`}.`;
+}
+
 // ---- again and again
 
 async function turn() {
   try {
-    await Promise.all([readStatus(), readNodes(), readSlots(), readFigures(), readSlow()]);
+    await Promise.all([readStatus(), readNodes(), readSlots(), readFigures(), readSlow(), readEvents()]);
     draw();
+    await readMoves();
   } catch (problem) {
     showHealth('?', 'warn', problem instanceof TypeError || problem.name === 'TimeoutError'
       ? 'This process does not answer. Trying again.' : problem.message);

@@ -34,7 +34,7 @@ public final class AclTable {
             admin slow dangerous: config|get config|set slowlog|get slowlog|len
             admin slow dangerous: acl|deluser acl|dryrun acl|getuser acl|list acl|setuser acl|users
             admin slow dangerous: accept_loss acknowledge_loss add_coordinator backup drain log_level
-            admin slow dangerous: rebalance remove_coordinator remove_node repair set_replicas
+            admin slow dangerous: raise_epoch rebalance remove_coordinator remove_node repair set_replicas
             fast connection*: hello auth ping echo select reset quit readonly readwrite asking
             slow connection*: wait client client|id client|getname client|info client|setinfo
             slow connection*: client|setname command command|count command|docs command|getkeys command|info

@@ -15,6 +15,11 @@ import java.util.TreeMap;
  * {@link User#DEFAULT} is always there.
  */
 public final class Users {
+    /** What operators are told while anybody may do everything. */
+    public static final String NOTICE_OF_NONE =
+            "there are no users, so whoever reaches a port of this cluster can read, change and remove"
+                    + " everything; kv users --help shows how to make some";
+
     private static final String HEAD = "users ";
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;

@@ -104,13 +104,15 @@ final class MembershipFaults {
         return happens || !possible;
     }
 
+    /** Pauses or cancels moves. Afterwards every slot begins a new term, as before a restoration. */
     boolean steer(SplittableRandom random) {
         operate(Request.builder(Verb.REBALANCE)
                 .option(Option.THROTTLE, random.nextLong(2_000))
                 .argument(random.nextBoolean() ? "PAUSE" : "CANCEL"));
-        world.after(
-                aWhile(random, MIND_NANOS_MAX),
-                () -> operate(Request.builder(Verb.REBALANCE).argument("START")));
+        world.after(aWhile(random, MIND_NANOS_MAX), () -> {
+            operate(Request.builder(Verb.REBALANCE).argument("START"));
+            operate(Request.builder(Verb.RAISE_EPOCH).argument("2000000000"));
+        });
         return true;
     }
 

@@ -61,6 +61,11 @@ public interface KeyValueStore extends AutoCloseable {
         return Long.MAX_VALUE;
     }
 
+    /** Returns how long slow writes have held up their caller, for operators. Another thread may call it. */
+    default long stalledNanos() {
+        return 0;
+    }
+
     /** Whether each batch should have the states of the slots that it changes, because a small row costs little here. */
     default boolean keepsSlotStates() {
         return false;

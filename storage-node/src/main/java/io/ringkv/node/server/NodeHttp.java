@@ -2,6 +2,7 @@ package io.ringkv.node.server;
 
 import io.ringkv.http.CertificateMetrics;
 import io.ringkv.http.ClusterEndpoint;
+import io.ringkv.http.EventsEndpoint;
 import io.ringkv.http.FollowEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
@@ -21,7 +22,12 @@ import java.util.List;
 final class NodeHttp {
     private NodeHttp() {}
 
-    static HttpPort open(NodeSettings settings, OpenStore opened, ServerTls tls, ActorLoop loop)
+    static HttpPort open(
+            NodeSettings settings,
+            OpenStore opened,
+            ServerTls tls,
+            ActorLoop loop,
+            EventsEndpoint events)
             throws IOException {
         return HttpPort.open(
                 settings.listen(),
@@ -33,11 +39,12 @@ final class NodeHttp {
                         new LoopMetrics("node", loop),
                         new RequestMetrics(loop),
                         new CertificateMetrics(tls),
-                        new NodeMetrics(loop, opened.directory())),
+                        new NodeMetrics(loop, opened)),
                 List.of(
                         new KeyEndpoint(loop, settings.limits().keyBytesMax()),
                         new FollowEndpoint(loop),
-                        new ClusterEndpoint(loop)));
+                        new ClusterEndpoint(loop),
+                        events));
     }
 
     /** @param nodes the members that this node knows */

@@ -2,7 +2,6 @@ package io.ringkv.node.server;
 
 import io.ringkv.http.MetricSource;
 import io.ringkv.http.Metrics;
-import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -49,11 +48,11 @@ final class NodeMetrics implements MetricSource {
             new Count("evicted", true, "evicted_keys", "Keys deleted to make room."));
 
     private final ActorLoop loop;
-    private final DataDirectory directory;
+    private final OpenStore opened;
 
-    NodeMetrics(ActorLoop loop, DataDirectory directory) {
+    NodeMetrics(ActorLoop loop, OpenStore opened) {
         this.loop = loop;
-        this.directory = directory;
+        this.opened = opened;
     }
 
     @Override
@@ -103,7 +102,18 @@ final class NodeMetrics implements MetricSource {
                 "slot-hold",
                 "slot_hold_duration_seconds",
                 "How long requests waited for a slot that had no primary.");
-        DiskSpace.Fill disk = directory.disk().fill();
+        metrics.counter(
+                "store_stall_seconds",
+                "Time in writes to the store that took 50 ms or more. The node answers nobody meanwhile.",
+                opened.stalledNanos() / 1e9);
+        long savedAtMs = counts.getOrDefault("backup-saved-at-ms", 0L);
+        if (savedAtMs > 0) {
+            metrics.gauge(
+                    "backup_last_success_timestamp_seconds",
+                    "When kv backup create last told this process of a complete backup.",
+                    savedAtMs / 1000);
+        }
+        DiskSpace.Fill disk = opened.directory().disk().fill();
         return metrics.gauge(
                         "disk_free_bytes",
                         "Room that is left on the disk of the data directory.",

@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.http.EventsEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.NodeConfig;
@@ -95,6 +96,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 failure -> onFailure.accept(explained(failure, opened, directory));
         ActorLoop loop =
                 ActorLoop.create("node", settings.limits(), settings.listen().slowAfter(), failed);
+        EventsEndpoint events = new EventsEndpoint(loop);
         ServerTls tls;
         int clusterPort;
         HttpPort http;
@@ -103,7 +105,7 @@ public final class NodeProcess implements ServerCommand.Running {
             loop.protectBy(tls);
             loop.bind(settings.listen().host(), settings.listen().port());
             clusterPort = ClusterPort.open(loop, settings);
-            http = NodeHttp.open(settings, opened, tls, loop);
+            http = NodeHttp.open(settings, opened, tls, loop, events);
         } catch (IOException e) {
             // The start has written nothing, so a power cut can lose nothing.
             opened.closeCleanly();
@@ -129,7 +131,10 @@ public final class NodeProcess implements ServerCommand.Running {
                         System::currentTimeMillis,
                         new SplittableRandom(new SecureRandom().nextLong()),
                         background,
-                        JOURNAL::info)));
+                        event -> {
+                            JOURNAL.info(event);
+                            events.add(event);
+                        })));
         // Collect garbage before clients wait. The first collection under load has to move all
         // long-lived objects; after this one it takes a tenth of the time.
         System.gc();

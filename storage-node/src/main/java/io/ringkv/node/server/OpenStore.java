@@ -27,7 +27,7 @@ final class OpenStore {
     private static final Logger LOG = LoggerFactory.getLogger(OpenStore.class);
 
     private final DataDirectory directory;
-    private KeyValueStore store;
+    private volatile KeyValueStore store;
 
     OpenStore(DataDirectory directory, KeyValueStore store) {
         this.directory = directory;
@@ -96,6 +96,10 @@ final class OpenStore {
             store = replace(directory, e);
             return create.apply(store);
         }
+    }
+
+    long stalledNanos() {
+        return store.stalledNanos();
     }
 
     DataDirectory directory() {

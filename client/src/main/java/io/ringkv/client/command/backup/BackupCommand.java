@@ -102,6 +102,7 @@ public final class BackupCommand extends InspectCommand {
             });
             Manifest manifest = backup.finish(frozen.begun(), cluster.view().clusterId());
             transfer.end(manifest.keys());
+            frozen.saved(this::warn);
             tell(backup.path(), manifest);
             return ExitCode.OK;
         }
@@ -164,20 +165,25 @@ public final class BackupCommand extends InspectCommand {
 
     private int restore(Cluster cluster) {
         Path folder = Path.of(path);
-        Restoration restoration =
-                new Restoration(options(), folder, whole(folder, manifest(folder)));
+        Manifest manifest = manifest(folder);
+        Restoration restoration = new Restoration(options(), folder, whole(folder, manifest));
         if (!replace) {
             restoration.requireEmpty(cluster);
         }
+        if (!manifest.cluster().equals(cluster.view().clusterId())) {
+            NewVersions.begin(cluster, manifest.epoch(), options().time());
+        }
         restoration.write();
-        if (!restoration.isEqual(this::write)) {
+        boolean isEqual = restoration.isEqual(this::write);
+        // The users come last, because they may take the rights that this command works with.
+        if (users) {
+            restoration.setUsers(cluster);
+        }
+        if (!isEqual) {
             warn(
                     "the cluster and the backup differ. Either something else writes to the cluster, or it had"
                             + " keys that the backup lacks");
             return ExitCode.FOUND_PROBLEMS;
-        }
-        if (users) {
-            restoration.setUsers(cluster);
         }
         return ExitCode.OK;
     }

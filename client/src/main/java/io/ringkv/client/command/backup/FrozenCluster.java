@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** All keys of a cluster as they were at one moment. The nodes keep them until this is closed, or a minute without a question. */
 final class FrozenCluster implements AutoCloseable {
@@ -99,6 +100,17 @@ final class FrozenCluster implements AutoCloseable {
             taker.take(
                     (int) page.longField("db", 0),
                     block == null ? List.of() : ListedKeys.decode(block));
+        }
+    }
+
+    /** Tells a node that the backup is safe on a disk, for its metrics. The backup is good whatever the answer. */
+    void saved(Consumer<String> warning) {
+        Request saved = Request.builder(Verb.BACKUP).argument("SAVED").build();
+        try {
+            Reply unused = await(client.request(saved, timeout));
+        } catch (KvException e) {
+            warning.accept(
+                    "the backup is complete, but the metrics may not show it: " + e.getMessage());
         }
     }
 

@@ -37,7 +37,7 @@ public interface EntryReader {
         if (untilMs.isEmpty()) {
             return put.build();
         }
-        if (!untilMs.matches("[0-9]{1,18}")) {
+        if (!Option.UNTIL.kind().accepts(untilMs)) {
             throw new IOException(
                     EntryWriter.UNTIL + " is " + untilMs + ", not milliseconds since 1970");
         }

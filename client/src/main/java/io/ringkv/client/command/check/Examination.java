@@ -12,6 +12,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.transport.tls.HandshakeProblem;
 
@@ -271,6 +272,12 @@ final class Examination {
         Health health = Health.of(status);
         if (health == Health.HEALTHY) {
             findings.add(Finding.fine("health", health.name()));
+        }
+        // The status has this note too if other machines reach the ports.
+        boolean isSaid = status.items().stream()
+                .anyMatch(item -> item.line().text().equals(Users.NOTICE_OF_NONE));
+        if ("anybody".equals(status.field("access")) && !isSaid) {
+            findings.add(Finding.note("cluster", Users.NOTICE_OF_NONE));
         }
         for (Item reason : status.items()) {
             @Nullable String node = reason.field("node");

@@ -8,9 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Where commands get passwords from: a file or the environment. Arguments can be seen by other users of a machine. */
 public final class PasswordSource {
+    /** A pipe can be read only once, while a command asks for its password several times, and a shell with each line. */
+    private static final Map<Path, String> OF_PIPES = new ConcurrentHashMap<>();
+
     private PasswordSource() {}
 
     /**
@@ -24,6 +28,12 @@ public final class PasswordSource {
         if (file == null) {
             return environment.getOrDefault(variable, "");
         }
+        return Files.isRegularFile(file)
+                ? read(option, file)
+                : OF_PIPES.computeIfAbsent(file, pipe -> read(option, pipe));
+    }
+
+    private static String read(String option, Path file) {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core.users;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 
@@ -10,10 +11,6 @@ import java.util.stream.Stream;
 
 /** Tells operators while anybody may do everything. That matters less if only programs of one machine reach the ports. */
 public final class OpenDoor {
-    public static final String NOTICE =
-            "there are no users, so whoever reaches a port of this cluster can read, change and remove"
-                    + " everything; kv users --help shows how to make some";
-
     private final Metadata metadata;
 
     public OpenDoor(Metadata metadata) {
@@ -34,7 +31,7 @@ public final class OpenDoor {
                                 metadata.view().coordinators().stream().map(Coordinator::host))
                         .allMatch(OpenDoor::isLoopback)
                 ? told
-                : told.withItem(Item.of("NOTE").withText(NOTICE));
+                : told.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NONE));
     }
 
     private static boolean isLoopback(String host) {

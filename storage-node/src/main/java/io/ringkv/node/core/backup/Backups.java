@@ -3,6 +3,7 @@ package io.ringkv.node.core.backup;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.config.Counted;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
@@ -28,7 +29,7 @@ import java.util.random.RandomGenerator;
  * Answers {@code BACKUP}. A client asks any node to begin. That node has all primaries freeze their rows at one moment, and
  * the client then reads the parts of each.
  */
-public final class Backups {
+public final class Backups implements Counted {
     private static final int OPEN_MAX = 16;
 
     private record Asked(long connection, long sequence, Cut cut) {}
@@ -44,6 +45,7 @@ public final class Backups {
     private final OwnCut own;
     private final Primaries primaries;
     private final List<Asked> open = new ArrayList<>();
+    private long savedAtMs;
 
     /** @param users returns the present users, which belong to a backup */
     public Backups(
@@ -77,9 +79,17 @@ public final class Backups {
             own.request(now, request, reply -> network.answer(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
             begin(now, connection, sequence);
+        } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("SAVED")) {
+            savedAtMs = clock.millis(now);
+            network.answer(connection, sequence, Reply.ok());
         } else {
             network.answer(connection, sequence, parts.answer(now, connection, request));
         }
+    }
+
+    @Override
+    public Reply counted(Reply stats) {
+        return stats.withItem(Counted.count("backup-saved-at-ms", savedAtMs));
     }
 
     private void begin(long now, long connection, long sequence) {
@@ -137,7 +147,7 @@ public final class Backups {
 
     /** Whether a round can begin at once. */
     public boolean unfinished() {
-        return open.stream().anyMatch(asked -> asked.cut.isReady());
+        return !open.isEmpty() && open.stream().anyMatch(asked -> asked.cut.isReady());
     }
 
     public void disconnected(long connection) {

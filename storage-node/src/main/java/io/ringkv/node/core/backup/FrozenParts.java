@@ -45,7 +45,8 @@ final class FrozenParts {
         boolean isRead = request.argument(0).toUpperCase(Locale.ROOT).equals("READ");
         if (!isRead || request.arguments().size() != 2) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "BACKUP knows BEGIN, and READ with the id of a backup");
+                    ErrorCode.BAD_ARGUMENT,
+                    "BACKUP knows BEGIN, READ with the id of a backup, and SAVED");
         }
         String id = request.argument(1);
         Open open = byId.get(id);

@@ -9,6 +9,7 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.AllSlotsCursor;
 import io.ringkv.node.store.RowKeys;
+import io.ringkv.node.store.Stalls;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.segment.Condition;
@@ -51,6 +52,7 @@ public final class LogStore implements KeyValueStore {
     private final Upkeep upkeep;
     private final @Nullable SavedIndex savedIndex;
     private final KeyRef key;
+    private final Stalls stalls = new Stalls();
     private final boolean hasHole;
     private long lastBatch;
 
@@ -108,6 +110,7 @@ public final class LogStore implements KeyValueStore {
             return;
         }
         refuseWithoutMemory();
+        long began = System.nanoTime();
         long number = lastBatch + 1;
         changes.finish(number);
         Segment segment;
@@ -120,6 +123,12 @@ public final class LogStore implements KeyValueStore {
         syncs.wrote(number);
         content.apply(changes.text(), 0, segment, segment.length - changes.length());
         upkeep.wrote(changes.length(), new LogPosition(segment.number, segment.length, number));
+        stalls.wrote(System.nanoTime() - began);
+    }
+
+    @Override
+    public long stalledNanos() {
+        return stalls.nanos();
     }
 
     /** Throws before anything is written, because an index without its last change would be wrong. */

@@ -9,6 +9,7 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.node.store.RowKeys;
+import io.ringkv.node.store.Stalls;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.protocol.view.SlotSet;
@@ -30,6 +31,7 @@ import java.util.List;
  */
 public final class RocksDbStore implements KeyValueStore {
 
+    private final Stalls stalls = new Stalls();
     private final Path directory;
     private final RocksDbTuning tuning;
     private final RocksDB db;
@@ -80,6 +82,7 @@ public final class RocksDbStore implements KeyValueStore {
     @Override
     public void write(StoreBatch batch) {
         RocksDbBatch changes = (RocksDbBatch) batch;
+        long began = System.nanoTime();
         change("write to the store", () -> {
             if (!changes.isEmpty()) {
                 try (WriteBatch whole = changes.batch()) {
@@ -87,6 +90,12 @@ public final class RocksDbStore implements KeyValueStore {
                 }
             }
         });
+        stalls.wrote(System.nanoTime() - began);
+    }
+
+    @Override
+    public long stalledNanos() {
+        return stalls.nanos();
     }
 
     @Override

@@ -1,0 +1,63 @@
+package io.ringkv.client.command.backup;
+
+import io.ringkv.client.KvException;
+import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Member;
+
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Has a cluster give out versions far above those of the cluster that a backup comes from. Programs and caches still hold
+ * versions of that one, also from after the backup. If one came again, a condition on it would hold for another value.
+ */
+final class NewVersions {
+    /** More than a thousand starts of a coordinator add to an epoch. */
+    private static final long LEAP = 1L << 30;
+
+    private static final long PAUSE_NANOS = 20_000_000;
+
+    private NewVersions() {}
+
+    /** Returns once all nodes have the new terms. */
+    static void begin(Cluster cluster, long epochOfBackup, Duration patience) {
+        // The random part keeps two clusters apart that get the same backup.
+        long wanted = epochOfBackup + ThreadLocalRandom.current().nextLong(LEAP, 2 * LEAP);
+        Request raise = Request.builder(Verb.RAISE_EPOCH)
+                .argument(Long.toString(wanted))
+                .build();
+        long deadline = System.nanoTime() + patience.toNanos();
+        try {
+            long epoch = cluster.demandOfCoordinator(raise).longField("epoch", wanted);
+            for (Member member : cluster.view().members()) {
+                if (member.isUp()) {
+                    await(cluster, member, epoch, deadline);
+                }
+            }
+        } catch (KvException e) {
+            throw new CommandException(ExitCode.of(e), Problem.text(e) + "; no key was written");
+        }
+    }
+
+    private static void await(Cluster cluster, Member member, long epoch, long deadline) {
+        HostAndPort address = new HostAndPort(member.host(), member.port());
+        Request question = Request.of(Verb.LIST_NODES);
+        while (Cluster.good(cluster.ask(question, address)).longField("epoch", 0) < epoch) {
+            if (System.nanoTime() > deadline) {
+                throw new CommandException(
+                        ExitCode.LEVEL_NOT_REACHABLE,
+                        "node " + member.id()
+                                + " does not hear from its coordinator; no key was written."
+                                + " Try again once kv status says HEALTHY");
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.ringkv.coordinator.core.loss;
+
+import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.metadata.Decision;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged.Heir;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.View;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Handles {@code RAISE_EPOCH n}, for a cluster that takes the place of a lost one. Versions begin with their term, so every slot
+ * begins a new one, with the primary that it has.
+ */
+public final class RaisedEpoch {
+    private RaisedEpoch() {}
+
+    public static Decision decide(View view, String wanted) {
+        // Longer numbers would lose digits in JSON.
+        if (!wanted.matches("[0-9]{1,14}")) {
+            return Decision.refused("an epoch is a number of up to 14 digits, not " + wanted);
+        }
+        if (!view.formed()
+                || view.shares().stream()
+                        .anyMatch(share -> Succession.isOrphan(view, share.assignment()))) {
+            return Decision.answer(
+                    Reply.error(
+                            ErrorCode.UNAVAILABLE,
+                            "some slots have no primary; nothing was changed. Try again once kv status says HEALTHY"));
+        }
+        Map<String, SlotSet> byPrimary = new TreeMap<>();
+        for (View.Share share : view.shares()) {
+            byPrimary.merge(share.assignment().primary(), share.slots(), SlotSet::union);
+        }
+        List<Heir> heirs = new ArrayList<>();
+        byPrimary.forEach((node, slots) -> heirs.add(new Heir(node, slots)));
+        // Each change adds one by itself.
+        long by = Math.max(1, Long.parseLong(wanted) - view.epoch() - 1);
+        return new Decision(
+                List.of(
+                        new MetadataRecord.EpochLeapt(by),
+                        new MetadataRecord.PrimariesChanged(heirs, false)),
+                Reply.ok());
+    }
+}

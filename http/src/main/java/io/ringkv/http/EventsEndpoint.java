@@ -1,0 +1,77 @@
+package io.ringkv.http;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.transport.ActorLoop;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** {@code /v1/events}: the newest events that this process has logged, such as a node that went down, or a new term. */
+public final class EventsEndpoint implements Endpoint {
+    private static final int KEPT = 200;
+    private static final int CHARS_MAX = 1_000;
+
+    private record Event(long number, long atMs, String text) {}
+
+    private final ActorLoop loop;
+    private final Deque<Event> newest = new ArrayDeque<>();
+    private long count;
+
+    public EventsEndpoint(ActorLoop loop) {
+        this.loop = loop;
+    }
+
+    public synchronized void add(String text) {
+        if (newest.size() == KEPT) {
+            newest.removeLast();
+        }
+        String kept = text.substring(0, Math.min(text.length(), CHARS_MAX));
+        newest.addFirst(new Event(++count, System.currentTimeMillis(), kept));
+    }
+
+    private synchronized List<Event> newest() {
+        return List.copyOf(newest);
+    }
+
+    @Override
+    public boolean serves(String path) {
+        return path.equals("/v1/events");
+    }
+
+    @Override
+    public CompletionStage<Answer> answer(Question question) {
+        if (!question.method().equals("GET")) {
+            return CompletableFuture.completedStage(Answer.onlyGet());
+        }
+        try {
+            Parameters.check(question);
+        } catch (IllegalArgumentException wrong) {
+            return CompletableFuture.completedStage(Problem.of(wrong));
+        }
+        // Traced requests are events, and name their keys. So events take the right that the slow
+        // log takes.
+        return BasicLogin.ask(loop, Request.of(Verb.SLOWLOG), question)
+                .completeOnTimeout(
+                        ClusterEndpoint.late(), ClusterEndpoint.SECONDS_MAX, TimeUnit.SECONDS)
+                .thenApplyAsync(reply -> reply.isError() ? Problem.of(reply) : list());
+    }
+
+    private Answer list() {
+        return JsonText.answer(json -> {
+            json.writeArrayFieldStart("events");
+            for (Event event : newest()) {
+                json.writeStartObject();
+                json.writeNumberField("number", event.number);
+                json.writeNumberField("at-ms", event.atMs);
+                json.writeStringField("text", event.text);
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+        });
+    }
+}
