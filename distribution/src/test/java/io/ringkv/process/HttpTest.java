@@ -86,7 +86,7 @@ class HttpTest {
                 () -> get(cluster.coordinator(), "/metrics")
                         .contains("ringkv_nodes{state=\"down\"} 1.0"));
         assertThat(get(cluster.coordinator(), "/v1/events"))
-                .contains("\"at-ms\":", dies.name(), "DOWN");
+                .contains("\"at-ms\":", dies.name(), "DOWN", "primaries changed");
         assertThat(get(cluster.coordinator(), "/v1/moves")).contains("\"moves\":\"running\"");
         assertThat(get(asked, "/readyz")).isEqualTo("ready\n");
         assertThat(get(asked, "/metrics"))

@@ -202,8 +202,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         }
         tellOfChange(before);
         if (parts.metadata.view().epoch() != before.epoch()) {
-            parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": "
-                    + entry.records().size() + " records");
+            parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": " + entry.summary());
         }
         parts.proposals.committed(entry, applied);
     }

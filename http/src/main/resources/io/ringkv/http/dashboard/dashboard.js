@@ -317,7 +317,7 @@ async function readMoves() {
   byId('moves-done').value = 1 - copies / state.movesMost;
   byId('moves-text').textContent = !plan
     ? `${copies} copies of slots are under way. The page of a coordinator, and kv rebalance status, have the time left.`
-    : `${copies} copies of slots with about ${bytes(plan.bytes)} have still to be made; ${
+    : `${copies} copies of slots${plan.bytes ? ` with about ${bytes(plan.bytes)}` : ''} have still to be made; ${
       plan.moves === 'running' ? timeLeft(plan) : `moves are ${plan.moves}, until kv rebalance start`}.`;
 }
 
