@@ -170,6 +170,18 @@ public record ReplicatedRecord(
         return p;
     }
 
+    /** Returns the records of a block. Throws IllegalArgumentException unless it has whole operations. */
+    public static List<ReplicatedRecord> decodeAll(byte[] block) {
+        List<ReplicatedRecord> all = new ArrayList<>();
+        Reader reader = new Reader(block);
+        for (boolean joined = false; joined || reader.hasNext(); ) {
+            ReplicatedRecord next = reader.next();
+            all.add(next);
+            joined = next.joined;
+        }
+        return all;
+    }
+
     /** Reads the records of a block one after the other. Throws IllegalArgumentException if the block is not whole. */
     public static final class Reader {
         private final byte[] block;
@@ -225,16 +237,6 @@ public record ReplicatedRecord(
                     replacedBytes,
                     (flags & JOINED) != 0,
                     forgotten);
-        }
-
-        /** Returns all records of the operation that begins with this one, which was just read. */
-        public List<ReplicatedRecord> rest(ReplicatedRecord first) {
-            List<ReplicatedRecord> all = new ArrayList<>();
-            all.add(first);
-            while (all.get(all.size() - 1).joined()) {
-                all.add(next());
-            }
-            return all;
         }
 
         private int takeInt() {

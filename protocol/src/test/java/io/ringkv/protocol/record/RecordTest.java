@@ -113,6 +113,11 @@ class RecordTest {
             assertThatThrownBy(() -> new ReplicatedRecord.Reader(cut).next())
                     .isInstanceOf(IllegalArgumentException.class);
         }
+        byte[] half = new byte[block.length];
+        record.joinedToNext().encode(half, 0);
+        assertThat(ReplicatedRecord.decodeAll(block)).hasSize(1);
+        assertThatThrownBy(() -> ReplicatedRecord.decodeAll(half))
+                .isInstanceOf(IllegalArgumentException.class);
         byte[] changed = block.clone();
         changed[block.length - 6] ^= 1;
         assertThatThrownBy(() -> new ReplicatedRecord.Reader(changed).next())

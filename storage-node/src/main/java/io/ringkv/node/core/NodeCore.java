@@ -245,6 +245,7 @@ public final class NodeCore implements Actor, DiskEvents {
     /** Sends what the turn gathered: to the disk, to the peers, and only then the answers that depend on both. */
     @Override
     public void endTurn(long now) {
+        parts.data.routeArrivals(now);
         parts.scans.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
         parts.follows.beginTurnEnd(now);

@@ -20,6 +20,7 @@ final class RequestRouter {
             parts.data.admit(now, connection, sequence, request);
             return;
         }
+        parts.data.routeArrivals(now);
         switch (request.verb()) {
             case REPLICATE, SYNC_SLOT, CONFIRM, TAKE_OVER, DIGEST, FETCH_SLOT ->
                 parts.peerRequests.request(now, connection, sequence, request);
@@ -73,7 +74,7 @@ final class RequestRouter {
         return switch (request.verb()) {
             case PING -> Reply.pong();
             case LIST_USERS -> UserReplies.list(parts.users.users(), request);
-            case STATS, INFO -> parts.info.stats();
+            case STATS, INFO -> parts.backups.counted(parts.info.stats());
             case EXPLAIN -> parts.info.explain(request);
             case STATUS -> parts.status.status();
             case LIST_NODES -> ViewReplies.nodes(parts.views.view());

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,11 @@ public final class Peer {
     /** The content of one stream position. It is notified when the peer acknowledges the position. */
     public interface StreamEntry {
         void acknowledged(long streamPosition);
+
+        /** Brings what the acknowledgement will need into the processor's cache. The result means nothing. */
+        default long touch() {
+            return 0;
+        }
 
         /** Whether this is a piece of a copy. Copies have a limit of their own. */
         default boolean isCopy() {
@@ -80,6 +86,10 @@ public final class Peer {
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final PeerExcess excess = new PeerExcess();
     private final RoundTrip roundTrip = new RoundTrip();
+
+    /** The compiler would drop reads whose results go nowhere. */
+    @SuppressWarnings("UnusedVariable")
+    private long touched;
 
     public Peer(Network network, String id) {
         this.network = network;
@@ -306,6 +316,10 @@ public final class Peer {
     public void acknowledge(long position) {
         InvariantViolation.require(
                 position <= nextPosition(), "a peer acknowledges only what was sent");
+        Iterator<Sent> next = inFlight.iterator();
+        for (long i = firstInFlight; i < position; i++) {
+            touched += next.next().entry.touch();
+        }
         while (firstInFlight < position) {
             Sent sent = inFlight.remove();
             inFlightBytes -= sent.bytes;

@@ -192,6 +192,6 @@ final class OwnFeeds implements AppendListener {
     }
 
     boolean unfinished() {
-        return open.values().stream().anyMatch(OwnFeed::unfinished);
+        return !open.isEmpty() && open.values().stream().anyMatch(OwnFeed::unfinished);
     }
 }

@@ -48,9 +48,11 @@ public final class PrimaryRole {
     private final Answers answers;
     private final Rules rules;
     private final Consumer<PrimaryRole> busy;
-    private final List<Follower> followers = new ArrayList<>(2);
     private final Promises promises = new Promises();
     private final PendingWrites pending = new PendingWrites(Operation.Level.QUORUM);
+    /** Immutable, because such a list holds two followers without an array, which each write would have to fetch. */
+    private List<Follower> followers = List.of();
+
     private @Nullable KeptIds keptIds;
     private boolean listedBusy;
     private Phase phase = Phase.PROMISES;
@@ -163,6 +165,10 @@ public final class PrimaryRole {
 
     public List<Follower> followers() {
         return followers;
+    }
+
+    public void followers(List<Follower> all) {
+        followers = List.copyOf(all);
     }
 
     public KeptIds keptIds() {
@@ -451,6 +457,25 @@ public final class PrimaryRole {
 
     public void readEnded() {
         openReads--;
+    }
+
+    /** Reads both ends of this object, to bring it into the processor's cache. The result means nothing. */
+    public long touch() {
+        return slotNumber + lastSequence + (serves ? 1 : 0) + followers.size();
+    }
+
+    /** Does the same for the objects that a write needs besides. */
+    public long touchForWrite() {
+        long read = slot.touch() + touchForAnswer();
+        for (int i = 0; i < followers.size(); i++) {
+            read += followers.get(i).heldSequence() + followers.get(i).state().ordinal();
+        }
+        return read;
+    }
+
+    /** Does the same for the objects that the answer to a write needs. */
+    public long touchForAnswer() {
+        return committed + tracker.held(selfIndex) + (pending.isEmpty() ? 0 : 1);
     }
 
     /** Whether no write waits for its replicas. */

@@ -52,6 +52,10 @@ public final class ReplicaStream implements Counted {
     private long refused;
     private boolean diskExhausted;
 
+    /** The compiler would drop reads whose results go nowhere. */
+    @SuppressWarnings("UnusedVariable")
+    private long touched;
+
     public ReplicaStream(
             SlotTable slots,
             Rows rows,
@@ -100,12 +104,17 @@ public final class ReplicaStream implements Counted {
             return;
         }
         List<Item> refusals = new ArrayList<>(0);
-        ReplicatedRecord.Reader reader = new ReplicatedRecord.Reader(request.requiredValue());
-        long position = from.nextPosition();
-        while (reader.hasNext()) {
-            ReplicatedRecord record = reader.next();
+        List<ReplicatedRecord> records = ReplicatedRecord.decodeAll(request.requiredValue());
+        if (records.size() != request.longOption(Option.COUNT, -1)) {
+            throw new IllegalArgumentException(
+                    "a REPLICATE message does not carry as many records as it says");
+        }
+        prefetch(records);
+        for (int i = 0; i < records.size(); ) {
+            ReplicatedRecord record = records.get(i);
+            long position = from.nextPosition() + i;
             if (record.joined() && rules.keep(Rule.G1)) {
-                position += applyGroup(from, reader.rest(record), position, refusals);
+                i += applyGroup(from, group(records, i), position, refusals);
                 continue;
             }
             if (accepts(from, record, bytesThatStay(record))) {
@@ -114,14 +123,26 @@ public final class ReplicaStream implements Counted {
             } else {
                 refusals.add(refuse(record.slot(), record.term(), position));
             }
-            position++;
+            i++;
         }
-        if (position - from.nextPosition() != request.longOption(Option.COUNT, -1)) {
-            throw new IllegalArgumentException(
-                    "a REPLICATE message does not carry as many records as it says");
-        }
-        from.advance(position - from.nextPosition());
+        from.advance(records.size());
         acknowledge(from, sequence, refusals);
+    }
+
+    /** In this short loop the processor waits for the memory of many slots at once. */
+    private void prefetch(List<ReplicatedRecord> records) {
+        for (int i = 0; i < records.size(); i++) {
+            touched += slots.get(records.get(i).slot()).touch();
+        }
+    }
+
+    /** Returns the records of the operation that begins at this index. */
+    private static List<ReplicatedRecord> group(List<ReplicatedRecord> records, int first) {
+        int last = first;
+        while (records.get(last).joined()) {
+            last++;
+        }
+        return records.subList(first, last + 1);
     }
 
     /**

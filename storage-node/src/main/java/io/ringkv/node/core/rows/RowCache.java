@@ -20,6 +20,7 @@ import java.util.List;
 final class RowCache {
     private static final int BLOCKS = 16;
     private static final int HEAD = 16;
+    private static final int LINE_BYTES = 64;
 
     /** A key has this many successive places in the index. If all are taken, a newer key replaces the last one. */
     private static final int PLACES = 4;
@@ -57,6 +58,26 @@ final class RowCache {
             put(key, row, place);
         }
         return row;
+    }
+
+    long touchPlace(Key key) {
+        return index[place(key.hash(), 0)];
+    }
+
+    /** Reads a byte in each of the first lines of memory that the key's row probably has. */
+    int touchRow(Key key) {
+        for (int i = 0; i < PLACES; i++) {
+            long entry = index[place(key.hash(), i)];
+            if (entry != 0 && entry >>> 32 == key.hash() >>> 32) {
+                byte[] block = blocks.get(position(entry) / blockBytes);
+                int at = position(entry) % blockBytes;
+                int last = blockBytes - 1;
+                return block[at]
+                        + block[Math.min(at + LINE_BYTES, last)]
+                        + block[Math.min(at + 2 * LINE_BYTES, last)];
+            }
+        }
+        return 0;
     }
 
     /** Replaces the row of this key. A row longer than a block is not kept. */

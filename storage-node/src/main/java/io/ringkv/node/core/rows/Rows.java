@@ -16,6 +16,7 @@ import io.ringkv.protocol.view.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +40,9 @@ public final class Rows {
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
+    /** The slots that may have rows in the cache. A replica has none of most slots, and a look there waits for the memory. */
+    private final BitSet cachedSlots = new BitSet(SlotSet.SLOTS);
+
     private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
     private final Map<Key, RememberedId> rememberedThisTurn = new LinkedHashMap<>();
     /** Keys whose newest row is only in the batch. */
@@ -70,15 +74,30 @@ public final class Rows {
         }
         Row row = stored(slot, key);
         if (row != null) {
-            cache.put(key, row);
+            keep(slot, key, row);
         }
         return row;
+    }
+
+    private void keep(int slot, Key key, Row row) {
+        cachedSlots.set(slot);
+        cache.put(key, row);
     }
 
     /** Returns the same as {@link #find}. The row is one of many, so it does not go into the cache. */
     public @Nullable Row peek(int slot, Key key) {
         Row recent = inMemory(key);
         return recent != null ? recent : stored(slot, key);
+    }
+
+    /** Brings the key's place in the row cache into the processor's cache. The result means nothing. */
+    public long touchPlace(Key key) {
+        return cache.touchPlace(key);
+    }
+
+    /** Does the same for the row at that place. */
+    public long touchRow(Key key) {
+        return cache.touchRow(key);
     }
 
     private @Nullable Row stored(int slot, Key key) {
@@ -125,13 +144,15 @@ public final class Rows {
     /** Writes a row as primary. It goes into the cache, because reads are likely to follow. */
     public void put(int slot, Key key, Row row) {
         write(slot, key, row);
-        cache.put(key, row);
+        keep(slot, key, row);
     }
 
     /** Writes a row of another primary. It goes into the cache only if the older row is there. */
     public void apply(int slot, Key key, Row row) {
         write(slot, key, row);
-        cache.replace(key, row);
+        if (cachedSlots.get(slot)) {
+            cache.replace(key, row);
+        }
     }
 
     private void write(int slot, Key key, Row row) {

@@ -122,7 +122,7 @@ public final class Scans {
 
     /** Whether a round can begin at once. */
     public boolean unfinished() {
-        return open.stream().anyMatch(asked -> asked.request.isReady());
+        return !open.isEmpty() && open.stream().anyMatch(asked -> asked.request.isReady());
     }
 
     /** Ends the lists that nobody waits for any more. Deletes go on. */

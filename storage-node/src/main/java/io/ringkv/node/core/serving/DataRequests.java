@@ -72,6 +72,7 @@ public final class DataRequests implements Counted {
     private final Forwarding forwarding;
     private final SettledTerms settled = new SettledTerms();
     private final Deque<Operation> again = new ArrayDeque<>();
+    private final Arrivals arrivals;
     private final HeldSlots held;
     private final ReadConfirmation reads;
     private final Writes writes;
@@ -110,6 +111,7 @@ public final class DataRequests implements Counted {
         this.answers = answers;
         this.asked = asked;
         this.clock = clock;
+        this.arrivals = new Arrivals(roles, rows);
         this.held = new HeldSlots();
         Scripts scripts = new Scripts(config.bounds().limits());
         this.scriptTable =
@@ -212,10 +214,25 @@ public final class DataRequests implements Counted {
             overloaded(operation, "too many values wait to be written on this node");
             return;
         }
-        if (held.isHeld(operation.slot())) {
-            held.add(now, operation);
-        } else {
-            route(now, operation);
+        // Others may take long or be answered at once, which their connection must learn before it
+        // reads on.
+        boolean canWait =
+                level == null && (request.verb() == Verb.GET || request.verb() == Verb.PUT);
+        if (!arrivals.add(operation) || !canWait) {
+            routeArrivals(now);
+        }
+    }
+
+    /** Routes the requests that have arrived. This comes before any other request, and before the end of the turn. */
+    public void routeArrivals(long now) {
+        if (!arrivals.isEmpty()) {
+            arrivals.release(operation -> {
+                if (held.isHeld(operation.slot())) {
+                    held.add(now, operation);
+                } else {
+                    route(now, operation);
+                }
+            });
         }
     }
 

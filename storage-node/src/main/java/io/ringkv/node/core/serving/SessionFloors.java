@@ -35,7 +35,7 @@ public final class SessionFloors {
             if (role.active()
                     && isHigher
                     && !writes.isTaken(role)
-                    && role.slot().sessions().oldestMs() < floor) {
+                    && role.slot().oldestSessionMs() < floor) {
                 writes.raise(role, role.slot().marks().withFloor(floor));
             }
         }

@@ -39,6 +39,11 @@ final class SlotOrder {
         public void acknowledged(long streamPosition) {
             follower.acknowledged(streamPosition, sequence);
         }
+
+        @Override
+        public long touch() {
+            return follower.heldSequence() + follower.role().touchForAnswer();
+        }
     }
 
     private final Rows rows;

@@ -42,14 +42,15 @@ public final class RememberedSessions {
     }
 
     /** Restores what a state tells. Which ids the sessions had is unknown, so any id of them may be kept. */
-    void restore(SlotState state) {
-        clear();
-        ids = state.ids();
+    static RememberedSessions of(SlotState state) {
+        RememberedSessions sessions = new RememberedSessions();
+        sessions.ids = state.ids();
         if (state.sessionsEndMs() > 0) {
-            oldestMs = state.oldestSessionMs();
-            newestMs = state.sessionsEndMs() - 1;
-            crowdedOutMs = newestMs;
+            sessions.oldestMs = state.oldestSessionMs();
+            sessions.newestMs = state.sessionsEndMs() - 1;
+            sessions.crowdedOutMs = sessions.newestMs;
         }
+        return sessions;
     }
 
     /** Returns the number of kept ids. It may still count ids that are gone. */
@@ -73,14 +74,6 @@ public final class RememberedSessions {
     /** Notes that a settled id has lost its row. */
     void forgot() {
         ids = Math.max(0, ids - 1);
-    }
-
-    void clear() {
-        highest.clear();
-        ids = 0;
-        newestMs = 0;
-        oldestMs = Long.MAX_VALUE;
-        crowdedOutMs = -1;
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.Set;
  */
 public final class Slot {
     private static final long DIGEST_OF_NOTHING = SlotDigest.of(SlotMarks.NONE);
+    private static final RememberedSessions NO_SESSIONS = new RememberedSessions();
 
     private static final int MARKS_AT = 17;
     private static final int LABEL_BYTES = MARKS_AT + SlotMarks.BYTES;
@@ -42,7 +43,9 @@ public final class Slot {
     private long bytes;
     private SlotCounts counts = new SlotCounts();
     private SlotMarks marks = SlotMarks.NONE;
-    private final RememberedSessions sessions = new RememberedSessions();
+    /** Null until a request id is kept, so that the slots of Redis clients have less memory to fetch for each write. */
+    private @Nullable RememberedSessions sessions;
+
     private List<Set<Key>> collecting = List.of();
 
     /**
@@ -123,7 +126,7 @@ public final class Slot {
         changeBytes(-bytes);
         counts = new SlotCounts();
         marks = SlotMarks.NONE;
-        sessions.clear();
+        sessions = null;
         digest = SlotDigest.of(marks);
         changes.relabelled(number);
     }
@@ -259,7 +262,7 @@ public final class Slot {
     public void keeps(Row tombstone) {
         RequestId id = tombstone.requestId();
         if (id != null) {
-            sessions.add(id);
+            sessions().add(id);
         }
     }
 
@@ -274,7 +277,18 @@ public final class Slot {
 
     /** Returns the sessions whose ids have rows of their own here or are in tombstones. */
     public RememberedSessions sessions() {
+        sessions = sessions == null ? new RememberedSessions() : sessions;
         return sessions;
+    }
+
+    /** Returns a lower bound for the start of every session with a kept id; {@link Long#MAX_VALUE} without one. */
+    public long oldestSessionMs() {
+        return sessions == null ? Long.MAX_VALUE : sessions.oldestMs();
+    }
+
+    /** Reads what a write changes, to bring it into the processor's cache. The result means nothing. */
+    public long touch() {
+        return number + digest + counts.keys();
     }
 
     public SlotReport report() {
@@ -283,7 +297,8 @@ public final class Slot {
 
     /** Returns everything that {@link #encodeLabel} leaves out. */
     SlotState state() {
-        boolean keepsIds = sessions.oldestMs() != Long.MAX_VALUE;
+        RememberedSessions kept = sessions == null ? NO_SESSIONS : sessions;
+        boolean keepsIds = kept.oldestMs() != Long.MAX_VALUE;
         return new SlotState(
                 syncedTerm,
                 position,
@@ -293,9 +308,9 @@ public final class Slot {
                 counts.tombstones(),
                 counts.unpurged(),
                 counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs(),
-                sessions.ids(),
-                keepsIds ? sessions.oldestMs() : 0,
-                keepsIds ? sessions.newestMs() + 1 : 0);
+                kept.ids(),
+                keepsIds ? kept.oldestMs() : 0,
+                keepsIds ? kept.newestMs() + 1 : 0);
     }
 
     /** Restores the state after the label. */
@@ -306,7 +321,8 @@ public final class Slot {
         digest += state.digest();
         changeBytes(state.bytes());
         counts = SlotCounts.of(state);
-        sessions.restore(state);
+        sessions =
+                state.ids() > 0 || state.sessionsEndMs() > 0 ? RememberedSessions.of(state) : null;
     }
 
     public byte[] encodeLabel() {

@@ -128,13 +128,14 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
         PrimaryRole role =
                 new PrimaryRole(table, slot, assignment, self, answers, config.rules(), listBusy);
         InvariantViolation.require(role.inOwnList(), "a primary is a voter of its own list");
+        List<Follower> voters = new ArrayList<>();
         for (int i = 0; i < assignment.voters().size(); i++) {
             Disk voter = assignment.voters().get(i);
             if (!voter.equals(self)) {
-                follow(role, voter, i);
+                voters.add(follower(role, voter, i));
             }
         }
-        addLearners(role, assignment);
+        setFollowers(role, voters);
         if (before != null) {
             role.continueFrom(before);
         }
@@ -149,20 +150,22 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
     private void changeLearners(PrimaryRole role, Assignment assignment) {
         if (!role.assignment().next().equals(assignment.next())) {
             role.assignment(assignment);
-            role.followers().removeIf(follower -> !follower.isVoter());
-            addLearners(role, assignment);
+            setFollowers(
+                    role, role.followers().stream().filter(Follower::isVoter).toList());
         }
     }
 
-    private void addLearners(PrimaryRole role, Assignment assignment) {
-        for (Disk learner : assignment.learners()) {
-            follow(role, learner, -1);
+    /** Gives the role these voters, and the learners of its assignment. */
+    private void setFollowers(PrimaryRole role, List<Follower> voters) {
+        List<Follower> all = new ArrayList<>(voters);
+        for (Disk learner : role.assignment().learners()) {
+            all.add(follower(role, learner, -1));
         }
+        role.followers(all);
     }
 
-    private void follow(PrimaryRole role, Disk voter, int index) {
-        role.followers()
-                .add(new Follower(role, voter, index, peers.of(voter.node()), followersOutOfSync));
+    private Follower follower(PrimaryRole role, Disk disk, int index) {
+        return new Follower(role, disk, index, peers.of(disk.node()), followersOutOfSync);
     }
 
     @Override

@@ -78,14 +78,6 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void what_was_cleared_is_gone() {
-        sessions.add(id(1000, 5));
-        sessions.clear();
-        assertThat(sessions.mayHave(id(1000, 5))).isFalse();
-        assertThat(sessions.oldestMs()).isEqualTo(Long.MAX_VALUE);
-    }
-
-    @Test
     void sessions_that_began_before_the_floor_are_over_and_the_others_stay() {
         sessions.add(id(1000, 5));
         sessions.add(id(2000, 5));
