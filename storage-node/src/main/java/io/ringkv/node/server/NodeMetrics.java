@@ -104,7 +104,7 @@ final class NodeMetrics implements MetricSource {
                 "How long requests waited for a slot that had no primary.");
         metrics.counter(
                 "store_stall_seconds",
-                "Time in writes to the store that took 50 ms or more. The node answers nobody meanwhile.",
+                "Time in writes to the store that took 50 ms or more. All requests to the node wait meanwhile.",
                 opened.stalledNanos() / 1e9);
         long savedAtMs = counts.getOrDefault("backup-saved-at-ms", 0L);
         if (savedAtMs > 0) {
