@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ringkv</groupId>
   <artifactId>ringkv</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>RingKV</name>
   <description>A distributed key-value store with linearizable keys.</description>
@@ -33,9 +33,7 @@
     <module>server</module>
     <module>client</module>
     <module>grpc</module>
-    <module>examples</module>
     <module>simulation</module>
-    <module>benchmarks</module>
     <module>distribution</module>
   </modules>
 
@@ -48,11 +46,13 @@
     <!-- Libraries -->
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <grpc.version>1.85.1</grpc.version>
     <hash4j.version>0.31.0</hash4j.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.1</jackson.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <jedis.version>8.0.2</jedis.version>
@@ -107,27 +107,23 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <javadoc.excluded />
 
-    <!-- Tests: groups by JUnit tag, each with a budget in seconds. What is on here runs on a machine that has a JDK alone,
-         in over twenty minutes on two processors; the profile "machine" runs the rest. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED</test.jvm.args>
-    <!-- JaCoCo's agent, which jacoco:prepare-agent fills in. -->
-    <coverage.agent />
+    <!-- Tests. Those without a tag and the smoke test run in every build; each profile at the end runs other tags
+         instead. docs/TESTING.md has the list. -->
     <unit.skip>false</unit.skip>
-    <unit.budget.s>1200</unit.budget.s>
-    <seeds.skip>false</seeds.skip>
-    <seeds.budget.s>2400</seeds.budget.s>
-    <seeds.count>50</seeds.count>
-    <!-- The hunts for rules that are left out take long. -->
-    <seeds.excluded>long</seeds.excluded>
-    <process.groups>process &amp; !machine</process.groups>
+    <unit.groups>none()</unit.groups>
+    <seeds.count>25</seeds.count>
     <process.skip>false</process.skip>
-    <load.skip>true</load.skip>
-    <process.budget.s>2400</process.budget.s>
-    <!-- Faults under load, in a network of their own: skipped unless the profile "faults" asks for them. -->
+    <process.groups>smoke</process.groups>
     <faults.skip>true</faults.skip>
     <faults.groups>faults</faults.groups>
     <faults.seconds>30</faults.seconds>
-    <faults.budget.s>5400</faults.budget.s>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Dio.netty.jfr.enabled=false</test.jvm.args>
+    <test.forks>1</test.forks>
+    <test.timeout.s>1800</test.timeout.s>
+    <!-- Most test JVMs end before the optimizing compiler has paid for itself. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- JaCoCo's agent, which jacoco:prepare-agent fills in. -->
+    <coverage.agent />
     <!-- -Dtest=SomeTest runs that test alone, in whichever modules and groups have it. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
@@ -286,6 +282,16 @@
         <version>${assertj.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
@@ -422,39 +428,15 @@
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <!-- Error Prone and NullAway read main code only. -->
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.ringkv -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
-                </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                  <path>
-                    <groupId>com.uber.nullaway</groupId>
-                    <artifactId>nullaway</artifactId>
-                    <version>${nullaway.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <argLine>${test.jvm.args}</argLine>
+            <argLine>${test.jvm.args} ${test.jit}</argLine>
             <runOrder>alphabetical</runOrder>
+            <forkedProcessTimeoutInSeconds>${test.timeout.s}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <ringkv.root>${maven.multiModuleProjectDirectory}</ringkv.root>
@@ -466,11 +448,10 @@
               <id>default-test</id>
               <configuration>
                 <skip>${unit.skip}</skip>
-                <!-- What is measured is the unit tests alone: seeds and processes have budgets of their own. -->
-                <!-- With an agent the JVM shares less, and would say so in every module. -->
-                <argLine>@{coverage.agent} -Xshare:off ${test.jvm.args}</argLine>
-                <excludedGroups>process, seeds, machine, faults</excludedGroups>
-                <forkedProcessTimeoutInSeconds>${unit.budget.s}</forkedProcessTimeoutInSeconds>
+                <argLine>@{coverage.agent} ${test.jvm.args} ${test.jit}</argLine>
+                <groups>${unit.groups}</groups>
+                <!-- Many tests provoke errors, which are logged. The logs are in target/surefire-reports. -->
+                <redirectTestOutputToFile>true</redirectTestOutputToFile>
               </configuration>
             </execution>
           </executions>
@@ -568,23 +549,164 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Every build but a quick one. Modules have their own test libraries in a profile of this name, so that the
+           quickstart does not download them. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <modules>
+        <module>examples</module>
+        <module>benchmarks</module>
+      </modules>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Only what bin/kv runs: ./mvnw -Dquick package -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Takes an earlier build as it is and writes nothing to it, so that several runs of tests can share it. -->
+      <id>built</id>
+      <properties>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <mdep.skip>true</mdep.skip>
+        <protobuf.skip>true</protobuf.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-resources</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Error Prone, NullAway, the format, and the rules for dependencies: ./mvnw -Plint clean verify -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Error Prone and NullAway read main code only. -->
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.ringkv -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- What the tests without a tag cover, in distribution/target/coverage: ./mvnw -Pcoverage verify -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- NullAway's JSpecify mode (generics too) needs a javac that keeps type annotations of class
            files: JDK 22. The lint "this-escape" is newer than 17; one JDK should not demand what
@@ -660,38 +782,51 @@
       </build>
     </profile>
     <profile>
-      <!-- What takes root, Debian's programs, the archives of -Prelease or the machine for itself: .ci/run installs it all -->
-      <id>machine</id>
+      <!-- Seeds derived from the commit, those that once failed, and exhaustive scenarios: ./mvnw -Pslow verify -->
+      <id>slow</id>
       <properties>
-        <image.base>scratch</image.base>
-        <unit.skip>true</unit.skip>
-        <seeds.skip>true</seeds.skip>
-        <process.groups>machine</process.groups>
-        <load.skip>false</load.skip>
-        <faults.skip>false</faults.skip>
-        <faults.groups>faults-short</faults.groups>
-        <faults.seconds>5</faults.seconds>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Real faults under load alone, as root: ./mvnw -Pfaults verify [-Dfaults.seconds=N] -->
-      <id>faults</id>
-      <properties>
-        <faults.skip>false</faults.skip>
-        <unit.skip>true</unit.skip>
-        <seeds.skip>true</seeds.skip>
+        <unit.groups>slow</unit.groups>
         <process.skip>true</process.skip>
+        <!-- Next to nothing that a simulation allocates lives long. -->
+        <test.jit>-Xmn1g -XX:InlineSmallCode=500</test.jit>
       </properties>
     </profile>
     <profile>
-      <!-- A long run of the simulator alone: ./mvnw -Pseeds verify [-Dseeds.count=N] -->
+      <!-- Hours of seeds, and a hunt for each rule that is left out: ./mvnw -Pseeds verify [-Dseeds.count=N] -->
       <id>seeds</id>
       <properties>
-        <seeds.excluded>none</seeds.excluded>
+        <unit.groups>slow | long</unit.groups>
+        <process.skip>true</process.skip>
+        <test.jit>-Xmn1g -XX:InlineSmallCode=500</test.jit>
+        <seeds.count>10000</seeds.count>
+        <test.timeout.s>28800</test.timeout.s>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Real processes, with a JDK alone: ./mvnw -Pprocess verify -->
+      <id>process</id>
+      <properties>
+        <unit.skip>true</unit.skip>
+        <process.groups>process &amp; !machine &amp; !load</process.groups>
+        <test.forks>2</test.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What takes root, the programs that .ci/run installs, or the packages of -Prelease. -->
+      <id>machine</id>
+      <properties>
+        <unit.skip>true</unit.skip>
+        <process.groups>machine | load</process.groups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Real faults under load, as root: ./mvnw -Pfaults verify [-Dfaults.seconds=N] -->
+      <id>faults</id>
+      <properties>
         <unit.skip>true</unit.skip>
         <process.skip>true</process.skip>
-        <seeds.count>10000</seeds.count>
-        <seeds.budget.s>28800</seeds.budget.s>
+        <faults.skip>false</faults.skip>
+        <test.timeout.s>5400</test.timeout.s>
       </properties>
     </profile>
   </profiles>

@@ -9,10 +9,10 @@ if errorlevel 1 (
     exit /b 1
 )
 if not exist "%~dp0lib" if not exist "%~dp0distribution\target\lib\kv.classes" (
-    echo quickstart: building RingKV, once; with its libraries from Maven Central this takes a few minutes 1>&2
+    echo quickstart: building RingKV, once; this takes about a minute, and longer if Maven has to download its libraries 1>&2
     pushd "%~dp0"
     rem Maven names each part as it begins, and else what goes wrong.
-    call mvnw.cmd -B -ntp -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.event.ExecutionEventListener=info -DskipTests package
+    call mvnw.cmd -B -ntp -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.event.ExecutionEventListener=info -Dquick package
     if errorlevel 1 (
         popd
         exit /b 1

@@ -8,7 +8,7 @@ if ! command -v "$java" >/dev/null 2>&1; then
 fi
 # Says which part begins, and of a failure what Maven says of it.
 build() {
-    { (cd "$here" && ./mvnw -B -ntp -DskipTests package 2>&1) || echo failed; } | {
+    { (cd "$here" && ./mvnw -B -ntp -Dquick package 2>&1) || echo failed; } | {
         result=0
         while IFS= read -r line; do
             part=${line##*\[}
@@ -29,7 +29,7 @@ if [ ! -d "$here/lib" ] && [ ! -f "$here/distribution/target/lib/kv.classes" ]; 
         echo "quickstart: there is no ${java}c, which building RingKV takes; install a JDK, 17 or later" >&2
         exit 1
     fi
-    echo "quickstart: building RingKV, once; with its libraries from Maven Central this takes a few minutes" >&2
+    echo "quickstart: building RingKV, once; this takes about a minute, and longer if Maven has to download its libraries" >&2
     build || exit 1
 fi
 exec "$here/bin/kv" quickstart "$@"

@@ -4,13 +4,16 @@
   <parent>
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>ringkv-distribution</artifactId>
   <name>RingKV distribution</name>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Of the servers that tests start: the same on every machine, and small enough that a leak shows. -->
+    <server.heap>-Xmx256m</server.heap>
+    <faults.jit />
   </properties>
 
   <dependencies>
@@ -51,12 +54,6 @@
       <groupId>io.ringkv</groupId>
       <artifactId>ringkv-simulation</artifactId>
     </dependency>
-    <dependency>
-      <!-- Not shipped. -->
-      <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-benchmarks</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <!-- The client library does without them, its shell does not. -->
     <dependency>
       <groupId>info.picocli</groupId>
@@ -86,44 +83,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-transport</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Redis clients and programs above them, as applications have them. -->
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.data</groupId>
-      <artifactId>spring-data-redis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.javacrumbs.shedlock</groupId>
-      <artifactId>shedlock-provider-redis-spring</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -141,31 +100,12 @@
             </goals>
             <configuration>
               <skip>${process.skip}</skip>
-              <groups>(${process.groups}) &amp; !load</groups>
-              <!-- Two classes at a time: much of the time they only wait. -->
-              <forkCount>2</forkCount>
+              <groups>${process.groups}</groups>
+              <forkCount>${test.forks}</forkCount>
               <systemPropertyVariables>
-                <ringkv.fork>${surefire.forkNumber}</ringkv.fork>
                 <!-- Servers that live for seconds are never compiled twice. -->
-                <ringkv.server.java.opts>-XX:TieredStopAtLevel=1</ringkv.server.java.opts>
+                <ringkv.server.java.opts>${server.heap} -XX:TieredStopAtLevel=1</ringkv.server.java.opts>
               </systemPropertyVariables>
-              <forkedProcessTimeoutInSeconds>${process.budget.s}</forkedProcessTimeoutInSeconds>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The same under load, which takes the whole machine: one class at a time. -->
-            <id>process-under-load</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <skip>${load.skip}</skip>
-              <groups>load</groups>
-              <systemPropertyVariables>
-                <ringkv.server.java.opts>-XX:TieredStopAtLevel=1</ringkv.server.java.opts>
-              </systemPropertyVariables>
-              <forkedProcessTimeoutInSeconds>${process.budget.s}</forkedProcessTimeoutInSeconds>
             </configuration>
           </execution>
           <execution>
@@ -182,28 +122,11 @@
                 <RINGKV_TEST_JAVA>${java.home}/bin/java</RINGKV_TEST_JAVA>
               </environmentVariables>
               <groups>${faults.groups}</groups>
-              <forkedProcessTimeoutInSeconds>${faults.budget.s}</forkedProcessTimeoutInSeconds>
+              <forkCount>${test.forks}</forkCount>
               <systemPropertyVariables>
+                <ringkv.server.java.opts>${server.heap} ${faults.jit}</ringkv.server.java.opts>
                 <ringkv.faults.seconds>${faults.seconds}</ringkv.faults.seconds>
               </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>coverage-report</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>report-aggregate</goal>
-            </goals>
-            <configuration>
-              <skip>${unit.skip}</skip>
-              <title>What the unit tests of RingKV run</title>
-              <outputDirectory>${project.build.directory}/coverage</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -250,21 +173,6 @@
               </target>
             </configuration>
           </execution>
-          <execution>
-            <id>coverage-summary</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${unit.skip}</skip>
-              <target>
-                <java sourcefile="${project.basedir}/src/coverage/CoverageSummary.java" fork="true" failonerror="true">
-                  <arg file="${project.build.directory}/coverage/jacoco.csv" />
-                </java>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -272,7 +180,56 @@
 
   <profiles>
     <profile>
-      <!-- Archives for each platform: ./mvnw -Prelease package; with verify, their test runs too. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <!-- Not shipped. -->
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-benchmarks</artifactId>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-transport</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- Redis clients and programs above them, as applications have them. -->
+        <dependency>
+          <groupId>redis.clients</groupId>
+          <artifactId>jedis</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.lettuce</groupId>
+          <artifactId>lettuce-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.data</groupId>
+          <artifactId>spring-data-redis</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>net.javacrumbs.shedlock</groupId>
+          <artifactId>shedlock-provider-redis-spring</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Archives for each platform: ./mvnw -Prelease -DskipTests package. The profile "machine" tests them. -->
       <id>release</id>
       <build>
         <plugins>
@@ -310,6 +267,52 @@
                         <propertyref name="image.base"/>
                       </propertyset>
                     </ant>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-report</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+                <configuration>
+                  <skip>${unit.skip}</skip>
+                  <title>What the unit tests of RingKV run</title>
+                  <outputDirectory>${project.build.directory}/coverage</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-summary</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${unit.skip}</skip>
+                  <target>
+                    <java sourcefile="${project.basedir}/src/coverage/CoverageSummary.java" fork="true" failonerror="true">
+                      <arg file="${project.build.directory}/coverage/jacoco.csv" />
+                    </java>
                   </target>
                 </configuration>
               </execution>

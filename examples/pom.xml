@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>ringkv-examples</artifactId>
   <name>RingKV examples</name>

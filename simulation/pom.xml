@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>ringkv-simulation</artifactId>
   <name>RingKV simulation</name>
@@ -52,78 +52,54 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- A class that no core may see, for the test that the build notices. -->
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal-jni</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The contract of the metadata log. -->
-    <dependency>
-      <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-coordinator</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- For the architecture tests, which read every module. -->
-    <dependency>
-      <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-grpc</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-benchmarks</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Only named, by a class that shows what the rules for packages find. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-redis</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The simulator over many seeds. -->
-            <id>seeds</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <skip>${seeds.skip}</skip>
-              <!-- Next to nothing of what a simulation makes lives long, and little of it is ever hot. -->
-              <argLine>-XX:+UseParallelGC -Xmn2g -XX:InlineSmallCode=500 ${test.jvm.args}</argLine>
-              <groups>seeds</groups>
-              <excludedGroups>${seeds.excluded}</excludedGroups>
-              <forkedProcessTimeoutInSeconds>${seeds.budget.s}</forkedProcessTimeoutInSeconds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- A class that no core may see, for the test that the build notices. -->
+        <dependency>
+          <groupId>org.jline</groupId>
+          <artifactId>jline-terminal-jni</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- The contract of the metadata log. -->
+        <dependency>
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-coordinator</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- For the architecture tests, which read every module. -->
+        <dependency>
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-grpc</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-benchmarks</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Only named, by a class that shows what the rules for packages find. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-redis</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -4,10 +4,15 @@
   <parent>
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>ringkv-transport</artifactId>
   <name>RingKV transport</name>
+
+  <properties>
+    <!-- Deriving keys takes seconds without the optimizing compiler. -->
+    <test.jit />
+  </properties>
 
   <dependencies>
     <dependency>
@@ -71,16 +76,6 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -1,6 +1,7 @@
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -73,14 +76,18 @@ public final class ClassList {
                 "--port=" + port,
                 "--coordinator-port=" + freePort(),
                 "--log-port=" + freePort(),
+                "--http-port=" + freePort(),
                 "--data-dir=" + work.resolve("data"));
         List<String> lines = new ArrayList<>();
         try {
             awaitReady(server);
-            for (String command : List.of("put k v", "get k", "nodes", "status")) {
-                Path ofCommand = work.resolve("command.classes");
-                require(command, kv(ofCommand, command));
-                lines.addAll(Files.readAllLines(ofCommand, StandardCharsets.US_ASCII));
+            Map<String, Process> commands = new TreeMap<>();
+            for (String command : List.of("put k v", "get ready", "nodes", "status")) {
+                commands.put(command, kv(command));
+            }
+            for (Map.Entry<String, Process> command : commands.entrySet()) {
+                require(command.getKey(), command.getValue().waitFor());
+                lines.addAll(Files.readAllLines(listOf(command.getKey()), StandardCharsets.US_ASCII));
             }
         } finally {
             server.destroy();
@@ -94,17 +101,35 @@ public final class ClassList {
 
     private void awaitReady(Process server) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_WITHIN_SECONDS);
-        while (kv(work.resolve("ready.classes"), "status") != 0) {
+        while (!isServing()) {
             if (!server.isAlive() || System.nanoTime() > end) {
                 throw new IOException("the server did not come up; it said: " + said());
             }
+            Thread.sleep(100);
         }
     }
 
-    private int kv(Path list, String words) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of(words.split(" ")));
-        all.add("--server=127.0.0.1:" + port);
-        return start(list, "io.ringkv.client.command.Kv", all.toArray(String[]::new)).waitFor();
+    /** Asks by a socket, because the JVM of a command would compete with the server's start. */
+    private boolean isServing() {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream().write("PUT ready yes\nSTATUS\n".getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            String replies = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return replies.startsWith("OK") && replies.contains("health=HEALTHY");
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private Path listOf(String command) {
+        return work.resolve(command.split(" ")[0] + ".classes");
+    }
+
+    private Process kv(String command) throws IOException {
+        List<String> all = new ArrayList<>(List.of(command.split(" ")));
+        all.addAll(List.of("--server=127.0.0.1:" + port, "--timeout=1m"));
+        return start(listOf(command), "io.ringkv.client.command.Kv", all.toArray(String[]::new));
     }
 
     private void require(String command, int exitCode) throws IOException {
@@ -122,6 +147,7 @@ public final class ClassList {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:DumpLoadedClassList=" + list,
                 "-XX:+UseSerialGC",
+                "-Dio.netty.jfr.enabled=false",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 jars + "/*",

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The table has what a redis-server answers, and random scripts get the same answers from it and from the engine. */
-@Tag("process")
+@Tag("machine")
 class RedisItselfTest {
     private static final int SCRIPTS = 5_000;
     private static final List<String> NO_KEYS = List.of("0");

@@ -1,7 +1,6 @@
 package io.ringkv.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,7 +12,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -33,12 +31,7 @@ final class RedisServer implements AutoCloseable {
         in = new BufferedInputStream(socket.getInputStream());
     }
 
-    /** Starts one, or ends the test as skipped where redis-server is not installed. */
     static RedisServer start() throws IOException, InterruptedException {
-        assumeTrue(
-                Arrays.stream(System.getenv("PATH").split(java.io.File.pathSeparator))
-                        .anyMatch(dir -> new java.io.File(dir, "redis-server").canExecute()),
-                "redis-server is not installed, so its replies cannot be compared");
         int port = freePort();
         Process process = new ProcessBuilder(
                         "redis-server",

@@ -19,8 +19,7 @@ import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimLog;
 import io.ringkv.simulation.world.World;
 
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -31,7 +30,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What moves data is many entries of the log, and the coordinator may die after any of them: in a run of its own each. */
-@Execution(ExecutionMode.CONCURRENT)
 class CoordinatorDeathScenarioTest {
     private static final SimSettings FOUR_NODES = fourNodes();
     private static final long MS = 1_000_000L;
@@ -83,6 +81,7 @@ class CoordinatorDeathScenarioTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void a_change_is_made_after_whichever_of_its_entries_the_coordinator_dies(Change change) {
         int entries = make(change, 0, false);
         assertThat(entries).isGreaterThan(10);
@@ -90,6 +89,12 @@ class CoordinatorDeathScenarioTest {
             assertThat(make(change, last, false)).isGreaterThanOrEqualTo(last);
             assertThat(make(change, last, true)).isGreaterThanOrEqualTo(last);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_change_is_made_although_the_coordinator_dies_in_its_middle(Change change) {
+        assertThat(make(change, 7, change.ordinal() % 2 == 0)).isGreaterThan(7);
     }
 
     /**

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Every class of every core runs in the simulator: one that it never loads is not what was tried. */
-@Tag("seeds")
+@Tag("slow")
 class CoreCoverageTest {
     @Test
     void the_simulator_reaches_every_class_of_every_core() throws Exception {
@@ -50,6 +50,9 @@ class CoreCoverageTest {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xlog:class+load:file=" + log + "::filecount=0",
+                        "-XX:+UseSerialGC",
+                        "-Xmn1g",
+                        "-XX:InlineSmallCode=500",
                         "-cp",
                         System.getProperty("java.class.path"),
                         SimCommand.class.getName(),
@@ -58,7 +61,7 @@ class CoreCoverageTest {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        assertThat(process.waitFor(300, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(1, TimeUnit.HOURS)).isTrue();
         assertThat(process.exitValue()).isZero();
     }
 

@@ -8,9 +8,11 @@ import io.ringkv.simulation.history.Ran;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.util.List;
 
+@Isolated("replaces System.out")
 class FailureTest {
     private static Simulation.Outcome outcome(List<String> problems, boolean damaged) {
         return new Simulation.Outcome(

@@ -19,9 +19,8 @@ import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +28,6 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Nodes join and leave a cluster that has data, and nobody notices but by the load. */
-@Execution(ExecutionMode.CONCURRENT)
 class MoveScenarioTest extends Scenario {
     private static final int KEYS = 300;
 
@@ -52,13 +50,10 @@ class MoveScenarioTest extends Scenario {
 
     /** As the coordinator knows it, which after a start may be nothing. */
     private long slotsOn(SimHost node) {
-        long slots = 0;
-        for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
-            Assignment assignment = script.cluster().view().assignment(slot);
-            boolean isThere = assignment != null && assignment.voter(node.name()) != null;
-            slots += isThere ? 1 : 0;
-        }
-        return slots;
+        return script.cluster().view().shares().stream()
+                .filter(share -> share.assignment().voter(node.name()) != null)
+                .mapToLong(share -> share.slots().size())
+                .sum();
     }
 
     private long preferredOn(SimHost node) {
@@ -119,6 +114,7 @@ class MoveScenarioTest extends Scenario {
     }
 
     @Test
+    @Tag("slow")
     void nodes_that_come_back_in_zones_have_the_copies_of_each_slot_in_distinct_ones() {
         for (int i = 0; i < 3; i++) {
             script.cluster().startNode(script.cluster().addNode(), StoreHealth.EMPTY);
@@ -284,6 +280,7 @@ class MoveScenarioTest extends Scenario {
 
     /** All that it finds is a view, which names the lists of before, and not that their data is elsewhere. */
     @Test
+    @Tag("slow")
     void a_coordinator_that_lost_its_disk_does_not_wait_for_disks_that_had_given_everything_away() {
         script.cluster().startNode(script.cluster().addNode(), StoreHealth.EMPTY);
         SimHost fifth = script.cluster().addNode();

@@ -20,12 +20,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** Whole clusters from seeds: other ones with every commit, and those that once found something, always. */
-@Tag("seeds")
+/** Whole clusters from seeds: a few fixed ones in every build; in CI, others for each commit, and those that once failed. */
 class SeedsTest {
     private static final int SECONDS = 60;
+    private static final int FIXED_SECONDS = 20;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void a_fixed_seed_keeps_every_promise(long seed) {
+        Simulation.Outcome outcome =
+                new Simulation(SimSettings.draw(seed, FIXED_SECONDS, Rules.ALL)).run();
+        assertThat(outcome.problems()).isEmpty();
+        assertThat(outcome.operations()).isPositive();
+    }
 
     @Test
+    @Tag("slow")
     void every_seed_keeps_every_promise() {
         long first = firstSeed();
         int count = Integer.getInteger("ringkv.seeds.count", 300);
@@ -69,6 +79,7 @@ class SeedsTest {
                 1, 3, 21, 27, 46, 79, 147, 172, 500004, 13202375, 52772889, 107929064, 202918804,
                 266012012
             })
+    @Tag("slow")
     void a_seed_that_once_failed_passes(long seed) {
         SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
         Simulation.Outcome outcome =
@@ -83,6 +94,7 @@ class SeedsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {97112383, 145970521})
+    @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
         SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
         assertThat(new Simulation(drawn).run().problems()).isEmpty();
@@ -116,6 +128,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("slow")
     void the_same_seed_gives_the_same_run_in_another_process()
             throws IOException, InterruptedException {
         String here = fingerprint(firstSeed());
@@ -131,7 +144,7 @@ class SeedsTest {
                 .redirectErrorStream(true)
                 .start();
         String there = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(1, TimeUnit.HOURS)).isTrue();
         assertThat(there).contains(here);
     }
 

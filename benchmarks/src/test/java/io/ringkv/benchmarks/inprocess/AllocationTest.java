@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.lang.management.ManagementFactory;
  * Bounds what the three cores together allocate for a request. Unlike the time, it is nearly the same on each machine. The
  * bounds leave a third of room, because compilers differ.
  */
+@Tag("slow")
 class AllocationTest {
     private static final int WARM_UP_TURNS = 500;
     private static final int TURNS = 100;

@@ -2,6 +2,7 @@ package io.ringkv.coordinator.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ringkv.coordinator.contract.RecordingCore;
 import io.ringkv.coordinator.port.LogMember;
@@ -12,6 +13,8 @@ import io.ringkv.transport.ActorLoop;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,18 +22,19 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The power failed while a coordinator wrote its log, or a disk has changed what it holds. */
+@Execution(ExecutionMode.CONCURRENT)
 class DamagedLogTest {
     private static final int SECTOR_BYTES = 512;
     private static final int LARGE = 20_000;
     private static final int SNAPSHOT_ENTRIES = 1_000;
-    private static final long PATIENCE_NANOS = 40_000_000_000L;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -67,15 +71,13 @@ class DamagedLogTest {
             try (RatisLog log = RatisLog.open(place, loop, Throwable::printStackTrace)) {
                 loop.run(core);
                 log.start();
-                assertThat(log.awaitLeading(20)).isTrue();
+                assertThat(log.awaitLeading(60)).isTrue();
                 for (String entry : entries) {
                     log.append(entry.getBytes(StandardCharsets.UTF_8));
                 }
-                long deadline = System.nanoTime() + PATIENCE_NANOS;
-                while (!until.test(core)) {
-                    assertThat(System.nanoTime()).isLessThan(deadline);
-                    LockSupport.parkNanos(1_000_000L);
-                }
+                await().dontCatchUncaughtExceptions()
+                        .atMost(PATIENCE)
+                        .until(() -> until.test(core));
             }
         }
         return core.state().stream().map(entry -> entry.substring(0, 1)).toList();

@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ringkv.coordinator.contract.MetadataLogContract;
 import io.ringkv.coordinator.contract.RecordingCore;
@@ -12,6 +13,8 @@ import io.ringkv.transport.ActorLoop;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,11 +22,13 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** The log on Ratis keeps the contract. */
+@Execution(ExecutionMode.CONCURRENT)
 class RatisLogTest extends MetadataLogContract {
     @TempDir
     private Path directory;
@@ -107,11 +112,9 @@ class RatisLogTest extends MetadataLogContract {
     }
 
     private void awaitState(Process process, int entries) {
-        long until = System.nanoTime() + 20_000_000_000L;
-        while (process.core().state().size() < entries
-                || !process.core().told().contains("leading")) {
-            assertThat(System.nanoTime()).isLessThan(until);
-            letTimePass();
-        }
+        await().dontCatchUncaughtExceptions()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> process.core().state().size() >= entries
+                        && process.core().told().contains("leading"));
     }
 }

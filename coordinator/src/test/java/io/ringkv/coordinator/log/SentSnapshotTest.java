@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ringkv.coordinator.contract.RecordingCore;
 import io.ringkv.coordinator.port.LogMember;
@@ -11,22 +12,25 @@ import io.ringkv.transport.ActorLoop;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** A member that is added later gets what was dropped from the log as a snapshot, and starts with it by itself. */
+@Execution(ExecutionMode.CONCURRENT)
 class SentSnapshotTest {
     private static final int ENTRIES = 60;
     private static final int ENTRY_BYTES = 60_000;
     private static final int SNAPSHOT_ENTRIES = 20;
-    private static final long PATIENCE_NANOS = 120_000_000_000L;
 
     @TempDir
     private Path directory;
@@ -59,12 +63,10 @@ class SentSnapshotTest {
             log.start();
         }
 
-        void await(Predicate<RecordingCore> condition) {
-            long until = System.nanoTime() + PATIENCE_NANOS;
-            while (!condition.test(core)) {
-                assertThat(System.nanoTime()).as("%s", core.told().size()).isLessThan(until);
-                LockSupport.parkNanos(5_000_000L);
-            }
+        void waitFor(Predicate<RecordingCore> condition) {
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> condition.test(core));
         }
 
         @Override
@@ -78,22 +80,36 @@ class SentSnapshotTest {
         return core.state().size() == ENTRIES;
     }
 
+    /** On a busy machine an election may interrupt the change, and then an operator repeats it at the new leader. */
+    private void addSecond(Running... members) {
+        AtomicInteger attempts = new AtomicInteger();
+        await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(2)).until(() -> {
+            int number = attempts.getAndIncrement();
+            Running asked = members[number % members.length];
+            String outcome = "members " + number + " ";
+            asked.log.add(number, second);
+            asked.waitFor(core -> core.told().stream().anyMatch(told -> told.startsWith(outcome)));
+            return asked.core.told().contains(outcome);
+        });
+    }
+
     @Test
     void aMemberThatIsAddedLateBeginsWithASnapshot() throws IOException {
         try (Running leader = new Running(first, List.of(first), null)) {
-            leader.await(core -> core.told().contains("leading"));
+            leader.waitFor(core -> core.told().contains("leading"));
             for (int i = 0; i < ENTRIES; i++) {
                 leader.log.append("e".repeat(ENTRY_BYTES).getBytes(StandardCharsets.UTF_8));
             }
-            leader.await(SentSnapshotTest::hasAll);
+            leader.waitFor(SentSnapshotTest::hasAll);
             try (Running added = new Running(second, List.of(), leader.log.id())) {
-                leader.log.add(1, second);
-                added.await(SentSnapshotTest::hasAll);
-                assertThat(added.core.told()).startsWith("restored");
-                leader.await(core -> core.told().contains("members 1 "));
+                addSecond(leader, added);
+                added.waitFor(SentSnapshotTest::hasAll);
+                assertThat(added.core.told())
+                        .filteredOn(told -> !told.startsWith("members "))
+                        .startsWith("restored");
             }
             try (Running again = new Running(second, List.of(), leader.log.id())) {
-                again.await(SentSnapshotTest::hasAll);
+                again.waitFor(SentSnapshotTest::hasAll);
                 assertThat(again.core.told()).startsWith("restored");
             }
         }

@@ -7,6 +7,7 @@ import io.ringkv.simulation.history.Operation.Status;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** What {@code kv check-history} says of a file, and its exit code. */
+@Isolated("replaces System.out")
 class CheckHistoryCommandTest {
     @TempDir
     private Path dir;

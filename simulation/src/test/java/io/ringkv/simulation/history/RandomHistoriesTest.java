@@ -6,16 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringkv.simulation.history.Operation.Kind;
 import io.ringkv.simulation.history.Operation.Status;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
 /** What the checker says beside what the definition says, and how large a history may be. */
-@Execution(ExecutionMode.CONCURRENT)
 class RandomHistoriesTest {
     private static final int HISTORIES = 5_000;
     private static final int LARGE = 200_000;
@@ -138,6 +136,7 @@ class RandomHistoriesTest {
     }
 
     @Test
+    @Tag("slow")
     void a_large_history_of_many_keys_is_judged() {
         Random random = new Random(1);
         RandomHistories histories = new RandomHistories(15, 0, 1, 60);
@@ -149,6 +148,7 @@ class RandomHistoriesTest {
     }
 
     @Test
+    @Tag("slow")
     void a_large_history_of_one_key_is_judged_good_or_bad() {
         Random random = new Random(2);
         List<Operation> all = new RandomHistories(15, 0, 1, 60).draw(random, "k", LARGE);
@@ -176,6 +176,7 @@ class RandomHistoriesTest {
     }
 
     @Test
+    @Tag("slow")
     void a_large_history_of_few_values_and_many_unknown_outcomes_is_judged() {
         Random random = new Random(0);
         BusyHistories busy = new BusyHistories(10, 5, 20, 60, 30, 300);
@@ -185,6 +186,7 @@ class RandomHistoriesTest {
 
     /** Near the limit between the two kinds, where neither a few orders explain it nor ignoring the counts refutes it. */
     @Test
+    @Tag("slow")
     void histories_that_the_unknown_hardly_explains_or_hardly_not_are_judged() {
         BusyHistories busy = new BusyHistories(10, 5, 5, 60, 30, 300);
         int bad = 0;
