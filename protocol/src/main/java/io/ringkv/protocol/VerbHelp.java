@@ -43,7 +43,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " uptime and limits; INFO latency shows how long recent"
                                 + " requests of keys took.",
                         "INFO process",
-                        "* version 0.2.0\n* uptime 812s\nOK section=process");
+                        "* version 0.3.0\n* uptime 812s\nOK section=process");
             case QUIT ->
                 help(
                         "QUIT",

@@ -104,9 +104,9 @@ final class AcceptedConnection extends Connection {
         serversAlone = true;
     }
 
-    /** Speaks RESP from the first byte, as one node of a Redis Cluster. */
-    void serveClusterClient() {
-        protocol.isResp(respCodec(true));
+    /** Speaks RESP from the first byte, so that a line of words is an inline command. */
+    void speakOnlyResp(boolean ofClusterNode) {
+        protocol.isResp(respCodec(ofClusterNode));
     }
 
     private RespCodec respCodec(boolean ofClusterNode) {
@@ -345,7 +345,7 @@ final class AcceptedConnection extends Connection {
         long before = pipeline.parkedBytes() + outBytes();
         pipeline.answer(sequence, fitting);
         times.answered(sequence, clock.now(), fitting);
-        share.grew(clock.now(), pipeline.parkedBytes() + outBytes() - before);
+        share.grew(pipeline.parkedBytes() + outBytes() - before);
         if (sequence == nodeHello && reply.isOk() && !promoted) {
             promoted = true;
             times.ofServer();
@@ -415,7 +415,7 @@ final class AcceptedConnection extends Connection {
 
     @Override
     void flushed() {
-        share.count(clock.now());
+        share.count();
         if (ending) {
             if (pipeline.isEmpty()) {
                 close();

@@ -16,6 +16,8 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.transport.tls.Outgoing;
 import io.ringkv.transport.tls.ServerTls;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.BindException;
@@ -27,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * One thread that drives one actor. Every event of the actor passes through it, so the actor needs no lock. This class
@@ -46,6 +49,7 @@ public final class ActorLoop implements AutoCloseable {
             String name,
             Limits limits,
             long bytesMax,
+            @Nullable LongSupplier stallClock,
             SlowLog slowLog,
             Consumer<Throwable> onFailure) {
         sockets = Sockets.best();
@@ -53,7 +57,8 @@ public final class ActorLoop implements AutoCloseable {
                 1, new DefaultThreadFactory(name), sockets.ioHandlers());
         loop = group.next();
         turns = new Turns(loop, onFailure);
-        connections = new Connections(loop, sockets, turns, limits, bytesMax, slowLog);
+        LongSupplier clock = stallClock == null ? turns.clock()::now : stallClock;
+        connections = new Connections(loop, sockets, turns, limits, bytesMax, clock, slowLog);
     }
 
     /** @param onFailure receives the exception that the actor threw, once; the actor gets no events afterwards */
@@ -65,13 +70,18 @@ public final class ActorLoop implements AutoCloseable {
     public static ActorLoop create(
             String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
         long bytesMax = UnsentOutput.bytesMax(limits);
-        return new ActorLoop(name, limits, bytesMax, new SlowLog(slowAfter), onFailure);
+        return new ActorLoop(name, limits, bytesMax, null, new SlowLog(slowAfter), onFailure);
     }
 
-    /** @param bytesMax limit for the unread answers of all clients together, and again for their incomplete requests */
-    static ActorLoop create(
-            String name, Limits limits, long bytesMax, Consumer<Throwable> onFailure) {
-        return new ActorLoop(name, limits, bytesMax, new SlowLog(SlowLog.SLOW_AFTER), onFailure);
+    /**
+     * For tests of the memory limits.
+     *
+     * @param bytesMax limit for the unread answers of all clients together, and again for their incomplete requests
+     * @param stallClock the clock by which a client counts as stalled, in nanoseconds
+     */
+    static ActorLoop create(long bytesMax, LongSupplier stallClock, Consumer<Throwable> onFailure) {
+        SlowLog slowLog = new SlowLog(SlowLog.SLOW_AFTER);
+        return new ActorLoop("test", Limits.DEFAULT, bytesMax, stallClock, slowLog, onFailure);
     }
 
     /** Returns the network that the actor sends by; for the loop's own thread only. */
@@ -94,7 +104,7 @@ public final class ActorLoop implements AutoCloseable {
 
     private void tick() {
         turns.input(actor -> actor.tick(now()));
-        connections.unsentOutput().tick(now());
+        connections.unsentOutput().tick();
     }
 
     /** Decides how the connections that the actor opens are protected; before {@link #run}. Without it, they are plain. */
@@ -107,21 +117,13 @@ public final class ActorLoop implements AutoCloseable {
         loop.execute(() -> connections.protectBy(tls));
     }
 
-    /** Listens on a port; 0 takes a free one. Connections are not accepted before {@link #run}. */
+    /** Listens on the main port; 0 takes a free one. Connections are not accepted before {@link #run}. */
     public void bind(String host, int port) throws IOException {
-        bind(host, port, false, "--port");
+        bind(host, port, PortKind.MAIN);
     }
 
-    /**
-     * Listens on one more port, on which this process behaves as one node of a Redis Cluster; 0 takes a free one.
-     * Returns the port.
-     */
-    public int bindForClusterClients(String host, int port) throws IOException {
-        return bind(host, port, true, "--cluster-port");
-    }
-
-    private int bind(String host, int port, boolean forClusterClients, String option)
-            throws IOException {
+    /** Listens on one more port; 0 takes a free one. Returns the port. */
+    public int bind(String host, int port, PortKind kind) throws IOException {
         ChannelFuture bound = new ServerBootstrap()
                 .group(group)
                 .channel(sockets.serverChannel())
@@ -135,14 +137,14 @@ public final class ActorLoop implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        connections.accept(channel, forClusterClients);
+                        connections.accept(channel, kind);
                     }
                 })
                 .bind(host, port)
                 .awaitUninterruptibly();
         Throwable cause = bound.cause();
         if (cause != null) {
-            throw cannotListen(host, port, option, cause);
+            throw cannotListen(host, port, kind.option(), cause);
         }
         listening.add(bound.channel());
         loop.execute(() -> acceptIfRunning(bound.channel()));

@@ -3,6 +3,7 @@ package io.ringkv.transport;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.EventLoop;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /** All connections of one process, by the numbers under which its actor knows them. For the loop's thread only. */
 final class Connections implements Network {
@@ -77,12 +79,13 @@ final class Connections implements Network {
             Turns turns,
             Limits limits,
             long bytesMax,
+            LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
         this.localAnswers = new LocalAnswers(slowLog, latencies);
         this.turns = turns;
-        this.unsentOutput = new UnsentOutput(bytesMax);
-        this.unfinishedInput = new UnfinishedInput(bytesMax);
+        this.unsentOutput = new UnsentOutput(bytesMax, stallClock);
+        this.unfinishedInput = new UnfinishedInput(bytesMax, stallClock);
         this.limits = limits;
         // A record is longer than the value in it, and a batch longer than a record.
         this.nodeLimits = limits.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING)
@@ -184,17 +187,17 @@ final class Connections implements Network {
                 secretRequests.failures());
     }
 
-    /** @param ofCluster the client uses this process as one node of a Redis Cluster */
-    void accept(Channel channel, boolean ofCluster) {
+    void accept(Channel channel, PortKind port) {
         int connections = byId.size();
-        if (connections >= CONNECTIONS_MAX + CONNECTIONS_OF_SERVERS) {
-            refuse(channel);
+        int reserve = port == PortKind.MAIN ? CONNECTIONS_OF_SERVERS : 0;
+        if (connections >= CONNECTIONS_MAX + reserve) {
+            refuse(channel, port);
             return;
         }
         AcceptedConnection accepted =
                 new AcceptedConnection(nextId++, this, channel, limits, nodeLimits);
-        if (ofCluster) {
-            accepted.serveClusterClient();
+        if (port != PortKind.MAIN) {
+            accepted.speakOnlyResp(port == PortKind.REDIS_CLUSTER);
         }
         if (connections >= CONNECTIONS_MAX) {
             accepted.admitServersAlone();
@@ -206,9 +209,13 @@ final class Connections implements Network {
         channel.pipeline().addLast(accepted);
     }
 
-    private static void refuse(Channel channel) {
+    private static void refuse(Channel channel, PortKind port) {
         ByteBuf bytes = channel.alloc().ioBuffer();
-        ReplyEncoder.encode(tooMany(), bytes);
+        if (port == PortKind.MAIN) {
+            ReplyEncoder.encode(tooMany(), bytes);
+        } else {
+            ByteBufUtil.writeAscii(bytes, "-ERR max number of clients reached\r\n");
+        }
         channel.eventLoop()
                 .execute(() ->
                         channel.writeAndFlush(bytes).addListener(ChannelFutureListener.CLOSE));

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of incomplete requests, over all client connections. If more is needed, connections whose request
@@ -19,13 +20,16 @@ final class UnfinishedInput {
     private static final long SLOW_BYTES_A_SECOND = 128 << 10;
 
     private final long bytesMax;
+    private final LongSupplier clock;
     /** The connections that hold input, in the order in which they last grew. */
     private final Set<Share> holders = new LinkedHashSet<>();
 
     private long bytes;
 
-    UnfinishedInput(long bytesMax) {
+    /** @param clock monotonic, in nanoseconds */
+    UnfinishedInput(long bytesMax, LongSupplier clock) {
         this.bytesMax = bytesMax;
+        this.clock = clock;
     }
 
     Share share(AcceptedConnection of) {
@@ -95,7 +99,7 @@ final class UnfinishedInput {
                 holds(wanted);
                 return true;
             }
-            long now = System.nanoTime();
+            long now = clock.getAsLong();
             if (held > 0) {
                 // The connection has just sent something, so it is not the one to close.
                 grew(now);
@@ -113,13 +117,13 @@ final class UnfinishedInput {
                 return;
             }
             // A number below the one before belongs to another request.
-            since = held == 0 || now < held ? System.nanoTime() : since;
+            since = held == 0 || now < held ? clock.getAsLong() : since;
             bytes += now - held;
             held = now;
             if (held == 0) {
                 holders.remove(this);
             } else {
-                grew(System.nanoTime());
+                grew(clock.getAsLong());
             }
         }
 

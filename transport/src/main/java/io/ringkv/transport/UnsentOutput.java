@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of answers that clients have not taken, over all their connections. Above half the limit,
@@ -31,12 +32,16 @@ final class UnsentOutput {
             "clients of this process leave too many answers unread, so this one was dropped; the write may have taken effect. Read what was answered, then the key");
 
     private final long bytesMax;
+    private final LongSupplier clock;
     private final Set<Share> waiting = new LinkedHashSet<>();
     private long bytes;
-    private long recountedAt = System.nanoTime();
+    private long recountedAt;
 
-    UnsentOutput(long bytesMax) {
+    /** @param clock monotonic, in nanoseconds */
+    UnsentOutput(long bytesMax, LongSupplier clock) {
         this.bytesMax = bytesMax;
+        this.clock = clock;
+        this.recountedAt = clock.getAsLong();
     }
 
     /**
@@ -65,21 +70,21 @@ final class UnsentOutput {
     }
 
     /** Counts what clients have taken, closes stalled connections, and lets the others check whether they can go on. */
-    void tick(long now) {
+    void tick() {
         if (waiting.isEmpty()) {
             return;
         }
-        recount(now);
+        recount();
         if (tight()) {
-            closeStalled(now);
+            closeStalled(clock.getAsLong());
         }
         waiting.forEach(share -> share.of.goOn());
     }
 
-    private void recount(long now) {
-        recountedAt = now;
+    private void recount() {
+        recountedAt = clock.getAsLong();
         for (Share share : new ArrayList<>(waiting)) {
-            share.count(now);
+            share.count();
         }
     }
 
@@ -120,9 +125,8 @@ final class UnsentOutput {
             if (released || value == null || hasRoom(value.length)) {
                 return reply;
             }
-            long now = System.nanoTime();
-            if (now - recountedAt > RECOUNT_NANOS) {
-                recount(now);
+            if (clock.getAsLong() - recountedAt > RECOUNT_NANOS) {
+                recount();
             }
             if (request != null && request.changes()) {
                 return bytes + value.length <= 2 * bytesMax ? reply : LOST;
@@ -143,23 +147,23 @@ final class UnsentOutput {
         }
 
         /** Counts an answer. What the client has taken meanwhile is counted at the end of the turn. */
-        void grew(long now, long more) {
+        void grew(long more) {
             if (!released) {
-                movedAt = unsent == 0 ? now : movedAt;
+                movedAt = unsent == 0 ? clock.getAsLong() : movedAt;
                 unsent += more;
                 bytes += more;
             }
         }
 
         /** Counts anew, after output was written or taken. */
-        void count(long now) {
+        void count() {
             if (released) {
                 return;
             }
             long takenNow = of.takenBytes();
             if (takenNow > taken || unsent == 0) {
                 taken = takenNow;
-                movedAt = now;
+                movedAt = clock.getAsLong();
             }
             long unsentNow = of.unsentBytes();
             bytes += unsentNow - unsent;

@@ -19,8 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** What one process does on real sockets, in the words of netcat. */
 @Timeout(30)
@@ -75,14 +73,6 @@ class ActorLoopTest {
         return read(socket, Integer.MAX_VALUE);
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited too long").isLessThan(deadline);
-            LockSupport.parkNanos(5_000_000L);
-        }
-    }
-
     /** {@code printf 'GET a\nGET b\n' | nc}: all is sent, the sending half closes, and then answers are read. */
     private String netcat(String text) throws IOException {
         Socket socket = connect();
@@ -118,7 +108,7 @@ class ActorLoopTest {
         start(0);
         assertThat(netcat("GET a\nGET b\n")).isEqualTo("VALUE 1\na\nVALUE 1\nb\n");
         assertThat(netcat("GET later\r\nGET b\r\n")).isEqualTo("VALUE 5\nlater\nVALUE 1\nb\n");
-        await(() -> actor.disconnects.get() == 2);
+        Wait.until(() -> actor.disconnects.get() == 2);
     }
 
     @Test
@@ -166,6 +156,18 @@ class ActorLoopTest {
         assertThat(read(socket, replies.length())).isEqualTo(replies.toString());
         send(socket, "*1\r\n$4\r\nPING\r\n");
         assertThat(read(socket, 6)).isEqualTo("+PONG\n");
+    }
+
+    @Test
+    void aRedisPortTakesALineOfWordsAsAnInlineCommand() throws Exception {
+        start(0);
+        Socket socket = new Socket("127.0.0.1", loop.bind("127.0.0.1", 0, PortKind.REDIS));
+        open.add(socket);
+        send(socket, "GET \"a b\"\r\nPUT k v\n");
+        socket.shutdownOutput();
+        assertThat(readAll(socket))
+                .isEqualTo(
+                        "$3\na b\n-ERR unknown command 'PUT', with args beginning with: 'k' 'v' \n");
     }
 
     @Test
@@ -275,9 +277,9 @@ class ActorLoopTest {
             }
         });
         writer.start();
-        await(() -> actor.requests.get() > 0);
+        Wait.until(() -> actor.requests.get() > 0);
         long ticks = actor.ticks.get();
-        await(() -> actor.ticks.get() > ticks + 10);
+        Wait.until(() -> actor.ticks.get() > ticks + 10);
         assertThat(actor.requests.get()).isLessThan(200);
         Socket other = connect();
         send(other, "GET b\n");
@@ -291,9 +293,8 @@ class ActorLoopTest {
         start(0);
         Socket socket = connect();
         send(socket, "GET later\n".repeat(5_000));
-        await(() -> actor.requests.get() > 0);
-        assertThat(actor.requests.get()).isLessThanOrEqualTo(1024);
         assertThat(read(socket, 5_000 * 14)).hasSize(70_000);
+        assertThat(actor.mostHeld.get()).isLessThanOrEqualTo(1024);
     }
 
     @Test
@@ -302,7 +303,7 @@ class ActorLoopTest {
         Socket bad = connect();
         send(bad, "CONFIRM --epoch=1 --round=1\n");
         assertThat(readAll(bad)).isEmpty();
-        await(() -> actor.disconnects.get() == 1);
+        Wait.until(() -> actor.disconnects.get() == 1);
         assertThat(netcat("GET a\n")).isEqualTo("VALUE 1\na\n");
         assertThat(failure).hasNullValue();
     }
@@ -312,7 +313,7 @@ class ActorLoopTest {
         start(0);
         Socket socket = connect();
         send(socket, "DELETE a\nGET b\n");
-        await(() -> failure.get() != null);
+        Wait.until(() -> failure.get() != null);
         assertThat(failure.get()).hasMessage("a bug");
         assertThat(actor.requests.get()).isEqualTo(1);
     }
@@ -332,9 +333,9 @@ class ActorLoopTest {
     void aConnectionThatCannotBeOpenedIsReportedGone() throws Exception {
         start(0);
         loop.execute(a -> loop.network().connect("127.0.0.1", 1));
-        await(() -> actor.disconnects.get() == 1);
+        Wait.until(() -> actor.disconnects.get() == 1);
         loop.execute(a -> loop.network().connect("no-such-host.invalid", 1));
-        await(() -> actor.disconnects.get() == 2);
+        Wait.until(() -> actor.disconnects.get() == 2);
     }
 
     /** A close with anything unread makes the system take back what it has not delivered yet. */
@@ -352,7 +353,8 @@ class ActorLoopTest {
             }
         });
         writer.start();
-        LockSupport.parkNanos(300_000_000L);
+        Wait.until(() -> actor.requests.get() == 500);
+        actor.awaitReads();
         String answers = readAll(socket);
         writer.join();
         assertThat(answers.split("VALUE 4096", -1)).hasSize(501);

@@ -21,8 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Servers that dial each other, some of which require TLS. */
 @Timeout(60)
@@ -49,16 +47,8 @@ class PeerTlsTest {
             long before = actor.connects.get();
             loop.execute(it ->
                     connection.set(loop.network().connect("127.0.0.1", other.loop.boundPort())));
-            await(() -> actor.connects.get() > before || !actor.problem.isEmpty());
+            Wait.until(() -> actor.connects.get() > before || !actor.problem.isEmpty());
             loop.execute(it -> loop.network().request(connection.get(), request));
-        }
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited too long").isLessThan(deadline);
-            LockSupport.parkNanos(5_000_000L);
         }
     }
 
@@ -97,7 +87,7 @@ class PeerTlsTest {
     private static void asks(Server one, Server other) throws InterruptedException {
         long replies = one.actor.replies.get();
         one.dial(other, get("k"));
-        await(() -> one.actor.replies.get() > replies);
+        Wait.until(() -> one.actor.replies.get() > replies);
         assertThat(one.actor.problem).isEmpty();
     }
 
@@ -121,7 +111,7 @@ class PeerTlsTest {
             one.actor.first = get("k");
             one.loop.execute(
                     it -> one.loop.network().connect("127.0.0.1", stranger.loop.boundPort()));
-            await(() -> one.actor.disconnects.get() > 0);
+            Wait.until(() -> one.actor.disconnects.get() > 0);
             assertThat(one.actor.error).contains("secret does not match", "--secret-file");
             assertThat(one.actor.connects).hasValue(1);
             assertThat(one.actor.replies).hasValue(1);

@@ -46,6 +46,14 @@ final class TestActor implements Actor {
         turnEnds = what;
     }
 
+    /** Waits until the loop has read what was sent to it so far: it polls its sockets between two ticks. */
+    void awaitReads() {
+        for (int i = 0; i < 2; i++) {
+            long before = ticks.get();
+            Wait.until(() -> ticks.get() > before);
+        }
+    }
+
     @Override
     public void start(long now) {}
 

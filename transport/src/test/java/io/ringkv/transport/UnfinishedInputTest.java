@@ -2,8 +2,6 @@ package io.ringkv.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.Limits;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,8 +14,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 
 /** Many clients that send half of a request, and some that send all of it, at one process on real sockets. */
 @Timeout(60)
@@ -31,8 +29,8 @@ class UnfinishedInputTest {
     private final AtomicReference<Long> most = new AtomicReference<>(0L);
     private final AtomicReference<Long> current = new AtomicReference<>(0L);
     private final List<Socket> open = new ArrayList<>();
-    private final ActorLoop loop =
-            ActorLoop.create("test", Limits.DEFAULT, BYTES_MAX, failure::set);
+    private final AtomicLong clock = new AtomicLong();
+    private final ActorLoop loop = ActorLoop.create(BYTES_MAX, clock::get, failure::set);
     private final TestActor actor = new TestActor(loop.network(), 0);
 
     @BeforeEach
@@ -57,7 +55,7 @@ class UnfinishedInputTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket("127.0.0.1", loop.boundPort());
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(50_000);
         open.add(socket);
         return socket;
     }
@@ -83,72 +81,62 @@ class UnfinishedInputTest {
         half();
         half();
         half();
-        await(3L * HALF_BYTES);
+        awaitHeld(3L * HALF_BYTES);
+        actor.awaitReads();
     }
 
-    private void await(long bytes) {
-        while (current.get() < bytes) {
-            LockSupport.parkNanos(1_000_000L);
+    private void awaitHeld(long bytes) {
+        Wait.until(() -> current.get() >= bytes);
+    }
+
+    /** Sends one more byte of each request, and waits until the process has counted them. */
+    private void drip(List<Socket> sockets) throws IOException {
+        for (Socket socket : sockets) {
+            send(socket, "x");
         }
+        actor.awaitReads();
     }
 
-    private static void stall() {
-        LockSupport.parkNanos(UnfinishedInput.STALLED_NANOS + 200_000_000L);
+    private static void assertServedAfter(Socket socket, int sent) throws IOException {
+        send(socket, "x".repeat(VALUE_BYTES - sent) + "\n");
+        assertThat(line(socket)).isEqualTo("PONG");
     }
 
     @Test
     void whoStallsMakesRoomForWhoSends() throws IOException {
         fill();
-        stall();
-        Socket late = half();
-        Socket later = half();
-        await(3L * HALF_BYTES);
-        for (Socket one : List.of(late, later)) {
-            send(one, "x".repeat(VALUE_BYTES - HALF_BYTES) + "\n");
-            assertThat(line(one)).isEqualTo("PONG");
+        clock.addAndGet(UnfinishedInput.STALLED_NANOS);
+        for (Socket late : List.of(half(), half())) {
+            assertServedAfter(late, HALF_BYTES);
         }
         assertThat(actor.disconnects).hasValueBetween(1, 3);
     }
 
     @Test
     void whoKeepsSendingIsNotClosedForOthers() throws IOException {
-        Socket slow = connect();
-        send(slow, PUT + "x".repeat(HALF_BYTES));
+        fill();
+        Socket slow = open.get(0);
+        clock.addAndGet(UnfinishedInput.STALLED_NANOS);
+        drip(List.of(slow));
         half();
         half();
-        await(3L * HALF_BYTES);
-        for (int i = 0; i < 15; i++) {
-            send(slow, "x");
-            LockSupport.parkNanos(100_000_000L);
-        }
-        half();
-        half();
-        send(slow, "x".repeat(VALUE_BYTES - HALF_BYTES - 15) + "\n");
-        assertThat(line(slow)).isEqualTo("PONG");
+        Wait.until(() -> actor.disconnects.get() == 2);
+        assertServedAfter(slow, HALF_BYTES + 1);
     }
 
     @Test
     void whileNobodyStallsTheOneThatAsksIsRefused() throws IOException {
         fill();
-        List<Socket> others = List.copyOf(open);
+        clock.addAndGet(UnfinishedInput.STALLED_NANOS - 1);
         Socket fourth = connect();
-        send(fourth, "@a " + PUT);
-        while (fourth.getInputStream().available() == 0) {
-            for (Socket other : others) {
-                send(other, "x");
-            }
-            send(fourth, "x".repeat(1000));
-            LockSupport.parkNanos(1_000_000L);
-        }
+        send(fourth, "@a " + PUT + "x".repeat(HALF_BYTES));
         assertThat(line(fourth)).startsWith("@a ERR BUSY OVERLOADED ");
     }
 
     @Test
     void aRequestThatIsServedHoldsNothing() throws IOException {
         for (int i = 0; i < 10; i++) {
-            Socket one = half();
-            send(one, "x".repeat(VALUE_BYTES - HALF_BYTES) + "\n");
-            assertThat(line(one)).isEqualTo("PONG");
+            assertServedAfter(half(), HALF_BYTES);
         }
         assertThat(actor.disconnects).hasValue(0);
         Socket last = connect();
@@ -162,32 +150,22 @@ class UnfinishedInputTest {
         for (Socket one : open) {
             one.close();
         }
-        long until = System.nanoTime() + 10_000_000_000L;
-        while (current.get() > 0 && System.nanoTime() < until) {
-            LockSupport.parkNanos(1_000_000L);
-        }
-        assertThat(current.get()).isZero();
+        Wait.until(() -> current.get() == 0);
     }
 
     @Test
     void incompleteLinesCountToo() throws IOException {
         Socket one = connect();
         send(one, "GET " + "x".repeat(4000));
-        await(4000);
+        awaitHeld(4000);
     }
 
     /** A few bytes now and then are no reason to keep everybody else out. */
     @Test
     void whoSendsByDripsMakesRoomInTheEnd() throws IOException {
-        List<Socket> slow = List.of(half(), half(), half());
-        await(3L * HALF_BYTES);
-        long until = System.nanoTime() + UnfinishedInput.SLOW_NANOS + 500_000_000L;
-        while (System.nanoTime() < until) {
-            for (Socket one : slow) {
-                send(one, "x");
-            }
-            LockSupport.parkNanos(300_000_000L);
-        }
+        fill();
+        clock.addAndGet(UnfinishedInput.SLOW_NANOS);
+        drip(open);
         Socket whole = connect();
         send(whole, PUT + "x".repeat(VALUE_BYTES) + "\n");
         assertThat(line(whole)).isEqualTo("PONG");

@@ -2,8 +2,6 @@ package io.ringkv.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.Limits;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,13 +10,14 @@ import org.junit.jupiter.api.Timeout;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 
 /** Many clients that never read, and some that do, at one process on real sockets. */
 @Timeout(60)
@@ -30,8 +29,8 @@ class UnsentOutputTest {
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Socket> open = new ArrayList<>();
-    private final ActorLoop loop =
-            ActorLoop.create("test", Limits.DEFAULT, BYTES_MAX, failure::set);
+    private final AtomicLong clock = new AtomicLong();
+    private final ActorLoop loop = ActorLoop.create(BYTES_MAX, clock::get, failure::set);
     private final TestActor actor = new TestActor(loop.network(), VALUE_BYTES);
 
     @BeforeEach
@@ -68,14 +67,14 @@ class UnsentOutputTest {
     }
 
     /** Asks for one value after the other, again when the answer is BUSY, until it has so many. */
-    private static void read(Socket socket, int values) throws IOException {
+    private void read(Socket socket, int values) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] value = new byte[VALUE_BYTES + 2];
         for (int got = 0; got < values; ) {
             send(socket, "GET a\n");
             String line = line(in);
             if (line.startsWith("ERR BUSY OVERLOADED")) {
-                LockSupport.parkNanos(5_000_000L);
+                letPass(UnsentOutput.STALLED_NANOS);
             } else {
                 assertThat(line).isEqualTo(VALUE_LINE);
                 in.readFully(value);
@@ -90,9 +89,14 @@ class UnsentOutputTest {
         }
     }
 
+    private void letPass(long nanos) {
+        clock.addAndGet(nanos);
+        actor.awaitReads();
+    }
+
     private void awaitClosed(int count) {
         while (actor.disconnects.get() < count) {
-            LockSupport.parkNanos(5_000_000L);
+            letPass(UnsentOutput.STALLED_NANOS);
         }
     }
 
@@ -149,20 +153,29 @@ class UnsentOutputTest {
 
     @Test
     void aSlowReaderIsNotTakenForOneThatNeverReads() throws Exception {
-        Socket slow = connect();
-        slow.setReceiveBufferSize(4096);
-        send(slow, "GET a\n".repeat(12));
-        deaf();
+        Socket slow = new Socket();
+        open.add(slow);
+        slow.setReceiveBufferSize(64 << 10);
+        slow.connect(new InetSocketAddress("127.0.0.1", loop.boundPort()));
+        send(slow, "GET later\n".repeat(11));
         DataInputStream in = new DataInputStream(slow.getInputStream());
-        byte[] piece = new byte[64 << 10];
-        long read = 0;
-        while (actor.disconnects.get() < 3) {
-            in.readFully(piece);
-            read += piece.length;
-            LockSupport.parkNanos(50_000_000L);
+        skipValues(in, 1);
+        deaf();
+        actor.awaitReads();
+        for (int i = 0; i < 2; i++) {
+            // More than the kernel frees of a send buffer before it wakes the writer.
+            skipValues(in, 2);
+            actor.awaitReads();
+            letPass(UnsentOutput.STALLED_NANOS / 2);
         }
-        read(connect(), 5);
-        assertThat(read).isLessThan(12L * VALUE_BYTES);
-        in.readFully(piece);
+        skipValues(in, 6);
+        awaitClosed(1);
+    }
+
+    private static void skipValues(DataInputStream in, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            assertThat(line(in)).isEqualTo(VALUE_LINE);
+            in.skipNBytes(VALUE_BYTES + 2);
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
@@ -57,10 +58,18 @@ final class Queries {
             default ->
                 request.verb().isData()
                         ? elsewhere(view, request.slot())
-                        : Reply.error(
-                                ErrorCode.UNSUPPORTED,
-                                request.verb() + " is not served by a coordinator");
+                        : notServedHere(view, request.verb());
         };
+    }
+
+    private static Reply notServedHere(View view, Verb verb) {
+        Reply refusal = Reply.error(ErrorCode.UNSUPPORTED, verb + " is not served by a coordinator")
+                .with("role", "coordinator");
+        return view.members().stream()
+                .filter(Member::isUp)
+                .findFirst()
+                .map(node -> refusal.with("addr", node.address()))
+                .orElse(refusal);
     }
 
     /** Names the key's primary, since a coordinator holds no data. */
@@ -73,6 +82,7 @@ final class Queries {
                                 "a coordinator holds no data; ask the node that serves this key")
                         .with("node", primary.id())
                         .with("addr", primary.address())
-                        .with("epoch", view.epoch());
+                        .with("epoch", view.epoch())
+                        .with("role", "coordinator");
     }
 }

@@ -163,6 +163,14 @@ final class Answers {
         if (reply.isError(ErrorCode.NOT_LOGGED_IN)) {
             return WRONG_PASSWORD;
         }
+        if ("coordinator".equals(reply.field("role"))) {
+            // Not TRYAGAIN: repeating the command here cannot help.
+            String node = reply.field("addr");
+            return "ERR this is a coordinator, which holds no data; "
+                    + (node == null
+                            ? "connect to a storage node, of which none is up"
+                            : "connect to any storage node, such as " + node);
+        }
         String primary = reply.field("cluster-addr");
         if (primary != null && reply.isError(ErrorCode.NOT_PRIMARY)) {
             return "MOVED " + reply.field("slot") + " " + primary;

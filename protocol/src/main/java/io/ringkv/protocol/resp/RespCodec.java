@@ -219,8 +219,11 @@ public final class RespCodec implements ClientCodec {
     @Override
     public void write(Reply reply, ByteBuf out) {
         client.answered(reply);
-        Due next = due.element();
-        if (next.answer().write(reply, writer.to(out, next.resp3()))) {
+        Due next = due.peek();
+        if (next == null) {
+            // The server ends the connection for a reason of its own, such as its connection limit.
+            writer.to(out, client.resp3()).error(Answers.error(reply));
+        } else if (next.answer().write(reply, writer.to(out, next.resp3()))) {
             due.remove();
         }
     }

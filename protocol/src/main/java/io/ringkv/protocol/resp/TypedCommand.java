@@ -37,18 +37,23 @@ final class TypedCommand {
         return b == ' ' || b >= '\t' && b <= '\r' || b == 0;
     }
 
+    /** Redis skips a vertical tab or a form feed between words, but keeps it within one. */
+    private static boolean endsWord(byte b) {
+        return isSpace(b) && b != 0x0b && b != '\f';
+    }
+
     private byte[] word() throws RespProtocolException {
         ByteBuf word = Unpooled.buffer();
-        while (at < line.length && !isSpace(line[at])) {
+        while (at < line.length && !endsWord(line[at])) {
             byte b = line[at++];
             if (b == '"' || b == '\'') {
                 quoted(b, word);
                 if (at < line.length && !isSpace(line[at])) {
                     throw unbalanced();
                 }
-            } else {
-                word.writeByte(b);
+                break;
             }
+            word.writeByte(b);
         }
         return ByteBufUtil.getBytes(word);
     }

@@ -7,6 +7,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Port;
 import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.process.Problems;
 
@@ -29,6 +30,18 @@ public final class NodeOptions {
     private static final long SWEEP_INTERVAL_NANOS_MIN = 60_000_000_000L;
     private static final long GOSSIP_INTERVAL_NANOS_MIN = 100_000_000L;
     private static final int GOSSIP_FANOUT_MAX = 16;
+
+    @Option(
+            names = "--redis-port",
+            defaultValue = "0",
+            paramLabel = "PORT",
+            description = "One more port, which speaks only the Redis protocol, inline commands"
+                    + " included. With 6379, redis-cli needs no arguments (default: 0, for none).")
+    private String redisPort = "0";
+
+    /** For the quickstart, which cannot tell whether a port will still be free when the node has started. */
+    @Option(names = "--redis-port-if-free", hidden = true)
+    private boolean redisPortIfFree;
 
     @Option(
             names = "--cluster-port",
@@ -137,9 +150,7 @@ public final class NodeOptions {
         return new NodeSettings(
                 id,
                 listen,
-                clusterPort == null
-                        ? null
-                        : problems.number("--cluster-port", clusterPort, 0, 65_535),
+                redisPorts(problems, listen),
                 coordinators,
                 zoneName == null ? "" : zoneName,
                 problems.number("--weight", weight, 1, 100),
@@ -155,6 +166,21 @@ public final class NodeOptions {
                         SWEEP_INTERVAL_NANOS_MIN,
                         "a sweep reads every row; give 1m or more"),
                 gossipPace(problems));
+    }
+
+    private RedisPorts.Wanted redisPorts(Problems problems, Listen listen) {
+        int standalone = problems.number("--redis-port", redisPort, 0, Port.MAX);
+        Integer cluster = clusterPort == null
+                ? null
+                : problems.number("--cluster-port", clusterPort, 0, Port.MAX);
+        if (standalone != 0 && !redisPortIfFree && standalone == listen.port()) {
+            problems.add("--redis-port=" + standalone + " is also the --port; choose another");
+        }
+        if (standalone != 0 && cluster != null && standalone == cluster) {
+            problems.add(
+                    "--redis-port=" + standalone + " is also the --cluster-port; choose another");
+        }
+        return new RedisPorts.Wanted(standalone, redisPortIfFree, cluster);
     }
 
     private GossipPace gossipPace(Problems problems) {

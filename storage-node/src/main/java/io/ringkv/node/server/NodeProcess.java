@@ -55,6 +55,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final BackgroundThreads background;
     private final DiskWatch watch;
     private final HttpPort http;
+    private final RedisPorts redisPorts;
 
     private NodeProcess(
             NodeSettings settings,
@@ -66,7 +67,8 @@ public final class NodeProcess implements ServerCommand.Running {
             FileNodeDisk disk,
             BackgroundThreads background,
             DiskWatch watch,
-            HttpPort http) {
+            HttpPort http,
+            RedisPorts redisPorts) {
         this.settings = settings;
         this.opened = opened;
         this.tls = tls;
@@ -77,6 +79,7 @@ public final class NodeProcess implements ServerCommand.Running {
         this.background = background;
         this.watch = watch;
         this.http = http;
+        this.redisPorts = redisPorts;
     }
 
     /**
@@ -98,13 +101,13 @@ public final class NodeProcess implements ServerCommand.Running {
                 ActorLoop.create("node", settings.limits(), settings.listen().slowAfter(), failed);
         EventsEndpoint events = new EventsEndpoint(loop);
         ServerTls tls;
-        int clusterPort;
+        RedisPorts redisPorts;
         HttpPort http;
         try {
             tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
             loop.protectBy(tls);
             loop.bind(settings.listen().host(), settings.listen().port());
-            clusterPort = ClusterPort.open(loop, settings);
+            redisPorts = RedisPorts.open(loop, settings);
             http = NodeHttp.open(settings, opened, tls, loop, events);
         } catch (IOException e) {
             // The start has written nothing, so a power cut can lose nothing.
@@ -121,7 +124,7 @@ public final class NodeProcess implements ServerCommand.Running {
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // and that is another disk.
         Supplier<NodeConfig> config =
-                () -> config(settings, opened, loop.boundPort(), clusterPort, incarnation);
+                () -> config(settings, opened, loop.boundPort(), redisPorts.cluster(), incarnation);
         NodeCore core = opened.createCore(store -> NodeCore.create(
                 config.get(),
                 new NodePorts(
@@ -153,7 +156,17 @@ public final class NodeProcess implements ServerCommand.Running {
         pulse.run(new Pulse(config.get(), pulse.network(), loop::turnAgeNanos, disk::newestView));
         watch.start();
         return new NodeProcess(
-                settings, opened, tls, loop, core, pulse, disk, background, watch, http);
+                settings,
+                opened,
+                tls,
+                loop,
+                core,
+                pulse,
+                disk,
+                background,
+                watch,
+                http,
+                redisPorts);
     }
 
     /**
@@ -226,7 +239,8 @@ public final class NodeProcess implements ServerCommand.Running {
         return "ready node " + opened.directory().nodeId() + " on "
                 + new Address(settings.listen().host(), loop.boundPort())
                 + " to join its cluster"
-                + (opened.createdHere().isEmpty() ? "" : " with " + opened.createdHere());
+                + (opened.createdHere().isEmpty() ? "" : " with " + opened.createdHere())
+                + (redisPorts.standalone() == 0 ? "" : "; Redis port " + redisPorts.standalone());
     }
 
     /**

@@ -18,7 +18,7 @@ import java.util.List;
  * The checked options of a node.
  *
  * @param id null to use the directory's id, or a new one
- * @param clusterPort the port for clients of a Redis Cluster; null for the default
+ * @param redisPorts the ports that speak only RESP
  * @param store what keeps the rows; null for the kind that the data directory has, or a log. In memory, the limit for them
  *     is a part of the heap
  * @param leases leases confirm the reads
@@ -28,7 +28,7 @@ import java.util.List;
 public record NodeSettings(
         @Nullable String id,
         Listen listen,
-        @Nullable Integer clusterPort,
+        RedisPorts.Wanted redisPorts,
         List<NodeConfig.Endpoint> coordinators,
         String zone,
         int weight,

@@ -83,12 +83,16 @@ public record NodeBounds(
      * Adapts the limits to the heap and the largest value. The backlog of a peer has room for two of the largest
      * values.
      *
-     * @param heapBytes the heap without a store in it; a heap below the usual size lowers all limits on kept data
+     * @param heapBytes the heap without a store in it; a heap below the usual size lowers all limits on kept data,
+     *     and a larger one gives a quarter of its surplus to the row cache
      */
     public NodeBounds fitting(Limits configured, long heapBytes) {
         double share = Math.min(1, (double) heapBytes / USUAL_HEAP_BYTES);
+        long surplus = Math.max(0, heapBytes - USUAL_HEAP_BYTES);
         return new NodeBounds(
-                Math.min((long) (rowCacheBytes * share), heapForCache(configured, heapBytes)),
+                Math.min(
+                        (long) (rowCacheBytes * share) + surplus / 4,
+                        heapForCache(configured, heapBytes)),
                 Math.max((long) (peerBacklogBytes * share), 2L * configured.valueBytesMax()),
                 copyChunkBytes,
                 wholeCopyBytes,

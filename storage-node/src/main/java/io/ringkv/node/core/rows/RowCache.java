@@ -18,7 +18,11 @@ import java.util.List;
  * <p>Format of a row: {@code hash of the key 8 | length of the key 4 | length of the row 4 | key | row}.
  */
 final class RowCache {
-    private static final int BLOCKS = 16;
+    private static final int BLOCKS_MIN = 16;
+
+    /** Reusing a block removes all its rows from the index in one turn, so a large cache has more blocks, not larger ones. */
+    private static final int BLOCK_BYTES_MAX = 3 << 20;
+
     private static final int HEAD = 16;
     private static final int LINE_BYTES = 64;
 
@@ -30,7 +34,9 @@ final class RowCache {
 
     private final int blockBytes;
     private final List<byte[]> blocks = new ArrayList<>();
-    private final int[] filled = new int[BLOCKS];
+    /** The bytes used of each block of the ring. */
+    private final int[] filled;
+
     private int newest = -1;
 
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free place. */
@@ -38,8 +44,11 @@ final class RowCache {
 
     /** @param bytesMax for the rows; the index takes an eighth of that in addition, or half as much */
     RowCache(long bytesMax) {
-        this.blockBytes = (int) Math.min(bytesMax / BLOCKS, Integer.MAX_VALUE / BLOCKS);
-        int rowsMax = BLOCKS * blockBytes / ROW_BYTES_MIN;
+        // A position is an int.
+        int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);
+        this.blockBytes = Math.min(bytes / BLOCKS_MIN, BLOCK_BYTES_MAX);
+        this.filled = new int[Math.max(BLOCKS_MIN, bytes / BLOCK_BYTES_MAX)];
+        int rowsMax = filled.length * blockBytes / ROW_BYTES_MIN;
         this.index = new long[Math.max(PLACES, 2 * Integer.highestOneBit(rowsMax))];
     }
 
@@ -139,7 +148,7 @@ final class RowCache {
     }
 
     private void beginBlock() {
-        newest = (newest + 1) % BLOCKS;
+        newest = (newest + 1) % filled.length;
         if (newest == blocks.size()) {
             blocks.add(new byte[blockBytes]);
         }
@@ -160,7 +169,7 @@ final class RowCache {
 
     /** Whether the block is in the older half of the ring. A row that is read there moves to the newest block. */
     private boolean isOld(int block) {
-        return Math.floorMod(newest - block, BLOCKS) >= BLOCKS / 2;
+        return Math.floorMod(newest - block, filled.length) >= filled.length / 2;
     }
 
     private int placeOf(Key key) {

@@ -18,6 +18,12 @@ class NodeBoundsTest {
     }
 
     @Test
+    void the_row_cache_gets_a_quarter_of_a_larger_heap() {
+        assertThat(NodeBounds.DEFAULT.fitting(Limits.DEFAULT, HEAP + (4L << 30)).rowCacheBytes())
+                .isEqualTo(NodeBounds.DEFAULT.rowCacheBytes() + (1L << 30));
+    }
+
+    @Test
     void what_a_node_holds_at_most_fits_into_a_small_heap_beside_what_it_needs_anyway() {
         long heap = 70L << 20;
         NodeBounds small = NodeBounds.DEFAULT.fitting(Limits.DEFAULT, heap);

@@ -108,6 +108,19 @@ class RowCacheTest {
         assertThat(sequenceOf(1)).isEqualTo(10_000);
     }
 
+    /** Forgetting a block takes one turn, whose length must not grow with the cache. */
+    @Test
+    void a_large_one_forgets_only_a_few_megabytes_when_it_is_full() {
+        int megabytes = 96;
+        RowCache large = new RowCache(megabytes << 20);
+        for (int i = 0; i <= megabytes; i++) {
+            large.put(key(i), row(key(i), i, 1_000_000));
+        }
+
+        assertThat(large.find(key(2))).isNull();
+        assertThat(large.find(key(3))).isNotNull();
+    }
+
     @Test
     void it_may_have_no_room_at_all() {
         RowCache none = new RowCache(0);

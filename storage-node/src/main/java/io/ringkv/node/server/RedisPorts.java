@@ -1,0 +1,77 @@
+package io.ringkv.node.server;
+
+import io.ringkv.protocol.Port;
+import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.PortKind;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+
+/**
+ * The open ports of a node that speak only RESP. Only a port that the user asked for must be free: a node does not stay
+ * away from its cluster because of a default.
+ *
+ * @param standalone the port on which the node serves all keys, as a standalone Redis; 0 for none
+ * @param cluster the port on which it is one node of a Redis Cluster
+ */
+record RedisPorts(int standalone, int cluster) {
+    private static final Logger LOG = LoggerFactory.getLogger(RedisPorts.class);
+
+    /**
+     * What the options ask for.
+     *
+     * @param standalone 0 for none
+     * @param standaloneIfFree whether the node starts without that port if it is taken
+     * @param cluster null for the default
+     */
+    record Wanted(
+            int standalone,
+            boolean standaloneIfFree,
+            @Nullable Integer cluster) {}
+
+    static RedisPorts open(ActorLoop loop, NodeSettings settings) throws IOException {
+        return new RedisPorts(openStandalone(loop, settings), openCluster(loop, settings));
+    }
+
+    private static int openStandalone(ActorLoop loop, NodeSettings settings) throws IOException {
+        Wanted wanted = settings.redisPorts();
+        if (wanted.standalone() == 0) {
+            return 0;
+        }
+        try {
+            return loop.bind(settings.listen().host(), wanted.standalone(), PortKind.REDIS);
+        } catch (IOException taken) {
+            if (!wanted.standaloneIfFree()) {
+                throw taken;
+            }
+            LOG.warn(
+                    "port {} is taken, so Redis clients have to use port {}",
+                    wanted.standalone(),
+                    loop.boundPort());
+            return 0;
+        }
+    }
+
+    private static int openCluster(ActorLoop loop, NodeSettings settings) throws IOException {
+        String host = settings.listen().host();
+        Integer given = settings.redisPorts().cluster();
+        if (given != null) {
+            return loop.bind(host, given, PortKind.REDIS_CLUSTER);
+        }
+        int usual = settings.listen().port() == 0 ? 0 : Port.forClusterClients(loop.boundPort());
+        try {
+            return loop.bind(host, usual, PortKind.REDIS_CLUSTER);
+        } catch (IOException taken) {
+            int free = loop.bind(host, 0, PortKind.REDIS_CLUSTER);
+            LOG.warn(
+                    "clients in the cluster mode of Redis find this node on port {}, because port {} is"
+                            + " taken; --cluster-port chooses one",
+                    free,
+                    usual);
+            return free;
+        }
+    }
+}
