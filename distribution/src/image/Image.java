@@ -76,6 +76,9 @@ public final class Image {
                         AbsoluteUnixPath.get(HOME + "bin/kv"),
                         FilePermissions.fromOctalString("755"))
                 .addEntry(
+                        launcher.resolveSibling("jvm.options"),
+                        AbsoluteUnixPath.get(HOME + "bin/jvm.options"))
+                .addEntry(
                         data,
                         AbsoluteUnixPath.get(DATA),
                         FilePermissions.fromOctalString("750"),

@@ -30,8 +30,8 @@
       <tar destfile="${build}/${name}-@{platform}.tar.gz" compression="gzip" longfile="gnu">
         <tarfileset dir="${root}" prefix="${name}" includes="bin/kv,quickstart.sh" filemode="755"/>
         <tarfileset dir="${root}" prefix="${name}" includes="${docs}"/>
-        <tarfileset dir="${root}/docs" prefix="${name}/docs" includes="*.md,decisions/*.md"/>
-        <tarfileset dir="${root}" prefix="${name}" includes="monitoring/*"/>
+        <tarfileset dir="${root}/docs" prefix="${name}/docs" includes="*.md,decisions/*.md,images/*"/>
+        <tarfileset dir="${root}" prefix="${name}" includes="bin/jvm.options,monitoring/*"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="${name}/lib"/>
         <tarfileset dir="${basedir}" prefix="${name}" includes="docker/*,kubernetes/*,systemd/*"/>
       </tar>
@@ -52,8 +52,8 @@
       </copy>
       <deb destfile="${build}/ringkv_${version}_@{architecture}.deb" control="${build}/@{architecture}" compression="gzip">
         <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/kv" filemode="755"/>
-        <tarfileset dir="${root}" prefix="opt/ringkv" includes="${docs},monitoring/*"/>
-        <tarfileset dir="${root}/docs" prefix="opt/ringkv/docs" includes="*.md,decisions/*.md"/>
+        <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/jvm.options,${docs},monitoring/*"/>
+        <tarfileset dir="${root}/docs" prefix="opt/ringkv/docs" includes="*.md,decisions/*.md,images/*"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="opt/ringkv/lib"/>
         <tarfileset dir="${basedir}/systemd" prefix="lib/systemd/system"/>
         <tarfileset dir="${basedir}/deb" prefix="etc/ringkv" includes="server.properties"/>
@@ -80,23 +80,33 @@
   </macrodef>
 
   <target name="image" if="image.base">
-    <container platform="linux-x86_64" architecture="amd64"/>
-    <container platform="linux-aarch64" architecture="arm64"/>
+    <parallel failonany="true">
+      <container platform="linux-x86_64" architecture="amd64"/>
+      <container platform="linux-aarch64" architecture="arm64"/>
+    </parallel>
   </target>
 
   <target name="packages">
     <taskdef name="deb" classname="org.vafer.jdeb.ant.DebAntTask" classpathref="maven.plugin.classpath"/>
-    <unix platform="linux-x86_64" natives="librocksdbjni-linux64*.so"/>
-    <unix platform="linux-aarch64" natives="librocksdbjni-linux-aarch64*.so"/>
-    <unix platform="macos" natives="librocksdbjni-osx-*.jnilib"/>
-    <collect platform="windows" natives="librocksdbjni-win64.dll"/>
-    <zip destfile="${build}/${name}-windows.zip">
-      <zipfileset dir="${root}" prefix="${name}" includes="bin/kv.bat,quickstart.bat,monitoring/*,${docs}"/>
-      <zipfileset dir="${root}/docs" prefix="${name}/docs" includes="*.md,decisions/*.md"/>
-      <zipfileset dir="${build}/windows/lib" prefix="${name}/lib"/>
-    </zip>
-    <debian platform="linux-x86_64" architecture="amd64"/>
-    <debian platform="linux-aarch64" architecture="arm64"/>
+    <parallel threadsPerProcessor="1" failonany="true">
+      <sequential>
+        <unix platform="linux-x86_64" natives="librocksdbjni-linux64*.so"/>
+        <debian platform="linux-x86_64" architecture="amd64"/>
+      </sequential>
+      <sequential>
+        <unix platform="linux-aarch64" natives="librocksdbjni-linux-aarch64*.so"/>
+        <debian platform="linux-aarch64" architecture="arm64"/>
+      </sequential>
+      <unix platform="macos" natives="librocksdbjni-osx-*.jnilib"/>
+      <sequential>
+        <collect platform="windows" natives="librocksdbjni-win64.dll"/>
+        <zip destfile="${build}/${name}-windows.zip">
+          <zipfileset dir="${root}" prefix="${name}" includes="bin/kv.bat,bin/jvm.options,quickstart.bat,monitoring/*,${docs}"/>
+          <zipfileset dir="${root}/docs" prefix="${name}/docs" includes="*.md,decisions/*.md,images/*"/>
+          <zipfileset dir="${build}/windows/lib" prefix="${name}/lib"/>
+        </zip>
+      </sequential>
+    </parallel>
     <antcall target="image" inheritRefs="true"/>
     <checksum algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}">
       <fileset dir="${build}" includes="*.tar,*.tar.gz,*.zip,*.deb"/>

@@ -1,7 +1,7 @@
 # One image for every role: docker build -t ringkv -f docker/Dockerfile . in the unpacked archive for Linux.
 FROM eclipse-temurin:17-jre
 RUN useradd --system --home /var/lib/ringkv --create-home ringkv
-COPY bin/kv /opt/ringkv/bin/kv
+COPY bin /opt/ringkv/bin
 COPY lib /opt/ringkv/lib
 ENV PATH=/opt/ringkv/bin:$PATH
 USER ringkv

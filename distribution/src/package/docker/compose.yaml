@@ -6,6 +6,8 @@ x-member: &member
   network_mode: service:network
   depends_on: [network]
   restart: unless-stopped
+  # By default each would take up to a quarter of the machine's memory.
+  environment: { KV_JAVA_OPTS: -Xmx512m }
   # A stop hands the node's slots over first.
   stop_grace_period: 15s
 

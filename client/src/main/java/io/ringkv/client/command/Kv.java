@@ -51,6 +51,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** The program {@code kv}, with the table of its commands. Without a command it runs lines, or the shell. */
@@ -59,7 +60,25 @@ import java.util.concurrent.Callable;
         description = "Stores, reads and inspects keys of a RingKV cluster.",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        subcommands = {
+        footer = {
+            "",
+            "Servers and other programs, each with its own --help:",
+            "  server         Runs a coordinator and a node in one process.",
+            "  coordinator    Keeps the list of members, and assigns slots to nodes.",
+            "  node           Stores data and serves it.",
+            "  grpc           Serves the keys of a cluster over gRPC.",
+            "  sim            Simulates a cluster with faults, from a seed.",
+            "  migrate-store  Changes what keeps the rows of a stopped node.",
+            "  check-history  Checks whether a history of operations is linearizable.",
+            "",
+            "Without a command: starts a shell on a terminal, else runs each line of stdin.",
+            "Exit codes: 0 ok; 1 not found, or the condition did not hold; 2 usage;",
+            "  3 cannot connect; 4 rejected; 5 outcome unknown; 6 not allowed; 7 busy;",
+            "  8 not possible now; 9 a check found problems; 130 interrupted."
+        })
+public final class Kv extends CommonOptions implements Callable<Integer> {
+    /** In the order of the help. {@link KvCommands} adds those that a command line needs. */
+    static final List<Class<?>> SUBCOMMANDS = List.of(
             PutCommand.class,
             GetCommand.class,
             DeleteCommand.class,
@@ -101,25 +120,8 @@ import java.util.concurrent.Callable;
             ShellCommand.class,
             QuickstartCommand.class,
             HelpCommand.class,
-            CompletionCommand.class,
-        },
-        footer = {
-            "",
-            "Servers and other programs, each with its own --help:",
-            "  server         Runs a coordinator and a node in one process.",
-            "  coordinator    Keeps the list of members, and assigns slots to nodes.",
-            "  node           Stores data and serves it.",
-            "  grpc           Serves the keys of a cluster over gRPC.",
-            "  sim            Simulates a cluster with faults, from a seed.",
-            "  migrate-store  Changes what keeps the rows of a stopped node.",
-            "  check-history  Checks whether a history of operations is linearizable.",
-            "",
-            "Without a command: starts a shell on a terminal, else runs each line of stdin.",
-            "Exit codes: 0 ok; 1 not found, or the condition did not hold; 2 usage;",
-            "  3 cannot connect; 4 rejected; 5 outcome unknown; 6 not allowed; 7 busy;",
-            "  8 not possible now; 9 a check found problems; 130 interrupted."
-        })
-public final class Kv extends CommonOptions implements Callable<Integer> {
+            CompletionCommand.class);
+
     private static final Commands COMMANDS = new KvCommands();
 
     @Mixin

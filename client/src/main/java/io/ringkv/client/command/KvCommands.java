@@ -15,6 +15,7 @@ import io.ringkv.transport.process.UsageProblem;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -53,13 +54,16 @@ public final class KvCommands implements Commands {
             "explain",
             "shell");
 
+    /** The commands that look at the others. */
+    private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "shell");
+
     /** Java reads each undecodable byte as this character, so different keys would become one. */
     private static final char UNREADABLE = '\uFFFD';
 
     @Override
     public Map<String, Class<?>> byName() {
         Map<String, Class<?>> commands = new LinkedHashMap<>();
-        for (Class<?> command : Kv.class.getAnnotation(Command.class).subcommands()) {
+        for (Class<?> command : Kv.SUBCOMMANDS) {
             commands.put(command.getAnnotation(Command.class).name(), command);
         }
         return commands;
@@ -111,6 +115,7 @@ public final class KvCommands implements Commands {
     public CommandLine commandLine(Streams streams, Setting setting, String... args) {
         Kv kv = new Kv(streams, setting);
         CommandLine command = new CommandLine(kv);
+        subcommandsFor(args).forEach(command::addSubcommand);
         command.setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8));
         command.setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8));
         command.setCaseInsensitiveEnumValuesAllowed(true);
@@ -137,6 +142,9 @@ public final class KvCommands implements Commands {
             return new CommandLine.RunLast().execute(parsed);
         });
         command.setParameterExceptionHandler((wrong, given) -> {
+            if (wrong instanceof UnmatchedArgumentException unmatched) {
+                addOwners(unmatched.getUnmatched(), command);
+            }
             String name = wrong.getCommandLine().getCommandSpec().qualifiedName();
             kv.say(RedisOptions.discreet(refusal(wrong, given)));
             streams.err().print("See: " + name + " --help\n");
@@ -149,6 +157,37 @@ public final class KvCommands implements Commands {
             return ExitCode.of(failure);
         });
         return command;
+    }
+
+    /**
+     * Returns the one command that the words begin with, after any {@code --option=value}, or else all.
+     * Reading the options of all commands takes longer
+     * than most of them run.
+     */
+    private List<Class<?>> subcommandsFor(String... args) {
+        String first = Arrays.stream(args)
+                .dropWhile(word -> word.startsWith("--") && word.contains("="))
+                .findFirst()
+                .orElse("");
+        Class<?> named = byName().get(first);
+        return named == null || ABOUT_COMMANDS.contains(first) ? Kv.SUBCOMMANDS : List.of(named);
+    }
+
+    /** Adds the commands that do have one of these options, because the error message names them. */
+    private static void addOwners(List<String> options, CommandLine kv) {
+        AllCommands.SPEC.subcommands().forEach((name, other) -> {
+            boolean owns = options.stream()
+                    .anyMatch(word ->
+                            other.getCommandSpec().findOption(word.split("=", 2)[0]) != null);
+            if (owns && !kv.getSubcommands().containsKey(name)) {
+                kv.addSubcommand(other.getCommand().getClass());
+            }
+        });
+    }
+
+    /** Read at its first use, which most commands never make. */
+    private static final class AllCommands {
+        static final CommandSpec SPEC = Kv.spec();
     }
 
     private static String refusal(ParameterException wrong, String... given) {

@@ -4,68 +4,50 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The options for the JVM of a server. Those that make it fast are the same as in {@code bin/kv}, which has the reasons.
+ * The JVM options of the quickstart's servers, from {@code bin/jvm.options}. The servers are not started through {@code
+ * kv.bat}, because its process id is not that of the JVM.
  *
- * @param hugePages whether the kernel gives transparent huge pages to those who ask
+ * @param table the lines of that file
+ * @param facts the conditions that hold for this machine and user, as the launcher script found them
  * @param own the user's {@code KV_JAVA_OPTS}
  */
-record JvmOptions(int javaVersion, int processors, boolean hugePages, String own) {
-    /** From this version on, Java warns about Netty's use of Unsafe, which does not help a reader of the log. */
-    private static final int UNSAFE_WARNS_SINCE = 24;
-
+record JvmOptions(List<String> table, List<String> facts, String own) {
     /** Others, such as a debugger with its port, cannot be given to several processes. */
     private static final Pattern SHARED = Pattern.compile("-Xm.*|-XX:.*|-D.*");
 
-    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use.*GC");
+    private static final Pattern SPACE = Pattern.compile("\\s+");
 
-    static JvmOptions ofThisMachine() {
+    static JvmOptions fromLauncher() throws IOException {
+        String file = System.getProperty("kv.jvm.options");
+        if (file == null) {
+            throw new IOException(
+                    "the JVM options of the servers are unknown; run the quickstart by bin/kv");
+        }
         return new JvmOptions(
-                Runtime.version().feature(),
-                Runtime.getRuntime().availableProcessors(),
-                hasHugePages(),
+                Files.readAllLines(Path.of(file)),
+                List.of(System.getProperty("kv.jvm.facts", "").split(",")),
                 System.getenv().getOrDefault("KV_JAVA_OPTS", ""));
     }
 
-    private static boolean hasHugePages() {
-        try {
-            String modes = Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"));
-            return !modes.contains("[never]");
-        } catch (IOException notLinux) {
-            return false;
-        }
-    }
-
-    /** @param coordinator it is never busy, so a fast start matters more than its speed */
     List<String> of(boolean coordinator) {
-        List<String> given = Pattern.compile("\\s+")
-                .splitAsStream(own)
-                .filter(SHARED.asMatchPredicate())
-                .toList();
-        List<String> all = new ArrayList<>(List.of(
-                "--enable-native-access=ALL-UNNAMED",
-                "-Xmx256m",
-                "-XX:MaxDirectMemorySize=1t",
-                "-XX:+ExitOnOutOfMemoryError"));
-        if (given.stream().noneMatch(COLLECTOR.asMatchPredicate())) {
-            all.add("-XX:+UseSerialGC");
-        }
-        if (javaVersion >= UNSAFE_WARNS_SINCE) {
-            all.add("--sun-misc-unsafe-memory-access=allow");
-        }
-        if (hugePages) {
-            all.add("-XX:+UseTransparentHugePages");
-        }
+        List<String> holding = new ArrayList<>(facts);
+        holding.addAll(List.of("server", "quickstart"));
         if (coordinator) {
-            all.add("-XX:TieredStopAtLevel=1");
-        } else if (processors <= 2) {
-            all.addAll(List.of(
-                    "-XX:FreqInlineSize=150", "-XX:MaxInlineSize=20", "-XX:InlineSmallCode=500"));
+            holding.add("coordinator");
         }
-        all.addAll(given);
-        return all;
+        List<String> options = new ArrayList<>();
+        for (String line : table) {
+            List<String> words = Arrays.asList(SPACE.split(line.strip()));
+            if (holding.containsAll(List.of(words.get(0).split(",", -1)))) {
+                options.addAll(words.subList(1, words.size()));
+            }
+        }
+        SPACE.splitAsStream(own).filter(SHARED.asMatchPredicate()).forEach(options::add);
+        return options;
     }
 }

@@ -118,7 +118,14 @@ final class Launcher {
     }
 
     private boolean isReady(String name) {
-        return logged(name).stream().anyMatch(line -> line.startsWith(READY));
+        return !readyLine(name).isEmpty();
+    }
+
+    /** Returns the line in which a server last reported that it is ready; empty if its log has none. */
+    String readyLine(String name) {
+        return logged(name).stream()
+                .filter(line -> line.startsWith(READY))
+                .reduce("", (earlier, later) -> later);
     }
 
     /** Whether a server ended because it could not listen. */
@@ -142,11 +149,16 @@ final class Launcher {
         Path home = Files.createDirectories(dir.resolve(name)).toAbsolutePath();
         List<String> command = new ArrayList<>(detached());
         command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-        command.addAll(JvmOptions.ofThisMachine().of(main.equals(COORDINATOR_MAIN)));
+        command.addAll(JvmOptions.fromLauncher().of(main.equals(COORDINATOR_MAIN)));
+        String archive = System.getProperty("kv.jvm.archive");
+        if (archive != null) {
+            command.add("-XX:SharedArchiveFile=" + archive);
+        }
         command.addAll(List.of("-cp", absolute(System.getProperty("java.class.path", ""))));
         command.addAll(List.of(main, "--port", Integer.toString(port)));
         command.addAll(List.of("--data-dir", home.resolve(DATA).toString()));
         command.addAll(more);
+        command.addAll(RedisAccess.optionsOf(name));
         File log = log(name).toFile();
         logBegins.put(name, log.length());
         Process process = new ProcessBuilder(command)

@@ -4,11 +4,15 @@ import io.ringkv.protocol.Port;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Arrays;
 
 /** Free ports of this machine, in ascending order. Each port is returned once. */
 final class Ports {
+    private static final int CONNECT_MILLIS = 200;
+
     private final int from;
     private int next;
 
@@ -31,6 +35,20 @@ final class Ports {
         }
         throw new IOException(
                 "there are not enough free ports from " + from + " on; choose another --base-port");
+    }
+
+    /**
+     * Whether a program accepts connections on this port. On macOS, a server could bind 127.0.0.1 beside one that listens on
+     * all addresses, and would take its local clients.
+     */
+    static boolean answers(int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     private static boolean isFree(int port) {

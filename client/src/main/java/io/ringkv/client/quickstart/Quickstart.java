@@ -88,7 +88,11 @@ public final class Quickstart {
             say("starting the cluster in " + dir + " again");
             new NextStart(launcher, this::say).run(known);
         }
-        return new StartWait(dir, launcher, suggestedCommands, this::say).await() ? 0 : FAILED;
+        if (!new StartWait(dir, launcher, suggestedCommands, this::say).await()) {
+            return FAILED;
+        }
+        say(RedisAccess.of(servers(), launcher).explanation());
+        return 0;
     }
 
     private void startNew(int coordinators, int nodes, int basePort) throws IOException {
@@ -149,13 +153,14 @@ public final class Quickstart {
                 : FAILED;
     }
 
-    private int whatNext(List<ServerProcess> all) {
+    private int whatNext(List<ServerProcess> all) throws IOException {
         int coordinator = all.get(0).port();
         int node = all.get(all.size() - 1).port();
         String server =
                 coordinator == Address.FIRST_PORT ? "" : " --server 127.0.0.1:" + coordinator;
         say("");
         say("Try next:");
+        say("  " + RedisAccess.of(servers(), launcher).command() + " set greeting hello");
         say("  " + suggestedCommands.kv("put greeting hello" + server));
         say("  " + suggestedCommands.kv("get greeting" + server));
         say("  " + suggestedCommands.kv("explain greeting" + server));

@@ -7,21 +7,42 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class JvmOptionsTest {
-    @Test
-    void the_users_options_win_but_for_those_that_only_one_process_can_have() {
-        String own = " -Xmx1g -XX:+UseG1GC  -agentlib:jdwp=address=5005";
-        assertThat(new JvmOptions(17, 8, false, own).of(false))
-                .endsWith("-Xmx1g", "-XX:+UseG1GC")
-                .doesNotContain("-XX:+UseSerialGC", "-XX:+UseTransparentHugePages");
+    private static JvmOptions shipped(String own, String... facts) throws IOException {
+        Path table = Path.of(System.getProperty("ringkv.root"), "bin", "jvm.options");
+        return new JvmOptions(Files.readAllLines(table), List.of(facts), own);
     }
 
     @Test
-    void a_node_gets_only_options_that_the_launcher_script_has_too() throws IOException {
-        String script = Files.readString(Path.of(System.getProperty("ringkv.root"), "bin", "kv"));
-        assertThat(new JvmOptions(24, 2, true, "").of(false))
-                .contains("-XX:+UseTransparentHugePages", "-XX:MaxInlineSize=20")
-                .allMatch(script::contains);
+    void a_line_applies_if_all_its_conditions_hold() {
+        List<String> table = List.of(
+                "# server -Xcomment",
+                "",
+                "server -Xa  -Xb",
+                "server,few-cores -Xc",
+                "server,huge-pages -Xd",
+                "coordinator -Xe",
+                "client -Xf");
+        JvmOptions options = new JvmOptions(table, List.of("few-cores"), "");
+
+        assertThat(options.of(false)).containsExactly("-Xa", "-Xb", "-Xc");
+        assertThat(options.of(true)).containsExactly("-Xa", "-Xb", "-Xc", "-Xe");
+    }
+
+    @Test
+    void a_node_is_small_and_has_the_optimizing_compiler() throws IOException {
+        assertThat(shipped("", "always", "default-gc", "default-heap").of(false))
+                .contains("-Xmx256m", "-XX:+UseSerialGC")
+                .noneMatch(option -> option.contains("TieredStopAtLevel"));
+    }
+
+    @Test
+    void the_users_options_win_but_for_those_that_only_one_process_can_have() throws IOException {
+        String own = " -Xmx1g -XX:+UseG1GC  -agentlib:jdwp=address=5005";
+        assertThat(shipped(own, "always", "few-cores").of(false))
+                .endsWith("-Xmx1g", "-XX:+UseG1GC")
+                .doesNotContain("-XX:+UseSerialGC");
     }
 }

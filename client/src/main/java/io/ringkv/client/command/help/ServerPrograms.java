@@ -58,6 +58,7 @@ public final class ServerPrograms {
         "--max-value-bytes=N",
         "--max-store-bytes=N",
         "--eviction=noeviction|allkeys-lru|volatile-lru|volatile-ttl",
+        "--redis-port=PORT",
         "--cluster-port=PORT",
         "--sweep-interval=TIME",
         "--gossip-interval=TIME",
