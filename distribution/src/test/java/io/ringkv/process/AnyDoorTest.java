@@ -7,10 +7,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.core.HostAndPort;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -19,21 +24,33 @@ import java.util.List;
 
 /** The address of any one member is enough, to join and to ask; that of another cluster's member is none. */
 @Tag("process")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AnyDoorTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
-    private final List<RealServer> started = new ArrayList<>();
-    private RealCluster cluster;
+    private static RealCluster cluster;
 
-    @BeforeEach
-    void start() throws IOException {
+    private final List<RealServer> started = new ArrayList<>();
+
+    @BeforeAll
+    static void start() throws IOException {
         cluster = RealCluster.start(3);
     }
 
-    @AfterEach
-    void stop() throws IOException {
-        started.stream().filter(RealServer::runs).forEach(RealServer::kill9);
+    @AfterAll
+    static void stop() throws IOException {
         cluster.close();
+    }
+
+    @BeforeEach
+    void whole() {
+        cluster.startAll();
+        cluster.awaitHealthy();
+    }
+
+    @AfterEach
+    void endOthers() {
+        started.stream().filter(RealServer::runs).forEach(RealServer::kill9);
     }
 
     private static String addressOf(RealServer server) {
@@ -68,7 +85,9 @@ class AnyDoorTest {
         });
     }
 
+    /** The last test, because the cluster keeps the node. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void aNodeJoinsThroughAnotherAndComesBackWithoutIt() {
         RealServer door = cluster.nodes().get(0);
         RealServer joined = node("n4", Tool.freePort(), cluster, door);

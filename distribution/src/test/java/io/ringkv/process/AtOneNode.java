@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A cluster for all tests of a class, which speak to one of its nodes over real sockets. */
+/**
+ * Tests that speak to one node of a cluster over real sockets. All such classes of a JVM share the cluster: each finds it
+ * healthy and without keys, and may kill its nodes, but must leave its members and users as they were.
+ */
+@Tag("shared")
 abstract class AtOneNode {
     /** So much higher than its usual port is a node's port for Redis clients in cluster mode. */
     protected static final int SECOND_PORT = 10_000;
@@ -21,14 +26,27 @@ abstract class AtOneNode {
     protected static RealServer node;
 
     @BeforeAll
-    static void start() throws IOException {
-        cluster = RealCluster.start(3);
-        node = cluster.nodes().get(0);
+    static void prepareCluster() throws IOException {
+        if (cluster == null) {
+            cluster = RealCluster.start(3);
+            node = cluster.nodes().get(0);
+            Runtime.getRuntime().addShutdownHook(new Thread(AtOneNode::closeCluster));
+        }
+        cluster.startAll();
+        cluster.awaitHealthy();
+        Await.until("all keys are deleted", Tool.PATIENCE, () -> {
+            try (RespWire wire = new RespWire(node.port(), Tool.PATIENCE)) {
+                return wire.ask("FLUSHALL").equals("+OK\r\n");
+            }
+        });
     }
 
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
+    private static void closeCluster() {
+        try {
+            cluster.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The usual ports of all nodes. */

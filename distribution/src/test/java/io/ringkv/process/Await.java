@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** Waits for what another process will do, with a deadline. */
 public final class Await {
-    private static final long PAUSE_NANOS = 20_000_000L;
+    private static final long PAUSE_NANOS = 50_000_000L;
 
     /** Something that may not be answerable yet: an exception counts as false. */
     @FunctionalInterface
@@ -21,8 +23,9 @@ public final class Await {
     private Await() {}
 
     public static void until(String what, Duration atMost, Condition condition) {
-        if (!holdsWithin(atMost, condition)) {
-            fail("not within " + atMost.toSeconds() + " s: " + what);
+        AtomicReference<Exception> last = new AtomicReference<>();
+        if (!holdsWithin(atMost, condition, last::set)) {
+            fail("not within " + atMost.toSeconds() + " s: " + what, last.get());
         }
     }
 
@@ -34,23 +37,24 @@ public final class Await {
     }
 
     public static boolean holdsWithin(Duration atMost, Condition condition) {
+        return holdsWithin(atMost, condition, notYet -> {});
+    }
+
+    private static boolean holdsWithin(
+            Duration atMost, Condition condition, Consumer<Exception> thrown) {
         long deadline = System.nanoTime() + atMost.toNanos();
         while (true) {
-            if (holds(condition)) {
-                return true;
+            try {
+                if (condition.holds()) {
+                    return true;
+                }
+            } catch (Exception notYet) {
+                thrown.accept(notYet);
             }
             if (System.nanoTime() - deadline > 0) {
                 return false;
             }
             LockSupport.parkNanos(PAUSE_NANOS);
-        }
-    }
-
-    private static boolean holds(Condition condition) {
-        try {
-            return condition.holds();
-        } catch (Exception e) {
-            return false;
         }
     }
 }

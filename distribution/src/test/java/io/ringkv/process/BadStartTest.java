@@ -39,7 +39,8 @@ class BadStartTest {
     }
 
     private Tool.Result kv(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(Tool.KV));
+        List<String> command =
+                new ArrayList<>(List.of("env", "KV_JAVA_OPTS=" + Tool.SERVER_OPTIONS, Tool.KV));
         command.addAll(Arrays.asList(arguments));
         return Tool.run(dir, "", Duration.ofSeconds(40), command);
     }
@@ -118,6 +119,15 @@ class BadStartTest {
                 Duration.ofSeconds(40),
                 () -> first.logged().contains("waits for c2") || !first.runs());
         assertThat(first.runs()).as(first.logged()).isTrue();
+    }
+
+    @Test
+    void aCoordinatorWithoutNodesTellsRedisClientsSo() throws IOException {
+        try (RespWire wire = new RespWire(coordinator("c").port())) {
+            assertThat(wire.ask("DBSIZE"))
+                    .startsWith("-ERR this is a coordinator")
+                    .contains("none is up");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,14 @@ class BenchTest extends AtOneNode {
                 cluster.dir(), server(), "", "users", "set", file, "admin", "on", "~*", "+@all");
         assertThat(admin.exitCode()).as(admin.err()).isZero();
         assertThat(kv("users", "set", "default", "off").exitCode()).isZero();
+    }
+
+    @AfterAll
+    static void openItAgain() {
+        assertThat(kv("users", "set", "default", "on").exitCode()).isZero();
+        assertThat(Tool.kv(cluster.dir(), server(), "", "users", "delete", "admin")
+                        .exitCode())
+                .isZero();
     }
 
     private static String server() {

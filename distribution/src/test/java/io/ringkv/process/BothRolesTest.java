@@ -139,13 +139,11 @@ class BothRolesTest {
     }
 
     private void untilDone(String... words) {
-        List<String> command = new ArrayList<>(List.of(Tool.KV));
-        command.addAll(Arrays.asList(words));
-        command.add("--server=127.0.0.1:" + servers.get(0).port());
+        String server = "127.0.0.1:" + servers.get(0).port();
         Await.until(
                 String.join(" ", words),
                 PATIENCE,
-                () -> Tool.run(dir, "", command.toArray(String[]::new)).exitCode() == 0);
+                () -> Tool.kv(dir, server, "", words).exitCode() == 0);
     }
 
     @Test

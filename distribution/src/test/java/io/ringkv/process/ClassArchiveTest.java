@@ -37,6 +37,7 @@ class ClassArchiveTest {
         Path kv = Path.of(Tool.KV).toAbsolutePath();
         Files.createDirectory(home.resolve("bin"));
         Files.copy(kv, home.resolve("bin/kv"));
+        Files.copy(kv.resolveSibling("jvm.options"), home.resolve("bin/jvm.options"));
         Files.createSymbolicLink(
                 home.resolve("lib"),
                 kv.resolveSibling("../distribution/target/lib").normalize());

@@ -61,6 +61,37 @@ class ClusterPortTest {
     }
 
     @Test
+    void aRedisPortThatIsTakenEndsANodeUnlessItIsOptional() throws IOException {
+        try (ServerSocket other = taken(Tool.freePort())) {
+            String option = "--redis-port=" + other.getLocalPort();
+            RealServer node = cluster.node("n9", Tool.freePort(), option);
+            node.start();
+            node.awaitEnd(PATIENCE);
+            assertThat(node.process().exitValue()).isEqualTo(1);
+            assertThat(node.logged()).contains("stop it, or choose another --redis-port");
+
+            RealServer alone = new RealServer(
+                    "n10",
+                    Tool.freePort(),
+                    cluster.dir(),
+                    List.of(
+                            Tool.KV,
+                            "node",
+                            "--port=0",
+                            "--data-dir=n10",
+                            "--coordinator=127.0.0.1:" + Tool.freePort(),
+                            option));
+            alone.start("--redis-port-if-free");
+            try {
+                Await.until("it is ready", PATIENCE, () -> alone.logged().contains("ready node"));
+                assertThat(alone.logged()).contains("is taken").doesNotContain("; Redis port");
+            } finally {
+                alone.kill9();
+            }
+        }
+    }
+
+    @Test
     void aNodeWhoseDefaultIsTakenTakesAFreePortAndNamesIt() throws IOException {
         int port = Tool.freePort();
         try (ServerSocket other = taken(port + ABOVE)) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 class CoordinatorGroupTest {
     private static final int KEYS = 400;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final long LONGER_THAN_ELECTIONS_NANOS = 5_000_000_000L;
+    private static final Duration LONGER_THAN_ELECTIONS = Duration.ofSeconds(5);
 
     private RealCluster cluster;
 
@@ -277,10 +277,8 @@ class CoordinatorGroupTest {
         Files.move(old, home);
         replaced.start();
         behind.start();
-        long until = System.nanoTime() + LONGER_THAN_ELECTIONS_NANOS;
-        while (System.nanoTime() < until) {
-            assertThat(findLeader()).isNull();
-        }
+        assertThat(Await.holdsWithin(LONGER_THAN_ELECTIONS, () -> findLeader() != null))
+                .isFalse();
         newest.start();
         awaitNewLeader("a leader with the newest log");
         Await.until(

@@ -34,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -98,6 +99,7 @@ class FollowTest {
                 } catch (CompletionException e) {
                     System.out.println("nobody knows whether this was written: " + e.getCause());
                 }
+                LockSupport.parkNanos(1_000_000);
             }
         });
     }

@@ -31,10 +31,10 @@ class ForcedRemovalTest {
     }
 
     private Tool.Result remove(String... words) {
-        List<String> command = new ArrayList<>(List.of(Tool.KV, "remove"));
+        List<String> command = new ArrayList<>(List.of("remove"));
         command.addAll(List.of(words));
-        command.add("--server=127.0.0.1:" + cluster.coordinator().port());
-        return Tool.run(cluster.dir(), "", command.toArray(new String[0]));
+        String server = "127.0.0.1:" + cluster.coordinator().port();
+        return Tool.kv(cluster.dir(), server, "", command.toArray(String[]::new));
     }
 
     private boolean isDown(RealServer node) throws IOException {

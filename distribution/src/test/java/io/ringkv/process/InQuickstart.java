@@ -33,8 +33,10 @@ abstract class InQuickstart {
     }
 
     protected Tool.Result quickstart(String... arguments) {
-        List<String> command =
-                new ArrayList<>(List.of(Tool.ROOT.resolve("quickstart.sh").toString()));
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "KV_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                Tool.ROOT.resolve("quickstart.sh").toString()));
         command.addAll(Arrays.asList(arguments));
         return Tool.run(dir, "", Duration.ofSeconds(120), command);
     }

@@ -80,8 +80,9 @@ class InputBoundTest {
         List<Wire> idle = new ArrayList<>();
         try (RealCluster cluster = RealCluster.start(1)) {
             int port = Tool.freePort();
+            int redisPort = Tool.freePort();
             String start = "ulimit -n 1400; exec '" + Tool.KV + "' node --id=n2 --port=" + port
-                    + " --data-dir=small --coordinator=127.0.0.1:"
+                    + " --redis-port=" + redisPort + " --data-dir=small --coordinator=127.0.0.1:"
                     + cluster.coordinator().port();
             RealServer small =
                     new RealServer("n2", port, cluster.dir(), List.of("sh", "-c", start));
@@ -94,6 +95,13 @@ class InputBoundTest {
                 assertThat(idle.get(599).ask("INFO").errorCode()).isEqualTo("OVERLOADED");
                 try (Wire server = small.wire(PATIENCE)) {
                     assertThat(server.ask("HELLO --role=node 1").isOk()).isTrue();
+                }
+                try (RespWire refused = new RespWire(redisPort);
+                        RespWire ended = new RespWire(port)) {
+                    assertThat(refused.rest()).isEqualTo("-ERR max number of clients reached\r\n");
+                    // PING needs no request, so the connection ends without one to answer.
+                    assertThat(ended.ask("PING")).isEqualTo("+PONG\r\n");
+                    assertThat(ended.rest()).startsWith("-TRYAGAIN this process has ");
                 }
                 assertThat(idle.get(0).ask("STATS").isOk()).isTrue();
                 assertThat(small.runs()).as(small.logged()).isTrue();

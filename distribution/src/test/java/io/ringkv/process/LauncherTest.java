@@ -1,7 +1,10 @@
 package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.management.OperatingSystemMXBean;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,11 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What bin/kv makes of the surroundings that it finds: variables, locales, limits and signals. */
 @Tag("process")
@@ -51,6 +57,39 @@ class LauncherTest {
                 PATIENCE,
                 () -> server.logged().contains("ready ") || !server.runs());
         return server;
+    }
+
+    // ---- the options of bin/jvm.options
+
+    /** Returns the value of a JVM flag in a command that is started with these options of the user. */
+    private long flag(String name, String command, String options) {
+        Tool.Result result =
+                kvWith("KV_JAVA_OPTS=-XX:+PrintFlagsFinal " + options, command, "--help");
+        Matcher flag = Pattern.compile(" " + name + " += ([0-9]+) ").matcher(result.err());
+        assertThat(flag.find()).as(result.err()).isTrue();
+        return Long.parseLong(flag.group(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server, 4", "node, 4", "grpc, 4", "bench, 4", "coordinator, 1", "get, 1"})
+    void whatServesOrMeasuresRequestsHasTheOptimizingCompiler(String command, int level) {
+        assertThat(flag("TieredStopAtLevel", command, "")).isEqualTo(level);
+    }
+
+    @Test
+    void theHeapOfAServerIsAQuarterOfTheMemoryUpToALimit() {
+        long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                .getTotalMemorySize();
+        assertThat(flag("MaxHeapSize", "server", ""))
+                .isCloseTo(Math.min(memory / 4, 4L << 30), withinPercentage(5));
+        assertThat(flag("MaxHeapSize", "node", "-XX:MaxRAM=2g")).isEqualTo(512L << 20);
+    }
+
+    @Test
+    void theUserMayExceedThatLimit() {
+        assertThat(flag("MaxHeapSize", "node", "-Xmx6g")).isEqualTo(6L << 30);
+        assertThat(flag("MaxHeapSize", "node", "-XX:MaxRAM=16g -XX:MaxRAMPercentage=50"))
+                .isEqualTo(8L << 30);
     }
 
     // ---- options for every JVM of the machine

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /** A redis-server moves into the cluster while applications write to it. Another client then compares both. */
 @Tag("process")
@@ -83,6 +84,7 @@ class MovingFromRedisTest extends AtOneNode {
                         write(some, random, key(random.nextInt(KEYS + 500)));
                     }
                     some.sync();
+                    LockSupport.parkNanos(2_000_000);
                 }
             }
         });

@@ -18,9 +18,6 @@ import javax.net.SocketFactory;
 public final class RealServer {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-    /** Of servers alone: before a single command, the launcher tries a JVM with them. */
-    private static final String JAVA_OPTS = System.getProperty("ringkv.server.java.opts", "");
-
     private final String name;
     private final String host;
     private final int port;
@@ -90,8 +87,8 @@ public final class RealServer {
             if (!command.contains("server")) {
                 builder.environment().put("KV_HTTP_PORT", "" + httpPort);
             }
-            if (!JAVA_OPTS.isEmpty()) {
-                builder.environment().put("KV_JAVA_OPTS", JAVA_OPTS);
+            if (!Tool.SERVER_OPTIONS.isEmpty()) {
+                builder.environment().put("KV_JAVA_OPTS", Tool.SERVER_OPTIONS);
             }
             process = builder.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))

@@ -112,7 +112,8 @@ class RedisItselfTest extends AtOneNode {
 
     @Test
     void theTableHasWhatRedisAnswersToBrokenRequests() throws IOException {
-        RespTable.checkBytes(redis.port());
+        RespTable.checkBytes(redis.port(), "bytes");
+        RespTable.checkBytes(redis.port(), "inline");
     }
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ class RespRepliesTest extends AtOneNode {
 
     @Test
     void brokenAndUnusualRequestsAreAnsweredAsByRedis() throws IOException {
-        RespTable.checkBytes(node.port());
+        RespTable.checkBytes(node.port(), "bytes");
         assertOthersAreServed();
     }
 

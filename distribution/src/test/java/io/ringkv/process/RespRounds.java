@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class RespRounds implements AutoCloseable {
     private static final Duration ENOUGH = Duration.ofSeconds(60);
     private static final long PAUSE_MILLIS = 50;
+    /** Leaves CPU for the failover that the test waits for. */
+    private static final long ROUND_PAUSE_MILLIS = 10;
 
     /** A connected client. */
     interface Client extends AutoCloseable {
@@ -77,6 +79,7 @@ final class RespRounds implements AutoCloseable {
                         String id = name + ":" + begun++;
                         client.round(id);
                         done.add(id);
+                        Thread.sleep(ROUND_PAUSE_MILLIS);
                     }
                 } catch (Interrupted e) {
                     Thread.sleep(PAUSE_MILLIS);

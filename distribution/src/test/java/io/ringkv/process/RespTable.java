@@ -105,9 +105,10 @@ final class RespTable {
     }
 
     /** Sends each row on a connection of its own. */
-    static void checkBytes(int port) throws IOException {
+    static void checkBytes(int port, String section) throws IOException {
         SoftAssertions all = new SoftAssertions();
-        for (Row row : rows("bytes")) {
+        all.assertThat(rows(section)).isNotEmpty();
+        for (Row row : rows(section)) {
             try (RespWire wire = new RespWire(port)) {
                 wire.send(unescaped(row.sent()));
                 boolean closes = row.version2().endsWith(RespWire.CLOSED);

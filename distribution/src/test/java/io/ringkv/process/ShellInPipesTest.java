@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,12 @@ class ShellInPipesTest {
         try {
             Process get = Tool.builder(
                             cluster.dir(),
-                            List.of(Tool.KV, "put", "k", "v", "--timeout=60s", "--server", server))
+                            List.of(
+                                    "sh",
+                                    "-c",
+                                    "exec " + Tool.INTERRUPTIBLE
+                                            + " \"$0\" put k v --timeout=60s --server " + server,
+                                    Tool.KV))
                     .start();
             Await.until("it runs", Duration.ofSeconds(20), () -> java(get).isPresent());
             long pid = java(get).orElseThrow().pid();
@@ -93,7 +99,9 @@ class ShellInPipesTest {
     }
 
     private static Tool.Result kv(String input, String... arguments) {
-        return Tool.kv(cluster.dir(), server, input, arguments);
+        List<String> command = new ArrayList<>(List.of(Tool.KV, "--server=" + server));
+        command.addAll(List.of(arguments));
+        return Tool.run(cluster.dir(), input, Tool.PATIENCE, command);
     }
 
     @Test

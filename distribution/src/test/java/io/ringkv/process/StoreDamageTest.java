@@ -18,6 +18,10 @@ class StoreDamageTest extends DamagedStores {
         super(List.of());
     }
 
+    private Tool.Result kv(String... words) {
+        return Tool.kv(cluster.dir(), "127.0.0.1:" + cluster.coordinator().port(), "", words);
+    }
+
     @Test
     void aWipedDirectoryIsANewDiskInTheSamePlace() throws IOException {
         RealServer node = cluster.nodes().get(1);
@@ -44,29 +48,23 @@ class StoreDamageTest extends DamagedStores {
             files(node).flipABitInTheLog();
         }
         cluster.nodes().forEach(RealServer::start);
-        String server = "--server=127.0.0.1:" + cluster.coordinator().port();
         Await.until(
                 "status names what is gone",
                 Duration.ofSeconds(40),
-                () -> Tool.run(cluster.dir(), "", Tool.KV, "status", server)
-                        .out()
-                        .contains("kv accept-loss"));
-        assertThat(Tool.run(cluster.dir(), "", Tool.KV, "doctor", server).out())
+                () -> kv("status").out().contains("kv accept-loss"));
+        assertThat(kv("doctor").out())
                 .contains("a majority of the stores of these slots is gone", "kv accept-loss");
-        Tool.Result unsure = Tool.run(cluster.dir(), "", Tool.KV, "accept-loss", server);
+        Tool.Result unsure = kv("accept-loss");
         assertThat(unsure.exitCode()).isEqualTo(2);
         assertThat(unsure.err()).contains("16399 slots", "--yes");
         Await.until(
                 "the third to be there",
                 Duration.ofSeconds(20),
-                () -> Tool.run(cluster.dir(), "", Tool.KV, "accept-loss", "--yes", server)
-                                .exitCode()
-                        == 0);
+                () -> kv("accept-loss", "--yes").exitCode() == 0);
         cluster.awaitHealthy();
         assertAllThere();
-        assertThat(Tool.run(cluster.dir(), "", Tool.KV, "status", server).out())
-                .contains("NOTE", "kv acknowledge-loss");
-        Tool.demand(cluster.dir(), Tool.KV, "acknowledge-loss", server);
+        assertThat(kv("status").out()).contains("NOTE", "kv acknowledge-loss");
+        assertThat(kv("acknowledge-loss").exitCode()).isZero();
         write();
     }
 

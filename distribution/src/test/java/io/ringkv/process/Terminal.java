@@ -26,7 +26,7 @@ final class Terminal implements AutoCloseable {
         screen = Files.createTempFile(dir, "screen", "");
         // Fed from a pipe, script cannot know how large the terminal is. A shell that stays in
         // between would take each Ctrl-C for its own.
-        String sized = "stty cols 100 rows 30; exec " + command;
+        String sized = "stty cols 100 rows 30; exec " + Tool.INTERRUPTIBLE + " " + command;
         ProcessBuilder builder =
                 Tool.builder(dir, List.of(SCRIPT.toString(), "-qec", sized, "/dev/null"));
         builder.environment().put("SHELL", "/bin/sh");

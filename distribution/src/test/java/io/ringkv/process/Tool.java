@@ -1,11 +1,16 @@
 package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.ringkv.client.command.Kv;
+import io.ringkv.client.command.invocation.Streams;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,25 +19,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** Runs programs of this checkout as a person would, and finds ports for them. */
+/** Runs programs of this checkout as a person would. */
 public final class Tool {
     public static final Path ROOT =
             Path.of(System.getProperty("ringkv.root", "..")).toAbsolutePath();
     public static final String KV = ROOT.resolve("bin").resolve("kv").toString();
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Path LIB = ROOT.resolve("distribution").resolve("target").resolve("lib");
 
-    /**
-     * Below the ports that systems hand out to outgoing connections: a stopped server finds its own again. Tests that
-     * run at the same time, in the first and the second JVM, have ports of their own. A node takes another one 10,000
-     * above its own.
-     */
-    private static final AtomicInteger NEXT_PORT = new AtomicInteger(7_000
-            + 5_000 * Integer.getInteger("ringkv.fork", 1)
-            + (int) (ProcessHandle.current().pid() % 45) * 100);
+    /** Stands before a command that a test interrupts. A background job ignores SIGINT, and its children inherit that. */
+    static final String INTERRUPTIBLE = "env --default-signal=INT";
+
+    /** The JVM options of the servers that tests start. */
+    static final String SERVER_OPTIONS = System.getProperty("ringkv.server.java.opts", "");
+
+    static final Duration PATIENCE = Duration.ofSeconds(120);
 
     public record Result(int exitCode, String out, String err) {
         List<String> errLines() {
@@ -43,15 +47,7 @@ public final class Tool {
     private Tool() {}
 
     static int freePort() {
-        while (true) {
-            int port = NEXT_PORT.getAndIncrement();
-            try (ServerSocket socket =
-                    new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException e) {
-                // Taken: the next one.
-            }
-        }
+        return TestPorts.next();
     }
 
     /** A process with the Java of this one, and no variables that change what ours do but one. */
@@ -65,11 +61,31 @@ public final class Tool {
         return builder;
     }
 
-    /** One command, or lines for the shell, to that server. */
-    static Result kv(Path dir, String server, String input, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(KV, "--server", server));
-        command.addAll(Arrays.asList(arguments));
-        return run(dir, input, PATIENCE, command);
+    /**
+     * Runs one command of {@code kv}, or lines for the shell, against that server. It runs in this JVM, which is many
+     * times faster than a process; tests of the launcher, of signals and of pipes run {@link #KV}.
+     *
+     * @param home its {@code HOME}; paths in the arguments must be absolute
+     */
+    static Result kv(Path home, String server, String input, String... arguments) {
+        List<String> words = new ArrayList<>(List.of("--server=" + server));
+        words.addAll(Arrays.asList(arguments));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Streams streams = new Streams(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out, false, StandardCharsets.UTF_8),
+                new PrintStream(err, false, StandardCharsets.UTF_8),
+                false,
+                Map.of("HOME", home.toString()));
+        int exitCode = assertTimeoutPreemptively(
+                PATIENCE,
+                () -> Kv.run(streams, words.toArray(String[]::new)),
+                () -> words + " did not end; it said: " + out + err);
+        return new Result(
+                exitCode,
+                out.toString(StandardCharsets.UTF_8),
+                err.toString(StandardCharsets.UTF_8));
     }
 
     public static Result run(Path dir, String input, String... command) {

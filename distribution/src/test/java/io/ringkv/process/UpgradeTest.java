@@ -8,50 +8,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
-/** A cluster of version 0.1.0 becomes one of this build, server by server, while clients write. */
+/** A cluster of a released version becomes one of this build, server by server, while clients write. */
 @Tag("process")
 class UpgradeTest {
-    private static final String SERVERS = "/released/servers.zip";
     private static final String EXPIRING = "PUT --ttl=1m expires soon";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Starts each server with the old jars, until a file of its name says that it is upgraded. */
     private static final class Machines implements RealCluster.Machines {
+        private final Release release;
         private Path dir = Path.of("");
+
+        Machines(Release release) {
+            this.release = release;
+        }
 
         @Override
         public void prepare(Path cluster, List<String> processes) throws IOException {
             dir = cluster;
-            Path old = Files.createDirectories(cluster.resolve("old"));
-            Path lib = Files.createDirectories(old.resolve("lib"));
-            Path bin = Files.createDirectories(old.resolve("bin"));
-            Files.copy(Path.of(Tool.KV), bin.resolve("kv"));
-            assertThat(bin.resolve("kv").toFile().setExecutable(true)).isTrue();
-            Path present = Tool.ROOT.resolve("distribution").resolve("target").resolve("lib");
-            try (Stream<Path> jars = Files.list(present)) {
-                for (Path jar : (Iterable<Path>) jars::iterator) {
-                    if (!jar.getFileName().toString().startsWith("ringkv-")) {
-                        Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
-                    }
-                }
-            }
-            try (InputStream packed = UpgradeTest.class.getResourceAsStream(SERVERS);
-                    ZipInputStream jars =
-                            new ZipInputStream(Objects.requireNonNull(packed, SERVERS))) {
-                for (ZipEntry jar = jars.getNextEntry(); jar != null; jar = jars.getNextEntry()) {
-                    Files.copy(jars, lib.resolve(jar.getName()));
-                }
-            }
+            release.install(cluster.resolve("old"));
             Path choice = Files.writeString(script(), """
                     #!/bin/sh
                     name=$1
@@ -81,8 +61,27 @@ class UpgradeTest {
     }
 
     @Test
-    void servers_are_upgraded_one_by_one_while_clients_write() throws IOException {
-        Machines machines = new Machines();
+    void servers_of_the_latest_release_are_upgraded_one_by_one_while_clients_write()
+            throws IOException {
+        Machines machines = new Machines(Release.V0_2_0);
+        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines);
+                Writers writers = new Writers(cluster.nodes(), 4, 400)) {
+            writers.awaitMore(500);
+            for (RealServer server : cluster.all()) {
+                assertThat(version(server)).isEqualTo(Release.V0_2_0.version());
+                machines.upgrade(server);
+                cluster.awaitHealthy();
+                assertThat(version(server)).isNotEqualTo(Release.V0_2_0.version());
+                writers.awaitMore(300);
+            }
+            writers.close();
+            assertThat(writers.check()).isEqualTo(400);
+        }
+    }
+
+    @Test
+    void servers_of_the_first_release_get_new_features_once_all_are_upgraded() throws IOException {
+        Machines machines = new Machines(Release.V0_1_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
             RealServer first = cluster.nodes().get(0);
             assertThat(version(first)).isEqualTo("0.1.0");

@@ -22,7 +22,7 @@ import java.util.List;
 @Tag("process")
 @Tag("machine")
 class WindowsLauncherTest {
-    private static final int LINES_MAX = 40;
+    private static final int LINES_MAX = 60;
     private static final String SYSTEM_PROGRAMS = ".wine/drive_c/windows/system32";
 
     private static Path dir;
@@ -121,6 +121,18 @@ class WindowsLauncherTest {
                     .contains("Usage: kv " + name)
                     .endsWith("exit 0\n");
         }
+    }
+
+    @Test
+    void theJvmGetsTheOptionsOfItsKindAndThoseOfTheUser() throws IOException {
+        String flags = "set \"KV_JAVA_OPTS=-XX:+PrintCommandLineFlags -XX:+UseG1GC\" & call ";
+        assertThat(programStartedBy(flags + "\"a place\\bin\\kv.bat\" server --help"))
+                .contains("-XX:+ExitOnOutOfMemoryError", "-XX:ErgoHeapSizeLimit=", "-XX:+UseG1GC")
+                .doesNotContain("TieredStopAtLevel", "UseSerialGC", "CompilerThreadPriority")
+                .endsWith("exit 0\n");
+        forget();
+        assertThat(programStartedBy(flags + "\"a place\\bin\\kv.bat\" coordinator --help"))
+                .contains("-XX:TieredStopAtLevel=1");
     }
 
     @Test

@@ -22,7 +22,9 @@ import java.util.concurrent.locks.LockSupport;
 public final class Writers implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration ENOUGH = Duration.ofSeconds(40);
-    private static final long PAUSE_NANOS = 500_000L;
+
+    /** Writers that took all CPU would only lengthen what the test waits for, because moves yield to clients. */
+    private static final long PAUSE_NANOS = 4_000_000L;
 
     /** The highest acknowledged write of a key, and what was tried after it with an outcome that nobody knows. */
     private static final class Known {

@@ -11,52 +11,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /**
- * Files that a released version wrote open whole. The archive has the directories of a coordinator and three nodes, without
+ * Files that release 0.1.0 wrote open whole. The archive has the directories of a coordinator and three nodes, without
  * their locks, ballasts and RocksDB's own messages: n1 was stopped, the others were killed, and n2 and n3 have a key more.
  */
 @Tag("process")
-class ReleasedFilesTest {
-    private static final String FILES = "/released/cluster.zip.gz";
+class Format1DataTest {
     private static final String SESSION = "1797902009718-6d9df90552f09c86";
     private static final byte[] BINARY_KEY = {0, -1, '\n', ' ', '\r'};
     private static final byte[] BINARY_VALUE = {1, 0, -1, '\n', -2, '\r'};
     private static final int LARGE_BYTES = 102_400;
 
-    private static final class Unpacked implements RealCluster.Machines {
-        @Override
-        public void prepare(Path dir, List<String> processes) throws IOException {
-            try (InputStream packed = ReleasedFilesTest.class.getResourceAsStream(FILES);
-                    ZipInputStream files = new ZipInputStream(
-                            new GZIPInputStream(Objects.requireNonNull(packed, FILES)))) {
-                for (ZipEntry file = files.getNextEntry();
-                        file != null;
-                        file = files.getNextEntry()) {
-                    Path target = dir.resolve(file.getName());
-                    if (file.isDirectory()) {
-                        Files.createDirectories(target);
-                    } else {
-                        Files.createDirectories(target.getParent());
-                        Files.copy(files, target);
-                    }
-                }
-            }
-        }
-    }
-
     @Test
     void everything_that_a_released_version_stored_is_there() throws IOException {
-        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, new Unpacked());
+        try (RealCluster cluster = RealCluster.start(
+                        3, RealCluster.Options.NONE, Release.V0_1_0.withItsData());
                 Wire wire = cluster.nodes().get(0).wire()) {
             assertThat(wire.ask("PUT --request-id=" + SESSION + "-1 request-60 again")
                             .field("v"))

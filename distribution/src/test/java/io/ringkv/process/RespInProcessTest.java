@@ -1,0 +1,71 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The reply tables against one server in this JVM. {@link RespRepliesTest} runs them through a cluster of processes. */
+class RespInProcessTest {
+    private static InProcessServer server;
+
+    @BeforeAll
+    static void start(@TempDir Path dir) throws Exception {
+        server = new InProcessServer(dir);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void commands_get_the_replies_of_redis(int version) throws IOException {
+        RespTable.check(version == 2 ? server.port() : server.redisPort(), "commands", version);
+    }
+
+    @Test
+    void commands_that_differ_from_redis_say_so() throws IOException {
+        RespTable.check(server.port(), "here", 2);
+    }
+
+    @Test
+    void malformed_requests_get_the_replies_of_redis_on_both_ports() throws IOException {
+        RespTable.checkBytes(server.port(), "bytes");
+        RespTable.checkBytes(server.redisPort(), "bytes");
+    }
+
+    @Test
+    void the_redis_port_takes_inline_commands_from_the_first_line_on() throws IOException {
+        RespTable.checkBytes(server.redisPort(), "inline");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET a b",
+                "GET a",
+                "MGET a b",
+                "DBSIZE",
+                "KEYS *",
+                "SCAN 0",
+                "FLUSHALL",
+                "EVAL return 0",
+                "INFO"
+            })
+    void a_coordinator_names_a_node_to_redis_clients(String command) throws IOException {
+        try (RespWire wire = new RespWire(server.coordinatorPort())) {
+            assertThat(wire.ask(command.split(" ")))
+                    .startsWith("-ERR this is a coordinator")
+                    .endsWith(" 127.0.0.1:" + server.port() + "\r\n");
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+import redis.clients.jedis.Jedis;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The packaged product from end to end: four processes started by bin/kv, each kind of client, and a killed node. */
+@Tag("smoke")
+@DisabledOnOs(
+        value = OS.WINDOWS,
+        disabledReason = "the tests start servers by the shell script bin/kv")
+class SmokeTest {
+    private static final int KEYS = 200;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @Test
+    void no_acknowledged_write_is_lost_with_a_killed_node() throws IOException {
+        try (RealCluster cluster = RealCluster.start(3);
+                Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
+            kv(cluster, "put", "greeting", "hello");
+            RealServer primary = cluster.primaryOf("greeting");
+            writers.awaitMore(KEYS, PATIENCE);
+
+            primary.kill9();
+            writers.awaitMore(KEYS, PATIENCE);
+            assertThat(kv(cluster, "--command", "get greeting").out()).contains("hello");
+
+            primary.start();
+            cluster.awaitHealthy();
+            writers.awaitMore(KEYS, PATIENCE);
+            writers.close();
+            assertThat(writers.check()).isEqualTo(KEYS);
+            try (Jedis jedis =
+                    new Jedis(primary.host(), primary.port(), (int) PATIENCE.toMillis())) {
+                assertThat(jedis.get("greeting")).isEqualTo("hello");
+            }
+        }
+    }
+
+    private static Tool.Result kv(RealCluster cluster, String... words) {
+        String server = "127.0.0.1:" + cluster.coordinator().port();
+        List<String> command =
+                new ArrayList<>(List.of(Tool.KV, "--server=" + server, "--timeout=1m"));
+        command.addAll(List.of(words));
+        Tool.Result result = Tool.run(cluster.dir(), "", PATIENCE, command);
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        return result;
+    }
+}
