@@ -5,13 +5,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Port;
+import io.ringkv.transport.IoThread;
 import io.ringkv.transport.process.Address;
 import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.tls.ServerTls;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The HTTP port of one process, unless it has none. One thread of its own serves it, so that no request of it holds up
@@ -50,8 +49,8 @@ public final class HttpPort implements AutoCloseable {
     private final int bodyBytesMax;
     private final BodyRoom bodies;
     private final ServerTls tls;
-    private final MultiThreadIoEventLoopGroup group = new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("http"), NioIoHandler.newFactory());
+    private final IoThread thread =
+            new IoThread(new DefaultThreadFactory("http"), NioIoHandler.newFactory());
     /** Connections without a request, the longest idle one first. All of them run on the port's one thread. */
     private final Set<Channel> idle = new LinkedHashSet<>();
 
@@ -114,7 +113,7 @@ public final class HttpPort implements AutoCloseable {
     /** Returns what is wrong with the address; empty if nothing is. */
     private String bind(Address address) {
         ChannelFuture bound = new ServerBootstrap()
-                .group(group)
+                .group(thread)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childHandler(new ChannelInitializer<Channel>() {
@@ -199,6 +198,6 @@ public final class HttpPort implements AutoCloseable {
 
     @Override
     public void close() {
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        thread.stop();
     }
 }

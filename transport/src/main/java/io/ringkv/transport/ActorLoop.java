@@ -5,8 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -39,8 +37,7 @@ public final class ActorLoop implements AutoCloseable {
     private static final int BACKLOG = 1024;
 
     private final Sockets sockets;
-    private final MultiThreadIoEventLoopGroup group;
-    private final EventLoop loop;
+    private final IoThread loop;
     private final Turns turns;
     private final Connections connections;
     private final List<Channel> listening = new CopyOnWriteArrayList<>();
@@ -53,9 +50,7 @@ public final class ActorLoop implements AutoCloseable {
             SlowLog slowLog,
             Consumer<Throwable> onFailure) {
         sockets = Sockets.best();
-        group = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory(name), sockets.ioHandlers());
-        loop = group.next();
+        loop = new IoThread(new DefaultThreadFactory(name), sockets.ioHandlers());
         turns = new Turns(loop, onFailure);
         LongSupplier clock = stallClock == null ? turns.clock()::now : stallClock;
         connections = new Connections(loop, sockets, turns, limits, bytesMax, clock, slowLog);
@@ -125,7 +120,7 @@ public final class ActorLoop implements AutoCloseable {
     /** Listens on one more port; 0 takes a free one. Returns the port. */
     public int bind(String host, int port, PortKind kind) throws IOException {
         ChannelFuture bound = new ServerBootstrap()
-                .group(group)
+                .group(loop)
                 .channel(sockets.serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -256,7 +251,7 @@ public final class ActorLoop implements AutoCloseable {
     @Override
     public void close() {
         execute(actor -> turns.stop());
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        loop.stop();
         connections.close();
     }
 }

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.redis.RedisArrayAggregator;
@@ -19,13 +18,13 @@ import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.transport.IoThread;
 import io.ringkv.transport.tls.HandshakeProblem;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A connection to a Redis, for many requests at a time. Its thread completes the futures. */
 final class RedisConnection implements AutoCloseable {
@@ -35,8 +34,8 @@ final class RedisConnection implements AutoCloseable {
 
     private static final int DEPTH_MAX = 4;
 
-    private final MultiThreadIoEventLoopGroup group = new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("redis", true), NioIoHandler.newFactory());
+    private final IoThread thread =
+            new IoThread(new DefaultThreadFactory("redis", true), NioIoHandler.newFactory());
     private final RedisCalls calls;
     private final Channel channel;
 
@@ -50,7 +49,7 @@ final class RedisConnection implements AutoCloseable {
                 : new SslHandler(tls.protection().newEngine(server.host(), server.port()));
         calls = new RedisCalls(server.toString(), patience);
         ChannelFuture connected = new Bootstrap()
-                .group(group)
+                .group(thread)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         Math.min(Integer.MAX_VALUE, patience.toMillis()))
@@ -110,6 +109,6 @@ final class RedisConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        thread.stop();
     }
 }

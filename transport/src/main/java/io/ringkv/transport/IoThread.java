@@ -1,0 +1,28 @@
+package io.ringkv.transport;
+
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import java.util.concurrent.TimeUnit;
+
+/** A Netty event loop that leaves no socket open when it stops. */
+public final class IoThread extends SingleThreadIoEventLoop {
+    private static final long STOP_SECONDS_MAX = 2;
+
+    public IoThread(DefaultThreadFactory threads, IoHandlerFactory ioHandlers) {
+        super(null, threads, ioHandlers);
+    }
+
+    /** Netty skips closing the channels if the shutdown is requested while the loop runs a task. */
+    @Override
+    protected void run() {
+        super.run();
+        ioHandler().prepareToDestroy();
+    }
+
+    /** Closes all channels, and waits for the thread. The loop itself must not call this. */
+    public void stop() {
+        shutdownGracefully(0, STOP_SECONDS_MAX, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}
