@@ -101,6 +101,8 @@
             <configuration>
               <skip>${process.skip}</skip>
               <groups>${process.groups}</groups>
+              <!-- A node collects garbage when it starts, which would pause the other servers in the test's JVM. -->
+              <argLine>${test.jvm.args} ${test.jit} -XX:+DisableExplicitGC</argLine>
               <forkCount>${test.forks}</forkCount>
               <systemPropertyVariables>
                 <!-- Servers that live for seconds are never compiled twice. -->

@@ -34,7 +34,7 @@ class AnyDoorTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(3);
+        cluster = RealCluster.embedded(3, "n1");
     }
 
     @AfterAll
@@ -125,9 +125,9 @@ class AnyDoorTest {
 
     @Test
     void aMemberOfAnotherClusterIsRefusedByNodesAndCoordinators() throws IOException {
-        try (RealCluster other = RealCluster.start(1)) {
+        try (RealCluster other = RealCluster.embedded(1)) {
             RealServer astray = other.nodes().get(0);
-            astray.kill9();
+            assertThat(astray.stop(PATIENCE)).isZero();
             for (RealServer door : List.of(cluster.nodes().get(0), cluster.coordinator())) {
                 RealServer refused = node("n1", astray.port(), other, door);
                 refused.awaitEnd(PATIENCE);
@@ -142,9 +142,9 @@ class AnyDoorTest {
 
     @Test
     void aCoordinatorOfAnotherClusterIsNoPeer() throws IOException {
-        try (RealCluster other = RealCluster.start(1)) {
+        try (RealCluster other = RealCluster.embedded(1)) {
             RealServer astray = other.coordinator();
-            astray.kill9();
+            assertThat(astray.stop(PATIENCE)).isZero();
             RealServer refused = new RealServer(
                     "astray",
                     astray.port(),

@@ -64,7 +64,7 @@ class BackupTest {
                 new RealCluster.Options(Map.of(), List.of(), List.of("--store=rocksdb"));
         String backup;
         Version afterBackup;
-        try (RealCluster cluster = RealCluster.start(3, rocksDb);
+        try (RealCluster cluster = RealCluster.embedded(3, rocksDb);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             fill(client);
             assertThat(Tool.kv(dir, address(cluster), "", "users", "set", "app", "on", "nopass")
@@ -93,7 +93,7 @@ class BackupTest {
             assertThat(refused.exitCode()).isEqualTo(4);
             assertThat(refused.err()).contains("keys already; nothing was written", "--replace");
         }
-        try (RealCluster cluster = RealCluster.start(1);
+        try (RealCluster cluster = RealCluster.embedded(1);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             Tool.Result restored = Tool.kv(
                     dir, address(cluster), "", "backup", "restore", backup, "--timeout=60s");

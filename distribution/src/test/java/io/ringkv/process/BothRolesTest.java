@@ -24,6 +24,7 @@ class BothRolesTest {
 
     private final List<RealServer> servers = new ArrayList<>();
     private Path dir;
+    private List<String> embedded = List.of();
 
     @BeforeEach
     void makeDirectory() throws IOException {
@@ -32,7 +33,7 @@ class BothRolesTest {
 
     @AfterEach
     void end() throws IOException {
-        servers.stream().filter(RealServer::runs).forEach(RealServer::kill9);
+        RealServer.abort(servers);
         Tool.delete(dir);
     }
 
@@ -40,13 +41,14 @@ class BothRolesTest {
         List<String> command =
                 new ArrayList<>(List.of(Tool.KV, "server", "--id=" + id, "--port=" + port));
         command.addAll(Arrays.asList(more));
-        RealServer server = new RealServer(id, port, dir, command);
+        RealServer server = new RealServer(id, port, dir, command).embedded(embedded.contains(id));
         servers.add(server);
         server.start();
         return server;
     }
 
-    private List<RealServer> three() {
+    private List<RealServer> three(String... inThisJvm) {
+        embedded = List.of(inThisJvm);
         List<Integer> ports = new ArrayList<>();
         List<String> peers = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -129,7 +131,7 @@ class BothRolesTest {
 
     @Test
     void oneThatIsToldToStopHandsBothRolesOver() {
-        three();
+        three("s2", "s3");
         RealServer stopped = servers.get(0);
         assertThat(stopped.stop(STOP)).isZero();
         assertThat(stopped.logged()).contains("NodeProcess stopped", "CoordinatorProcess stopped");
@@ -148,13 +150,13 @@ class BothRolesTest {
 
     @Test
     void whoseCoordinatorIsRemovedEndsAndWhoseNodeWasIsNotStartedAgain() {
-        three();
+        three("s1", "s3");
         RealServer removed = servers.get(2);
         untilDone("set-replicas", "2");
         untilDone("remove", "s3");
         assertThat(removed.runs()).isTrue();
         assertThat(removed.stop(STOP)).isZero();
-        removed.start();
+        removed.embedded(false).start();
         removed.awaitEnd(PATIENCE);
         assertThat(removed.logged()).contains("kv server: ", "s3 was removed from the cluster");
         untilDone("coordinators", "remove", "s3");

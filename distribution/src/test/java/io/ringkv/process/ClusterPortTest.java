@@ -25,7 +25,7 @@ class ClusterPortTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(1);
+        cluster = RealCluster.embedded(1);
     }
 
     @AfterAll

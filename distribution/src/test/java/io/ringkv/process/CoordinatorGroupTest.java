@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +26,17 @@ class CoordinatorGroupTest {
 
     private RealCluster cluster;
 
-    @BeforeEach
-    void start() throws IOException {
-        cluster = RealCluster.start(3, 3);
+    /** Takes the names of the servers that the test kills, or whose exit it observes. */
+    private void start(String... processes) throws IOException {
+        cluster = RealCluster.start(
+                3, 3, RealCluster.Options.NONE, RealCluster.embeddedExcept(processes));
+    }
+
+    /** Its next start is that of a process. */
+    private RealServer stoppedFollower() {
+        RealServer follower = follower();
+        assertThat(follower.stop(PATIENCE)).isZero();
+        return follower.embedded(false);
     }
 
     @AfterEach
@@ -125,6 +132,7 @@ class CoordinatorGroupTest {
 
     @Test
     void whenTheLeaderIsKilledWritesGoOnAndTheNextOneSeesANodeDie() throws IOException {
+        start("c1", "c2", "c3", "n1");
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
             RealServer killed = leader();
@@ -155,6 +163,7 @@ class CoordinatorGroupTest {
 
     @Test
     void anyCoordinatorAnswersAndPassesChangesOn() throws IOException {
+        start();
         RealServer follower = follower();
         assertThat(ask(follower, "LIST_NODES").items()).hasSize(3);
         assertThat(ask(follower, "STATUS").field("health")).isEqualTo("HEALTHY");
@@ -185,6 +194,7 @@ class CoordinatorGroupTest {
 
     @Test
     void withoutAMajorityReadsAndWritesGoOnAndJoinsWaitUntilItIsBack() throws IOException {
+        start("c1", "c2", "c3");
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
             RealServer left = follower();
@@ -209,6 +219,7 @@ class CoordinatorGroupTest {
 
     @Test
     void oneWhoseDiskWasLostIsTakenInAnew() throws IOException {
+        start("c1", "c2", "c3");
         RealServer lost = follower();
         lost.kill9();
         Tool.delete(cluster.dir().resolve(lost.name()));
@@ -230,8 +241,8 @@ class CoordinatorGroupTest {
     /** As if it had been killed between the two steps: the old one is out, and the new one not in. */
     @Test
     void oneThatEndedWhileItWasTakenInIsTakenInByTheNextStart() throws IOException {
-        RealServer lost = follower();
-        lost.kill9();
+        start();
+        RealServer lost = stoppedFollower().embedded(true);
         RealServer leader = leader();
         assertThat(ask(leader, "REMOVE_COORDINATOR " + lost.name()).isOk()).isTrue();
         String known = ask(leader, "INFO").field("cluster");
@@ -253,6 +264,7 @@ class CoordinatorGroupTest {
     /** Together with one that missed the last change it would be a majority, and that change be lost. */
     @Test
     void aDirectoryThatAnotherOneTookThePlaceOfHasNoVote() throws IOException {
+        start("c1", "c2", "c3");
         RealServer replaced = follower();
         Path home = cluster.dir().resolve(replaced.name());
         Path old = cluster.dir().resolve("old");
@@ -289,8 +301,8 @@ class CoordinatorGroupTest {
 
     @Test
     void oneThatWasRemovedWhileItWasAwayEndsAndSaysSo() throws IOException {
-        RealServer removed = follower();
-        removed.kill9();
+        start();
+        RealServer removed = stoppedFollower();
         Tool.demand(
                 cluster.dir(),
                 Tool.KV,
@@ -309,6 +321,7 @@ class CoordinatorGroupTest {
 
     @Test
     void nobodyIsAddedWhereNobodyAnswers() throws IOException {
+        start();
         Reply reply = ask(follower(), "ADD_COORDINATOR c4 127.0.0.1 1");
         assertThat(reply.text()).contains("no coordinator answers at 127.0.0.1:1");
         assertThat(ask(follower(), "LIST_COORDINATORS").items()).hasSize(3);
@@ -316,7 +329,8 @@ class CoordinatorGroupTest {
 
     @Test
     void whoseDirectoryVanishesEnds() throws IOException {
-        for (RealServer server : List.of(follower(), cluster.nodes().get(0))) {
+        start("c1", "n1");
+        for (RealServer server : List.of(cluster.coordinator(), cluster.nodes().get(0))) {
             // At once: what is deleted file by file gets new ones meanwhile.
             Path dir = cluster.dir().resolve(server.name());
             Files.move(dir, cluster.dir().resolve(server.name() + "-elsewhere"));
@@ -326,7 +340,8 @@ class CoordinatorGroupTest {
     }
 
     @Test
-    void aLeaderThatIsToldToStopHandsTheLeadOver() {
+    void aLeaderThatIsToldToStopHandsTheLeadOver() throws IOException {
+        start();
         RealServer stopped = leader();
         assertThat(stopped.stop(Duration.ofSeconds(9))).isZero();
         assertThat(stopped.logged()).contains("leads from now on");
@@ -335,8 +350,8 @@ class CoordinatorGroupTest {
 
     @Test
     void whoIsNotTheOneThatTheOthersKnowIsRefused() throws IOException {
-        RealServer one = follower();
-        one.kill9();
+        start();
+        RealServer one = stoppedFollower();
         Path identity = cluster.dir().resolve(one.name()).resolve("coordinator.properties");
         String known = Files.readString(identity);
         Files.writeString(identity, known.replaceAll("(?m)^cluster=.*$", "cluster=another"));
@@ -351,7 +366,7 @@ class CoordinatorGroupTest {
 
         Path copy = cluster.dir().resolve("copy");
         copyOf(cluster.dir().resolve(one.name()), copy);
-        one.start();
+        one.embedded(true).start();
         for (Path dir : List.of(copy, cluster.dir().resolve("empty"))) {
             RealServer twin = elsewhere(one, dir);
             twin.start();

@@ -24,7 +24,7 @@ class CoordinatorsTest {
 
     @BeforeEach
     void start() throws IOException {
-        cluster = RealCluster.start(3);
+        cluster = RealCluster.embedded(3, "coordinator");
     }
 
     @AfterEach
@@ -64,12 +64,15 @@ class CoordinatorsTest {
         return one;
     }
 
-    private String kv(String... words) {
-        List<String> command = new ArrayList<>(List.of(Tool.KV, "coordinators"));
+    private Tool.Result coordinators(String... words) {
+        List<String> command = new ArrayList<>(List.of("--timeout=20s", "coordinators"));
         command.addAll(List.of(words));
-        command.add("--timeout=20s");
-        command.add("--server=127.0.0.1:" + cluster.coordinator().port());
-        Tool.Result result = Tool.run(cluster.dir(), "", command.toArray(String[]::new));
+        return Tool.kv(
+                cluster.dir(), cluster.coordinator().address(), "", command.toArray(String[]::new));
+    }
+
+    private String kv(String... words) {
+        Tool.Result result = coordinators(words);
         assertThat(result.exitCode()).as("%s", result).isZero();
         return result.out();
     }
@@ -77,25 +80,15 @@ class CoordinatorsTest {
     /** The lead may change on the way, which leaves it unknown whether it was done. */
     private void remove(String id) {
         Await.until(id + " is removed", REMOVED_WITHIN, () -> {
-            Tool.Result result = Tool.run(
-                    cluster.dir(),
-                    "",
-                    Tool.KV,
-                    "coordinators",
-                    "remove",
-                    id,
-                    "--timeout=20s",
-                    "--server=127.0.0.1:" + cluster.coordinator().port());
+            Tool.Result result = coordinators("remove", id);
             System.out.println("remove " + id + ": " + result);
             return !kv("list").contains(id);
         });
     }
 
     private String throughANode(String... words) {
-        List<String> command = new ArrayList<>(List.of(Tool.KV));
-        command.addAll(List.of(words));
-        command.add("--server=127.0.0.1:" + cluster.nodes().get(0).port());
-        return Tool.run(cluster.dir(), "", command.toArray(String[]::new)).toString();
+        return Tool.kv(cluster.dir(), cluster.nodes().get(0).address(), "", words)
+                .toString();
     }
 
     @Test

@@ -25,7 +25,8 @@ abstract class DamagedStores {
     private int round;
 
     DamagedStores(List<String> options) throws IOException {
-        cluster = RealCluster.start(3, new RealCluster.Options(Map.of(), List.of(), options));
+        cluster = RealCluster.embedded(
+                3, new RealCluster.Options(Map.of(), List.of(), options), "n1", "n2", "n3");
     }
 
     @AfterAll
@@ -73,7 +74,7 @@ abstract class DamagedStores {
         }
     }
 
-    private interface Damage {
+    interface Damage {
         void to(StoreFiles files) throws IOException;
     }
 
@@ -109,16 +110,6 @@ abstract class DamagedStores {
                 node,
                 "lost the end of its log",
                 files -> Files.delete(files.largest(StoreFiles.LOG)));
-    }
-
-    @Test
-    void aFlippedBitInATablePutsTheStoreAside() throws IOException {
-        RealServer node = cluster.nodes().get(2);
-        write();
-        node.kill9();
-        // Opening moves what the log held into a table.
-        restart(node);
-        assertPutAside(node, "orrupt", StoreFiles::flipABitInATable);
     }
 
     @Test

@@ -23,7 +23,7 @@ class DashboardTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(
+        cluster = RealCluster.embedded(
                 3, new RealCluster.Options(Map.of("KV_SLOW_AFTER", "0"), List.of(), List.of()));
     }
 

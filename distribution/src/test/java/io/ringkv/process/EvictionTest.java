@@ -46,7 +46,7 @@ class EvictionTest {
     void writesGoOnWithinTheLimitAndAKeyThatIsReadOftenStays(String store) throws IOException {
         List<String> options =
                 List.of("--store=" + store, "--max-store-bytes=" + LIMIT, "--eviction=allkeys-lru");
-        try (RealCluster cluster = RealCluster.start(
+        try (RealCluster cluster = RealCluster.embedded(
                         3, new RealCluster.Options(Map.of(), List.of(), options));
                 Wire wire = cluster.nodes().get(0).wire()) {
             assertThat(put(wire, "often").isOk()).isTrue();

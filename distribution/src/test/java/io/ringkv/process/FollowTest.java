@@ -170,7 +170,7 @@ class FollowTest {
 
     @Test
     void everyChangeIsPrintedWhoeverIsKilled() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3)) {
+        try (RealCluster cluster = RealCluster.embedded(3, "n1", "n2", "n3")) {
             String servers = cluster.nodes().stream()
                     .map(node -> "127.0.0.1:" + node.port())
                     .collect(Collectors.joining(","));

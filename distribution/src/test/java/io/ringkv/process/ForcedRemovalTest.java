@@ -22,7 +22,7 @@ class ForcedRemovalTest {
 
     @BeforeEach
     void start() throws IOException {
-        cluster = RealCluster.start(5);
+        cluster = RealCluster.embedded(5, "n4", "n5");
     }
 
     @AfterEach

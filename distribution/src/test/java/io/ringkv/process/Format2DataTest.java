@@ -42,7 +42,7 @@ class Format2DataTest {
     @Test
     void the_backup_restores_every_key_and_user(@TempDir Path backup) throws IOException {
         Release.V0_2_0.unpack("backup.zip", backup);
-        try (RealCluster cluster = RealCluster.start(1);
+        try (RealCluster cluster = RealCluster.embedded(1);
                 RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
             Tool.Result verified = kv(cluster, "backup", "verify", backup.toString());
             assertThat(verified.exitCode()).as(verified.err()).isZero();

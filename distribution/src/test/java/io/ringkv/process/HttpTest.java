@@ -32,7 +32,7 @@ class HttpTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(3);
+        cluster = RealCluster.embedded(3, "n2");
     }
 
     @AfterAll

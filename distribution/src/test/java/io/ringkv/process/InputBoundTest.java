@@ -52,10 +52,10 @@ class InputBoundTest {
 
     @Test
     void theProcessesLiveAndOthersAreServed() throws IOException {
-        Map<String, String> little = Map.of("KV_JAVA_OPTS", "-Xmx128m");
+        Map<String, String> little = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
         List<Wire> stalled = new ArrayList<>();
-        try (RealCluster cluster =
-                RealCluster.start(1, new RealCluster.Options(little, List.of(), List.of()))) {
+        try (RealCluster cluster = RealCluster.embedded(
+                1, new RealCluster.Options(little, List.of(), List.of()), "coordinator", "n1")) {
             RealServer node = cluster.nodes().get(0);
             RealServer coordinator = cluster.coordinator();
             stall(node, stalled);
@@ -78,7 +78,7 @@ class InputBoundTest {
     @Test
     void clientsWhoLeaveTheirConnectionsOpenKeepNoServerOut() throws IOException {
         List<Wire> idle = new ArrayList<>();
-        try (RealCluster cluster = RealCluster.start(1)) {
+        try (RealCluster cluster = RealCluster.embedded(1)) {
             int port = Tool.freePort();
             int redisPort = Tool.freePort();
             String start = "ulimit -n 1400; exec '" + Tool.KV + "' node --id=n2 --port=" + port

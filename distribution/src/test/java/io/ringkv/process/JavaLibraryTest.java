@@ -88,7 +88,7 @@ class JavaLibraryTest {
     @Test
     void a_program_uses_a_cluster_with_the_released_library_alone() throws IOException {
         build();
-        try (RealCluster cluster = RealCluster.start(1)) {
+        try (RealCluster cluster = RealCluster.embedded(1)) {
             String dependencies = program.resolve("target/dependency") + "/*";
             Tool.Result ran = Tool.run(
                     program,

@@ -205,10 +205,11 @@ class LauncherTest {
         for (String behind : List.of("", " ", "\t", "\u00A0")) {
             Files.writeString(
                     config,
-                    "\uFEFFport=" + port + "\r\nlog-port=" + (port + 1_000) + "\r\ndata-dir="
+                    "\uFEFFport=" + port + "\r\nlog-port=" + Tool.freePort() + "\r\ndata-dir="
                             + dir.resolve("data") + behind + "\r\n");
             RealServer server = new RealServer(
-                    "s", port, dir, List.of(Tool.KV, "coordinator", "--config=" + config));
+                            "s", port, dir, List.of(Tool.KV, "coordinator", "--config=" + config))
+                    .embedded(true);
             server.start();
             Await.until(
                     "it is ready",

@@ -28,7 +28,8 @@ class LogSecretTest {
         Path secret = Files.writeString(files.resolve("secret"), "open-sesame\n");
         RealCluster.Options options =
                 new RealCluster.Options(Map.of(), List.of("--secret-file=" + secret), List.of());
-        try (RealCluster cluster = RealCluster.start(3, 3, options)) {
+        try (RealCluster cluster =
+                RealCluster.start(3, 3, options, RealCluster.embeddedExcept("c1"))) {
             RealServer first = cluster.coordinators().get(0);
             first.kill9();
             RealServer second = cluster.coordinators().get(1);

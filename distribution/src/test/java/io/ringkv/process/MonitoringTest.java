@@ -41,7 +41,7 @@ class MonitoringTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(3);
+        cluster = RealCluster.embedded(3);
         port = Tool.freePort();
         String targets = cluster.all().stream()
                 .map(server -> "127.0.0.1:" + server.httpPort())

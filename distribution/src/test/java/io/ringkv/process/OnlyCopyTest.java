@@ -19,7 +19,8 @@ class OnlyCopyTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static RealCluster start(String... options) throws IOException {
-        return RealCluster.start(1, new RealCluster.Options(Map.of(), List.of(), List.of(options)));
+        return RealCluster.embedded(
+                1, new RealCluster.Options(Map.of(), List.of(), List.of(options)), "n1");
     }
 
     @Test

@@ -35,7 +35,8 @@ class OperatorsTest {
                 new RealCluster.Options(
                         Map.of("KV_SLOW_AFTER", "0"),
                         List.of("--log-format=json"),
-                        List.of("--durability=fsync")));
+                        List.of("--durability=fsync")),
+                RealCluster.Machines.THIS_ONE);
     }
 
     @AfterAll
@@ -45,12 +46,7 @@ class OperatorsTest {
     }
 
     private static Tool.Result kv(String... words) {
-        String[] command = new String[words.length + 2];
-        command[0] = Tool.KV;
-        System.arraycopy(words, 0, command, 1, words.length);
-        command[words.length + 1] =
-                "--server=127.0.0.1:" + cluster.coordinator().port();
-        return Tool.run(files, "", command);
+        return Tool.kv(files, cluster.coordinator().address(), "", words);
     }
 
     private static List<String> said(RealServer server, String trace) {

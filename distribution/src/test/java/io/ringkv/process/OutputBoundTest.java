@@ -32,10 +32,10 @@ class OutputBoundTest {
 
     @Test
     void theNodeLivesAndOthersAreServed() throws IOException {
-        Map<String, String> little = Map.of("KV_JAVA_OPTS", "-Xmx128m");
+        Map<String, String> little = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
         List<Wire> deaf = new ArrayList<>();
-        try (RealCluster cluster = RealCluster.start(
-                        1, new RealCluster.Options(little, List.of(), List.of()));
+        try (RealCluster cluster = RealCluster.embedded(
+                        1, new RealCluster.Options(little, List.of(), List.of()), "n1");
                 Wire client = cluster.nodes().get(0).wire(PATIENCE)) {
             RealServer node = cluster.nodes().get(0);
             Request put = Request.builder(Verb.PUT)

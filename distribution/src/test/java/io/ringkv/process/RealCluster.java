@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 import javax.net.SocketFactory;
 
-/** A coordinator and nodes as real processes on this machine, their data and logs in a directory of their own. */
+/** Coordinators and nodes on this machine, with their data and logs in a directory of their own. */
 public final class RealCluster implements AutoCloseable {
     /** A node with an empty disk gets its slots while clients write, to whom moves give way. */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(240);
@@ -61,6 +61,11 @@ public final class RealCluster implements AutoCloseable {
             return List.of();
         }
 
+        /** Whether the server runs in the test's JVM, without its launcher. */
+        default boolean embeds(String process) {
+            return false;
+        }
+
         /** Where the process listens, and is reached. */
         default String host(String process) {
             return "127.0.0.1";
@@ -83,7 +88,8 @@ public final class RealCluster implements AutoCloseable {
         for (int i = 1; i <= nodeCount; i++) {
             nodes.add(nextNode());
         }
-        all().forEach(server -> server.reachedBy(options.sockets()));
+        all().forEach(server ->
+                server.reachedBy(options.sockets()).embedded(machines.embeds(server.name())));
     }
 
     /** Its name is one that nobody had before it. */
@@ -177,7 +183,7 @@ public final class RealCluster implements AutoCloseable {
     /** One more, with an empty directory; it is one of the cluster's own from now on. */
     public RealServer join() {
         RealServer joined = nextNode();
-        nodes.add(joined);
+        nodes.add(joined.embedded(machines.embeds(joined.name())));
         joined.start();
         return joined;
     }
@@ -199,21 +205,26 @@ public final class RealCluster implements AutoCloseable {
 
     /** Returns once it is healthy and each node has its slots. */
     static RealCluster start(int nodeCount) throws IOException {
-        return start(nodeCount, Options.NONE);
+        return start(nodeCount, Options.NONE, Machines.THIS_ONE);
     }
 
-    static RealCluster start(int nodeCount, Options options) throws IOException {
-        return start(nodeCount, options, Machines.THIS_ONE);
+    /** Runs all servers in the test's JVM, except the named ones. */
+    static Machines embeddedExcept(String... processes) {
+        return new Machines() {
+            @Override
+            public boolean embeds(String process) {
+                return !List.of(processes).contains(process);
+            }
+        };
     }
 
-    /** Several coordinators, which are told of each other. */
-    static RealCluster start(int coordinatorCount, int nodeCount) throws IOException {
-        return start(coordinatorCount, nodeCount, Options.NONE);
+    static RealCluster embedded(int nodeCount, String... processes) throws IOException {
+        return embedded(nodeCount, Options.NONE, processes);
     }
 
-    static RealCluster start(int coordinatorCount, int nodeCount, Options options)
+    static RealCluster embedded(int nodeCount, Options options, String... processes)
             throws IOException {
-        return start(coordinatorCount, nodeCount, options, Machines.THIS_ONE);
+        return start(nodeCount, options, embeddedExcept(processes));
     }
 
     public static RealCluster start(int nodeCount, Options options, Machines machines)
@@ -234,7 +245,7 @@ public final class RealCluster implements AutoCloseable {
             Await.until("each node has its slots", HEALTHY_WITHIN, cluster::isSpread);
             return cluster;
         } catch (RuntimeException | AssertionError e) {
-            cluster.killAll();
+            cluster.abortAll();
             machines.close();
             throw e;
         }
@@ -287,6 +298,12 @@ public final class RealCluster implements AutoCloseable {
         running.forEach(server -> server.awaitEnd(Duration.ofSeconds(10)));
     }
 
+    /** Coordinators first, so that nodes do not hand their slots to each other. */
+    private void abortAll() {
+        RealServer.abort(coordinators);
+        RealServer.abort(nodes);
+    }
+
     public Reply status() throws IOException {
         return status(
                 coordinators.stream().filter(RealServer::runs).findFirst().orElse(coordinator()));
@@ -299,10 +316,15 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void awaitHealthy() {
-        if (!Await.holdsWithin(HEALTHY_WITHIN, this::isHealthy)) {
+        boolean decided = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
+        if (!decided || !allNodesRun()) {
             Assertions.fail(
                     "not healthy within " + HEALTHY_WITHIN.toSeconds() + " s: " + lastWords());
         }
+    }
+
+    private boolean allNodesRun() {
+        return nodes.stream().allMatch(RealServer::runs);
     }
 
     private boolean isHealthy() throws IOException {
@@ -385,7 +407,7 @@ public final class RealCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        killAll();
+        abortAll();
         machines.close();
         Tool.delete(dir);
     }

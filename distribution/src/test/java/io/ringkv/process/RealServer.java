@@ -9,12 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import javax.net.SocketFactory;
 
-/** One server process, started by bin/kv, which the Java process replaces: its id is the server's. */
+/**
+ * One server: a process that bin/kv starts and the JVM replaces, so that its id is the server's; or an {@link
+ * EmbeddedServer}.
+ */
 public final class RealServer {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -25,6 +30,7 @@ public final class RealServer {
     private final List<String> command;
     private final int httpPort = Tool.freePort();
     private SocketFactory sockets = SocketFactory.getDefault();
+    private boolean embedded;
     private Process process;
 
     RealServer(String name, int port, Path dir, List<String> command) {
@@ -45,6 +51,12 @@ public final class RealServer {
         return this;
     }
 
+    /** Decides whether its next starts are in the test's JVM. */
+    RealServer embedded(boolean inThisJvm) {
+        embedded = inThisJvm;
+        return this;
+    }
+
     public String name() {
         return name;
     }
@@ -55,6 +67,10 @@ public final class RealServer {
 
     public int port() {
         return port;
+    }
+
+    String address() {
+        return host + ":" + port;
     }
 
     /** Of one with a single role. */
@@ -82,21 +98,37 @@ public final class RealServer {
     void start(String... more) {
         List<String> words = new ArrayList<>(command);
         words.addAll(Arrays.asList(more));
+        Map<String, String> environment = new HashMap<>();
+        environment.put("KV_HTTP_PORT", command.contains("server") ? "0" : "" + httpPort);
         try {
-            ProcessBuilder builder = Tool.builder(dir, words);
-            if (!command.contains("server")) {
-                builder.environment().put("KV_HTTP_PORT", "" + httpPort);
-            }
-            if (!Tool.SERVER_OPTIONS.isEmpty()) {
-                builder.environment().put("KV_JAVA_OPTS", Tool.SERVER_OPTIONS);
-            }
-            process = builder.redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                    .start();
-            process.getOutputStream().close();
+            process = embedded ? embed(words, environment) : spawn(words, environment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private Process spawn(List<String> words, Map<String, String> environment) throws IOException {
+        ProcessBuilder builder = Tool.builder(dir, words);
+        builder.environment().putAll(environment);
+        if (!Tool.SERVER_OPTIONS.isEmpty()) {
+            builder.environment().put("KV_JAVA_OPTS", Tool.SERVER_OPTIONS);
+        }
+        Process spawned = builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                .start();
+        spawned.getOutputStream().close();
+        return spawned;
+    }
+
+    /** Before {@code kv}, the command may have {@code env} and its variables. */
+    private Process embed(List<String> words, Map<String, String> environment) throws IOException {
+        int kv = words.indexOf(Tool.KV);
+        words.stream()
+                .limit(kv)
+                .skip(1)
+                .map(variable -> variable.split("=", 2))
+                .forEach(variable -> environment.put(variable[0], variable[1]));
+        return new EmbeddedServer(words.subList(kv + 1, words.size()), environment, log());
     }
 
     public Process process() {
@@ -110,6 +142,19 @@ public final class RealServer {
     public void kill9() {
         process.destroyForcibly();
         awaitEnd(Duration.ofSeconds(10));
+    }
+
+    /** Ends those that run in the quickest way. */
+    static void abort(List<RealServer> servers) {
+        List<RealServer> running = servers.stream().filter(RealServer::runs).toList();
+        for (RealServer server : running) {
+            if (server.process instanceof EmbeddedServer) {
+                server.process.destroy();
+            } else {
+                server.process.destroyForcibly();
+            }
+        }
+        running.forEach(server -> server.awaitEnd(Tool.PATIENCE));
     }
 
     /** SIGTERM; the exit code. */

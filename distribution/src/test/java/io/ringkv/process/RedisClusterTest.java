@@ -26,7 +26,7 @@ class RedisClusterTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(4);
+        cluster = RealCluster.embedded(4, "n1");
         first = cluster.nodes().get(0);
         second = cluster.nodes().get(1);
         Await.until("every node names the ports of all", ENOUGH, () -> {

@@ -74,6 +74,11 @@ enum Release {
             public void prepare(Path dir, List<String> processes) throws IOException {
                 unpack("data.zip.gz", dir);
             }
+
+            @Override
+            public boolean embeds(String process) {
+                return true;
+            }
         };
     }
 }

@@ -11,41 +11,61 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The reply tables against one server in this JVM. {@link RespRepliesTest} runs them through a cluster of processes. */
 class RespInProcessTest {
-    private static InProcessServer server;
+    private static final int PORT = Tool.freePort();
+    private static final int COORDINATOR_PORT = Tool.freePort();
+    private static final int REDIS_PORT = Tool.freePort();
+
+    private static RealServer server;
 
     @BeforeAll
-    static void start(@TempDir Path dir) throws Exception {
-        server = new InProcessServer(dir);
+    static void start(@TempDir Path dir) {
+        List<String> command = List.of(
+                Tool.KV,
+                "server",
+                "--data-dir=" + dir.resolve("data"),
+                "--port=" + PORT,
+                "--coordinator-port=" + COORDINATOR_PORT,
+                "--redis-port=" + REDIS_PORT,
+                "--log-port=" + Tool.freePort(),
+                "--cluster-port=0");
+        server = new RealServer("s1", PORT, dir, command).embedded(true);
+        server.start();
+        Await.until("all databases are served", Tool.PATIENCE, () -> {
+            try (Wire wire = server.wire()) {
+                return wire.ask("COUNT").isOk() && wire.ask("COUNT --db=15").isOk();
+            }
+        });
     }
 
     @AfterAll
     static void stop() {
-        server.close();
+        assertThat(server.stop(Tool.PATIENCE)).as(server.logged()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commands_get_the_replies_of_redis(int version) throws IOException {
-        RespTable.check(version == 2 ? server.port() : server.redisPort(), "commands", version);
+        RespTable.check(version == 2 ? PORT : REDIS_PORT, "commands", version);
     }
 
     @Test
     void commands_that_differ_from_redis_say_so() throws IOException {
-        RespTable.check(server.port(), "here", 2);
+        RespTable.check(PORT, "here", 2);
     }
 
     @Test
     void malformed_requests_get_the_replies_of_redis_on_both_ports() throws IOException {
-        RespTable.checkBytes(server.port(), "bytes");
-        RespTable.checkBytes(server.redisPort(), "bytes");
+        RespTable.checkBytes(PORT, "bytes");
+        RespTable.checkBytes(REDIS_PORT, "bytes");
     }
 
     @Test
     void the_redis_port_takes_inline_commands_from_the_first_line_on() throws IOException {
-        RespTable.checkBytes(server.redisPort(), "inline");
+        RespTable.checkBytes(REDIS_PORT, "inline");
     }
 
     @ParameterizedTest
@@ -62,10 +82,10 @@ class RespInProcessTest {
                 "INFO"
             })
     void a_coordinator_names_a_node_to_redis_clients(String command) throws IOException {
-        try (RespWire wire = new RespWire(server.coordinatorPort())) {
+        try (RespWire wire = new RespWire(COORDINATOR_PORT)) {
             assertThat(wire.ask(command.split(" ")))
                     .startsWith("-ERR this is a coordinator")
-                    .endsWith(" 127.0.0.1:" + server.port() + "\r\n");
+                    .endsWith(" 127.0.0.1:" + PORT + "\r\n");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ringkv.process;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,5 +11,15 @@ import java.util.List;
 class RocksDbDamageTest extends DamagedStores {
     RocksDbDamageTest() throws IOException {
         super(List.of("--store=rocksdb"));
+    }
+
+    @Test
+    void aFlippedBitInATablePutsTheStoreAside() throws IOException {
+        RealServer node = cluster.nodes().get(2);
+        write();
+        node.kill9();
+        // Opening moves what the log held into a table.
+        restart(node);
+        assertPutAside(node, "orrupt", StoreFiles::flipABitInATable);
     }
 }

@@ -38,12 +38,16 @@ class ServerOptionsTest {
     static void start() throws IOException {
         files = Files.createTempDirectory("ringkv-options");
         secret = Files.writeString(files.resolve("secret"), "open-sesame\n");
-        cluster = RealCluster.start(
+        cluster = RealCluster.embedded(
                 3,
                 new RealCluster.Options(
                         Map.of(),
                         List.of("--secret-file=" + secret),
-                        List.of("--durability=fsync", "--max-value-bytes=" + VALUE_MAX)));
+                        List.of("--durability=fsync", "--max-value-bytes=" + VALUE_MAX)),
+                "coordinator",
+                "n1",
+                "n2",
+                "n3");
     }
 
     @AfterAll

@@ -31,7 +31,7 @@ class ShellInPipesTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(1);
+        cluster = RealCluster.embedded(1, "n1");
         server = "127.0.0.1:" + cluster.nodes().get(0).port();
     }
 

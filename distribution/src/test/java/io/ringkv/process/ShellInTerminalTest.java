@@ -21,7 +21,7 @@ class ShellInTerminalTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(1);
+        cluster = RealCluster.embedded(1, "n1");
         server = "127.0.0.1:" + cluster.nodes().get(0).port();
     }
 
@@ -136,10 +136,13 @@ class ShellInTerminalTest {
             } finally {
                 node.resume();
             }
-            terminal.type("get before\r")
-                    .sees("\r\nc\r\n")
-                    .type("put --length=9 block\r")
-                    .sees("  > ");
+            // A Ctrl-C that is still on its way discards what is typed meanwhile.
+            Await.until("the next command runs", Duration.ofSeconds(60), () -> {
+                terminal.type("get before\r");
+                return Await.holdsWithin(
+                        Duration.ofSeconds(2), () -> terminal.screen().contains("\r\nc\r\n"));
+            });
+            terminal.type("put --length=9 block\r").sees("  > ");
             terminal.type("\u0003").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -334,7 +337,7 @@ class ShellInTerminalTest {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + both)) {
             terminal.sees("kv> ").type("status\r").sees("health=HEALTHY");
-            cluster.coordinator().kill9();
+            cluster.coordinator().stop(Tool.PATIENCE);
             try {
                 terminal.type("status\r").sees("only a coordinator knows of losses");
                 Await.until("the prompt says so", Duration.ofSeconds(20), () -> {

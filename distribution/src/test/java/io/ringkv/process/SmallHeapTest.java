@@ -28,7 +28,12 @@ class SmallHeapTest {
     private static RealCluster start(String heap, String... nodeOptions) throws IOException {
         Map<String, String> java =
                 Map.of("KV_JAVA_OPTS", "-Xmx" + heap + " -XX:TieredStopAtLevel=1");
-        return RealCluster.start(3, new RealCluster.Options(java, List.of(), List.of(nodeOptions)));
+        return RealCluster.embedded(
+                3,
+                new RealCluster.Options(java, List.of(), List.of(nodeOptions)),
+                "n1",
+                "n2",
+                "n3");
     }
 
     private static Reply put(Wire wire, int key) throws IOException {

@@ -18,7 +18,7 @@ class SoonStoppedTest {
 
     @Test
     void however_soon_a_node_is_stopped_its_store_stays_beyond_doubt() throws IOException {
-        try (RealCluster cluster = RealCluster.start(1)) {
+        try (RealCluster cluster = RealCluster.embedded(1)) {
             RealServer node = cluster.nodes().get(0);
             try (Wire wire = node.wire()) {
                 assertThat(wire.ask("PUT precious 1").isOk()).isTrue();

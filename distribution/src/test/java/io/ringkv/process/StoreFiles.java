@@ -82,14 +82,9 @@ public final class StoreFiles {
         }
     }
 
-    /** Damages a table of RocksDB. The log store has none, and keeps what was written before in its log. */
+    /** Damages a table of RocksDB. */
     void flipABitInATable() throws IOException {
-        Path largest = largest(TABLE);
-        if (largest.toString().endsWith(".sst")) {
-            flipABitInTheMiddle(largest);
-        } else {
-            flipABitInTheLog();
-        }
+        flipABitInTheMiddle(largest(TABLE));
     }
 
     private static void flipABit(Path file, long at) throws IOException {

@@ -60,7 +60,7 @@ class TlsClientsTest {
                 "-out",
                 certificate.toString());
         assertThat(made.exitCode()).as(made.err()).isZero();
-        cluster = RealCluster.start(
+        cluster = RealCluster.embedded(
                 3,
                 new RealCluster.Options(
                         Map.of(

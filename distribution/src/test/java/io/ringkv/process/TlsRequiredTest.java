@@ -39,7 +39,7 @@ class TlsRequiredTest {
         Path certificate = server.writeCertificate(dir.resolve("cert.pem"));
         Path key = server.writeKey(dir.resolve("key.pem"));
         Path secret = Files.writeString(dir.resolve("secret"), SECRET);
-        return RealCluster.start(
+        return RealCluster.embedded(
                 3,
                 new RealCluster.Options(
                         Map.of(),
@@ -49,7 +49,8 @@ class TlsRequiredTest {
                                 "--tls-key=" + key,
                                 "--tls-client-ca=" + authority),
                         List.of(),
-                        signer.trusted().getSocketFactory()));
+                        signer.trusted().getSocketFactory()),
+                "n2");
     }
 
     @Test

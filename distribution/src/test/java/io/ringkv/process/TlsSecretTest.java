@@ -38,7 +38,8 @@ class TlsSecretTest {
                                 "--tls-key=" + server.writeKey(dir.resolve("key.pem")),
                                 "--tls-required"),
                         List.of(),
-                        signer.trusted().getSocketFactory()));
+                        signer.trusted().getSocketFactory()),
+                RealCluster.embeddedExcept());
     }
 
     /** Running servers have read the file before, so only those that start later have another secret. */
@@ -67,7 +68,7 @@ class TlsSecretTest {
             endsWith(forgetful, "this cluster requires TLS between servers");
             RealServer member = cluster.nodes().get(0);
             member.stop(PATIENCE);
-            member.start();
+            member.embedded(false).start();
             endsWith(member, DIFFERS);
             assertThat(lines(cluster.coordinator(), DIFFERS)).isBetween(1L, 2L);
         }
@@ -79,7 +80,7 @@ class TlsSecretTest {
             RealServer third = cluster.coordinators().get(2);
             third.stop(PATIENCE);
             secretFile("wrong");
-            third.start();
+            third.embedded(false).start();
             endsWith(third, DIFFERS);
         }
     }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Users of a real cluster, over each of its protocols. */
 @Tag("process")
@@ -29,7 +30,7 @@ class UsersTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.start(3);
+        cluster = RealCluster.embedded(3, "coordinator", "n1");
     }
 
     @AfterAll
@@ -37,14 +38,10 @@ class UsersTest {
         cluster.close();
     }
 
-    private static Tool.Result kv(String input, String... words) {
-        RealServer node = cluster.nodes().get(1);
-        String[] command = new String[words.length + 3];
-        command[0] = Tool.KV;
-        command[1] = "--server=127.0.0.1:" + node.port();
-        command[2] = "--timeout=30s";
-        System.arraycopy(words, 0, command, 3, words.length);
-        return Tool.run(cluster.dir(), input, command);
+    private static Tool.Result kv(String... words) {
+        String[] command =
+                Stream.concat(Stream.of("--timeout=30s"), Stream.of(words)).toArray(String[]::new);
+        return Tool.kv(cluster.dir(), cluster.nodes().get(1).address(), "", command);
     }
 
     @Test
@@ -52,7 +49,6 @@ class UsersTest {
         Path password = cluster.dir().resolve("password");
         Files.writeString(password, "s3cret\n");
         Tool.Result set = kv(
-                "",
                 "users",
                 "set",
                 "--new-password-file=" + password,
@@ -84,10 +80,13 @@ class UsersTest {
         }
         assertThat(HttpTest.send(node, "GET", "/v1/keys/app:1", "").statusCode())
                 .isEqualTo(200);
-        assertThat(kv("", "put", "admin:token", "hidden").exitCode()).isZero();
+        assertThat(kv("put", "admin:token", "hidden").exitCode()).isZero();
         // The password comes through a pipe, and the cursor lies before the user's keys.
-        Tool.Result exported = kv(
+        Tool.Result exported = Tool.run(
+                cluster.dir(),
                 "s3cret",
+                Tool.KV,
+                "--server=" + node.address(),
                 "export",
                 "app:",
                 "--after=a",
@@ -95,19 +94,18 @@ class UsersTest {
                 "--password-file=/dev/stdin");
         assertThat(exported.out()).as(exported.err()).contains("app:1").doesNotContain("hidden");
 
-        Tool.Result last = kv("", "users", "set", "default", "off");
+        Tool.Result last = kv("users", "set", "default", "off");
         assertThat(last.err()).contains("nobody could change users any more");
-        assertThat(kv("", "users", "set", "admin", "on", "nopass", "~*", "+@all")
-                        .exitCode())
+        assertThat(kv("users", "set", "admin", "on", "nopass", "~*", "+@all").exitCode())
                 .isZero();
-        assertThat(kv("", "users", "set", "default", "off").exitCode()).isZero();
+        assertThat(kv("users", "set", "default", "off").exitCode()).isZero();
         assertThat(HttpTest.send(node, "GET", "/v1/keys/app:1", "").statusCode())
                 .isEqualTo(401);
         assertThat(HttpTest.send(node, "GET", "/readyz", "").statusCode()).isEqualTo(200);
         cluster.coordinator().kill9();
         node.kill9();
         node.start();
-        assertThat(kv("", "get", "app:1").exitCode()).isEqualTo(6);
+        assertThat(kv("get", "app:1").exitCode()).isEqualTo(6);
         // Another node may have answered that.
         Await.until("the node listens", Duration.ofSeconds(60), () -> {
             node.wire().close();

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,23 +14,13 @@ import java.util.List;
 class VerifyTest {
     private static final int KEYS = 500;
 
-    private static Tool.Result kv(RealCluster cluster, String... words) throws IOException {
-        Path files = Files.createTempDirectory("ringkv-verify");
-        try {
-            String[] command = new String[words.length + 2];
-            command[0] = Tool.KV;
-            System.arraycopy(words, 0, command, 1, words.length);
-            command[words.length + 1] =
-                    "--server=127.0.0.1:" + cluster.coordinator().port();
-            return Tool.run(files, "", command);
-        } finally {
-            Tool.delete(files);
-        }
+    private static Tool.Result kv(RealCluster cluster, String... words) {
+        return Tool.kv(cluster.dir(), cluster.coordinator().address(), "", words);
     }
 
     @Test
     void whatThreeNodesHoldIsVerifiedWhileTheyTakeWritesAndNotWhenOneIsGone() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3);
+        try (RealCluster cluster = RealCluster.embedded(3, "n3");
                 Writers writers = new Writers(List.copyOf(cluster.nodes()), 2, KEYS)) {
             writers.awaitMore(2 * KEYS);
             Tool.Result meanwhile = kv(cluster, "verify");

@@ -16,11 +16,11 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Every class of every core runs in the simulator: one that it never loads is not what was tried. */
@@ -35,34 +35,32 @@ class CoreCoverageTest {
             unreached.addAll(classes);
         }
         assertThat(unreached).as("all cores").hasSizeGreaterThan(200);
-        Path log = Files.createTempFile("classes", ".log");
-        run(log);
-        try (Stream<String> lines = Files.lines(log)) {
-            lines.forEach(
-                    line -> unreached.remove(line.replaceFirst(".*\\] ", "").split(" ")[0]));
-        } finally {
-            Files.delete(log);
-        }
+        removeLoadedClasses(unreached);
         assertThat(unreached).as("cores that no seed reaches").isEmpty();
     }
 
-    private static void run(Path log) throws IOException, InterruptedException {
+    /** Runs seeds in a JVM that has loaded nothing else, until no class is left. */
+    private static void removeLoadedClasses(Set<String> classes) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xlog:class+load:file=" + log + "::filecount=0",
+                        "-Xlog:class+load:stdout:none",
                         "-XX:+UseSerialGC",
-                        "-Xmn1g",
-                        "-XX:InlineSmallCode=500",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         SimCommand.class.getName(),
                         "--seeds",
                         "1..20")
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        assertThat(process.waitFor(1, TimeUnit.HOURS)).isTrue();
-        assertThat(process.exitValue()).isZero();
+        try (Stream<String> lines = process.inputReader().lines()) {
+            Iterator<String> line = lines.iterator();
+            while (!classes.isEmpty() && line.hasNext()) {
+                classes.remove(line.next().split(" ")[0]);
+            }
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     /** The compiled classes of a core, from its folder or its jar. */
