@@ -85,6 +85,10 @@ public final class BothRolesCommand implements ServerCommand {
                         id,
                         process.below("node", process.port(), process.advertise()),
                         Nearest.of(beside, all, listed)));
+        if (node.needsRedisPort(beside.port())) {
+            problems.add("--redis-port=" + beside.port()
+                    + " is also the --coordinator-port; choose another");
+        }
     }
 
     /**

@@ -61,7 +61,9 @@ final class StartWait {
                 healthy = isHealthy(status, known.nodes().size()) ? healthy + 1 : 0;
                 if (status != null && healthy == HEALTHY_LOOKS) {
                     // Other nodes may have joined since the start.
-                    say.accept("the cluster is healthy: " + status.field("nodes") + " nodes");
+                    long nodes = status.longField("nodes", 0);
+                    say.accept("the cluster is healthy: "
+                            + (nodes == 1 ? "one node" : nodes + " nodes"));
                     sayWhere(all);
                     return true;
                 }

@@ -168,12 +168,17 @@ public final class NodeOptions {
                 gossipPace(problems));
     }
 
+    /** Whether the node cannot start unless this port is free for {@code --redis-port}. */
+    public boolean needsRedisPort(int port) {
+        return port != 0 && !redisPortIfFree && redisPort.equals(Integer.toString(port));
+    }
+
     private RedisPorts.Wanted redisPorts(Problems problems, Listen listen) {
         int standalone = problems.number("--redis-port", redisPort, 0, Port.MAX);
         Integer cluster = clusterPort == null
                 ? null
                 : problems.number("--cluster-port", clusterPort, 0, Port.MAX);
-        if (standalone != 0 && !redisPortIfFree && standalone == listen.port()) {
+        if (needsRedisPort(listen.port())) {
             problems.add("--redis-port=" + standalone + " is also the --port; choose another");
         }
         if (standalone != 0 && cluster != null && standalone == cluster) {
