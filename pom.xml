@@ -112,6 +112,9 @@
     <unit.skip>false</unit.skip>
     <unit.groups>none()</unit.groups>
     <seeds.count>25</seeds.count>
+    <history.size>50000</history.size>
+    <!-- For the modules whose tests the rest of the build would wait for. -->
+    <unit.forks>2</unit.forks>
     <process.skip>false</process.skip>
     <process.groups>smoke</process.groups>
     <faults.skip>true</faults.skip>
@@ -441,6 +444,7 @@
             <systemPropertyVariables>
               <ringkv.root>${maven.multiModuleProjectDirectory}</ringkv.root>
               <ringkv.seeds.count>${seeds.count}</ringkv.seeds.count>
+              <ringkv.history.size>${history.size}</ringkv.history.size>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -786,6 +790,7 @@
       <id>slow</id>
       <properties>
         <unit.groups>slow</unit.groups>
+        <unit.forks>1</unit.forks>
         <process.skip>true</process.skip>
         <!-- Next to nothing that a simulation allocates lives long. -->
         <test.jit>-Xmn1g -XX:InlineSmallCode=500</test.jit>
@@ -799,6 +804,8 @@
         <process.skip>true</process.skip>
         <test.jit>-Xmn1g -XX:InlineSmallCode=500</test.jit>
         <seeds.count>10000</seeds.count>
+        <history.size>200000</history.size>
+        <unit.forks>1</unit.forks>
         <test.timeout.s>28800</test.timeout.s>
       </properties>
     </profile>

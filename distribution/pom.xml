@@ -92,6 +92,12 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-test</id>
+            <configuration>
+              <forkCount>${unit.forks}</forkCount>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Real processes, real sockets, real disks: needs the packaged jars. -->
             <id>process</id>
             <phase>integration-test</phase>

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +20,8 @@ class CoordinatorLossTest {
 
     private RealCluster cluster;
 
-    @BeforeEach
-    void start() throws IOException {
-        cluster = RealCluster.start(3);
+    private void start(String... processes) throws IOException {
+        cluster = RealCluster.embedded(3, processes);
     }
 
     @AfterEach
@@ -38,6 +36,7 @@ class CoordinatorLossTest {
 
     @Test
     void anEmptyCoordinatorIsRefusedAndARebuiltOneTakesOverWhileWritesGoOn() throws IOException {
+        start("coordinator", "n1");
         Reply before = cluster.status();
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
@@ -75,10 +74,12 @@ class CoordinatorLossTest {
 
     @Test
     void nodesThatWereAllDownCarryItOnTheirDisksAndWhoIsMissingIsNamed() throws IOException {
+        start("coordinator", "n1", "n2", "n3");
         Writers writers = new Writers(cluster.nodes(), 4, KEYS);
         writers.awaitMore(500);
         cluster.killAll();
         writers.close();
+        cluster.all().forEach(server -> server.embedded(true));
         Tool.delete(cluster.dir().resolve("coordinator"));
         cluster.coordinator().start("--rebuild");
         RealServer late = cluster.nodes().get(2);
@@ -92,10 +93,12 @@ class CoordinatorLossTest {
 
     @Test
     void whoIsLostForGoodIsNotWaitedFor() throws IOException {
+        start("coordinator", "n1", "n2", "n3");
         Writers writers = new Writers(cluster.nodes(), 4, KEYS);
         writers.awaitMore(500);
         cluster.killAll();
         writers.close();
+        cluster.all().forEach(server -> server.embedded(true));
         Tool.delete(cluster.dir().resolve("coordinator"));
         RealServer gone = cluster.nodes().get(1);
         cluster.coordinator().start("--rebuild", "--rebuild-without=" + gone.name());

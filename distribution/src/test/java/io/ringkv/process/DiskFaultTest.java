@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +21,11 @@ class DiskFaultTest {
     private static final int KEYS = 400;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final PowerStrip machines = new PowerStrip();
+    private PowerStrip machines;
     private RealCluster cluster;
 
-    @BeforeEach
-    void start() throws IOException {
+    private void start(String... embedded) throws IOException {
+        machines = new PowerStrip(embedded);
         cluster = RealCluster.start(
                 3,
                 new RealCluster.Options(Map.of(), List.of(), List.of("--durability=fsync")),
@@ -44,6 +43,7 @@ class DiskFaultTest {
 
     @Test
     void aFullDiskOfOneCostsNoWriteItsPrimariesMoveAwayAndComeBack() throws IOException {
+        start("coordinator", "n2", "n3");
         RealServer full = cluster.nodes().get(0);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
@@ -66,6 +66,7 @@ class DiskFaultTest {
 
     @Test
     void aReplicaWithTheLastOfItsDiskGoesOnAndIsBroughtInSyncWhenThereIsSpace() throws IOException {
+        start("coordinator", "n1", "n3");
         RealServer full = cluster.nodes().get(0);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
@@ -92,6 +93,7 @@ class DiskFaultTest {
 
     @Test
     void whenAllDisksAreFullPutsAreRefusedDeletesGoOnAndSpaceBringsItBack() throws IOException {
+        start("coordinator", "n1", "n3");
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
                 assertThat(wire.ask("PUT k:" + i + " v" + i).isOk()).isTrue();
@@ -140,6 +142,7 @@ class DiskFaultTest {
 
     @Test
     void aDiskThatFailsUnderANodeEndsItAtOnceAndNothingIsLost() throws IOException {
+        start("coordinator", "n1", "n2");
         RealServer victim = cluster.nodes().get(2);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
@@ -161,7 +164,8 @@ class DiskFaultTest {
     }
 
     @Test
-    void aFileSystemThatTakesNoWritesIsRefusedInOneLine() {
+    void aFileSystemThatTakesNoWritesIsRefusedInOneLine() throws IOException {
+        start("n2", "n3");
         RealServer node = cluster.nodes().get(0);
         for (RealServer server : List.of(node, cluster.coordinator())) {
             server.kill9();

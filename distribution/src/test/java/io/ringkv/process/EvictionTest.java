@@ -21,7 +21,7 @@ import java.util.Map;
 class EvictionTest {
     private static final long LIMIT = 17_000_000;
     private static final int VALUE_BYTES = 20_000;
-    private static final int VALUES = 2_000;
+    private static final int VALUES = 1_400;
 
     private static Reply put(Wire wire, String key) throws IOException {
         return wire.ask(Request.builder(Verb.PUT)

@@ -99,7 +99,7 @@ class FollowTest {
                 } catch (CompletionException e) {
                     System.out.println("nobody knows whether this was written: " + e.getCause());
                 }
-                LockSupport.parkNanos(1_000_000);
+                LockSupport.parkNanos(4_000_000);
             }
         });
     }

@@ -41,6 +41,12 @@ abstract class InQuickstart {
         return Tool.run(dir, "", Duration.ofSeconds(120), command);
     }
 
+    /** Runs in this JVM, because tests poll it. */
+    protected Tool.Result status() {
+        return Tool.kv(
+                dir, "", List.of("quickstart", "status", "--dir=" + dir.resolve("ringkv-data")));
+    }
+
     protected static List<Long> processes(Tool.Result status) {
         List<Long> ids = new ArrayList<>();
         Matcher found = PROCESS.matcher(status.out());

@@ -2,10 +2,11 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,12 +27,10 @@ class PackageTest {
     /** A link to a file, without the place in it. */
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):#]+)(#[^)]*)?\\)");
 
-    private Path parent;
-    private Path home;
+    private static Path home;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        parent = Files.createTempDirectory("ringkv-package");
+    @BeforeAll
+    static void unpack(@TempDir Path parent) throws IOException {
         Path place = Files.createDirectory(parent.resolve("some where"));
         String platform = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         Path archive = only(PACKAGES, "ringkv-", "-linux-" + platform + ".tar.gz");
@@ -40,10 +39,9 @@ class PackageTest {
         home = only(place, "ringkv-", "");
     }
 
-    @AfterEach
-    void end() throws IOException {
+    @AfterAll
+    static void end() {
         quickstart("stop");
-        Tool.delete(parent);
     }
 
     private static Path only(Path dir, String begin, String end) throws IOException {
@@ -57,20 +55,20 @@ class PackageTest {
         }
     }
 
-    private Tool.Result run(String program, String... arguments) {
+    private static Tool.Result run(String program, String... arguments) {
         List<String> command = new ArrayList<>(List.of(home.resolve(program).toString()));
         command.addAll(Arrays.asList(arguments));
         return Tool.run(home, "", Duration.ofSeconds(120), command);
     }
 
-    private Tool.Result quickstart(String... arguments) {
+    private static Tool.Result quickstart(String... arguments) {
         return run("quickstart.sh", arguments);
     }
 
     @Test
     void aClusterRunsFromTheArchiveAlone() throws IOException {
         String port = Integer.toString(Tool.freePort());
-        Tool.Result start = quickstart("start", "--base-port", port);
+        Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         String server = "127.0.0.1:" + port;
         assertThat(run("bin/kv", "put", "k", "from the archive", "--server", server)

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The power of one machine fails, and of all at once, while clients write: what was not synced is really gone. */
 @Tag("process")
@@ -18,9 +19,10 @@ class PowerCutTest {
     private static final String MAY_HAVE_LOST = "this store may have lost its newest writes";
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
-    private final PowerStrip power = new PowerStrip();
+    private PowerStrip power;
 
-    private RealCluster cluster(String durability) throws IOException {
+    private RealCluster cluster(String durability, String... embedded) throws IOException {
+        power = new PowerStrip(embedded);
         return RealCluster.start(
                 3,
                 new RealCluster.Options(Map.of(), List.of(), List.of("--durability=" + durability)),
@@ -83,7 +85,7 @@ class PowerCutTest {
     /** A file system that shuts down on an error drops what it had not written, and takes no mark of that. */
     @Test
     void aDiskThatIsMountedAgainWhileTheMachineStaysUpIsInDoubt() throws IOException {
-        try (RealCluster cluster = cluster("interval");
+        try (RealCluster cluster = cluster("interval", "coordinator", "n3");
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
             RealServer killed = cluster.nodes().get(0);
@@ -91,7 +93,8 @@ class PowerCutTest {
             killed.start();
             cluster.awaitHealthy();
             assertThat(killed.logged()).doesNotContain(MAY_HAVE_LOST);
-            for (RealServer each : cluster.nodes()) {
+            // Two are a majority, which would lose writes if it trusted its disks.
+            for (RealServer each : cluster.nodes().subList(0, 2)) {
                 power.cut(List.of(each));
                 writers.awaitMore(100);
                 power.mountAgain(List.of(each));
@@ -105,12 +108,11 @@ class PowerCutTest {
     }
 
     private static void theLossIsReportedUntilItIsAcknowledged(RealCluster cluster) {
-        String server = "--server=127.0.0.1:" + cluster.coordinator().port();
-        Tool.Result reported = Tool.run(cluster.dir(), "", Tool.KV, "status", server);
-        assertThat(reported.out()).contains("NOTE", "may be lost", "kv acknowledge-loss");
-        Tool.demand(cluster.dir(), Tool.KV, "acknowledge-loss", server);
-        assertThat(Tool.run(cluster.dir(), "", Tool.KV, "status", server).out())
-                .doesNotContain("NOTE");
+        Function<String, Tool.Result> kv =
+                command -> Tool.kv(cluster.dir(), cluster.coordinator().address(), "", command);
+        assertThat(kv.apply("status").out()).contains("NOTE", "may be lost", "kv acknowledge-loss");
+        assertThat(kv.apply("acknowledge-loss").exitCode()).isZero();
+        assertThat(kv.apply("status").out()).doesNotContain("NOTE");
     }
 
     private static void awaitLine(RealServer server, String line) {

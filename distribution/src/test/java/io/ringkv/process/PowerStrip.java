@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -18,7 +19,18 @@ public final class PowerStrip implements RealCluster.Machines {
     private static final int DISK_MEGABYTES = 2048;
 
     private final Map<String, DiskImage> disks = new TreeMap<>();
+    private final Set<String> embedded;
     private Path dir = Path.of("");
+
+    /** @param embedded the servers that keep their power, and so can run in the test's JVM */
+    public PowerStrip(String... embedded) {
+        this.embedded = Set.of(embedded);
+    }
+
+    @Override
+    public boolean embeds(String process) {
+        return embedded.contains(process);
+    }
 
     @Override
     public void prepare(Path where, List<String> processes) {

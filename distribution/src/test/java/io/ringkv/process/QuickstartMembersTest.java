@@ -22,14 +22,14 @@ class QuickstartMembersTest extends InQuickstart {
                 quickstart("start", "--coordinators", "3", "--nodes", "1", "--base-port", port);
         assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
         assertThat(all.out()).contains("3 coordinators and one node");
-        List<Long> processes = processes(quickstart("status"));
+        List<Long> processes = processes(status());
         assertThat(processes).hasSize(4);
 
         ProcessHandle.of(processes.get(0)).ifPresent(ProcessHandle::destroyForcibly);
         Await.until(
                 "c1 is missed",
                 Duration.ofSeconds(30),
-                () -> quickstart("status").out().contains("c1 is stopped"));
+                () -> status().out().contains("c1 is stopped"));
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
 
@@ -48,11 +48,8 @@ class QuickstartMembersTest extends InQuickstart {
         Tool.Result all = quickstart("--servers", "3", "--base-port", port);
         assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
         assertThat(all.out()).contains("3 servers, each with a coordinator", "killed s");
-        Await.until(
-                "the roles are back",
-                Duration.ofSeconds(30),
-                () -> quickstart("status").exitCode() == 0);
-        List<Long> processes = processes(quickstart("status"));
+        Await.until("the roles are back", Duration.ofSeconds(30), () -> status().exitCode() == 0);
+        List<Long> processes = processes(status());
         assertThat(processes).hasSize(3);
         assertThat(quickstart("start", "--servers", "2").err()).contains("has 3 servers");
 
@@ -60,7 +57,7 @@ class QuickstartMembersTest extends InQuickstart {
         Await.until(
                 "s1 is missed",
                 Duration.ofSeconds(30),
-                () -> quickstart("status").out().contains("s1 is stopped"));
+                () -> status().out().contains("s1 is stopped"));
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
         assertThat(quickstart("stop").exitCode()).isZero();
@@ -70,23 +67,25 @@ class QuickstartMembersTest extends InQuickstart {
 
     @Test
     void aNodeThatWasRemovedIsLeftOutAndCleanedAtLast() {
-        Tool.Result started = quickstart("start", "--nodes", "4");
+        Tool.Result started = quickstart("start", "--nodes", "2");
         assertThat(started.exitCode()).as(started.out()).isZero();
         Matcher port = Pattern.compile("the coordinator has port ([0-9]+)").matcher(started.out());
         assertThat(port.find()).isTrue();
-        Tool.Result removed =
-                Tool.kv(dir, "127.0.0.1:" + port.group(1), "", "remove", "n4", "--yes");
+        String coordinator = "127.0.0.1:" + port.group(1);
+        assertThat(Tool.kv(dir, coordinator, "", "set-replicas", "1").exitCode())
+                .isZero();
+        Tool.Result removed = Tool.kv(dir, coordinator, "", "remove", "n2", "--yes");
         assertThat(removed.exitCode()).as(removed.err()).isZero();
         quickstart("stop");
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out()).isZero();
         assertThat(again.out())
-                .contains("n4 was removed from the cluster, and is left out", "healthy: 3 nodes");
-        Tool.Result stats = Tool.kv(dir, "127.0.0.1:" + port.group(1), "", "stats");
+                .contains("n2 was removed from the cluster, and is left out", "healthy: one node");
+        Tool.Result stats = Tool.kv(dir, coordinator, "", "stats");
         assertThat(stats.exitCode()).as(stats.err()).isZero();
         // Primaries that go home are being taken over for a moment.
-        Await.until("health", Duration.ofSeconds(30), () -> quickstart("status").exitCode() == 0);
-        showsTheWriteBesideANodeOfSomebodyElse("127.0.0.1:" + port.group(1));
+        Await.until("health", Duration.ofSeconds(30), () -> status().exitCode() == 0);
+        showsTheWriteBesideANodeOfSomebodyElse(coordinator);
         quickstart("stop");
         assertThat(quickstart("clean").exitCode()).isZero();
         assertThat(dir.resolve("ringkv-data")).doesNotExist();
@@ -105,7 +104,7 @@ class QuickstartMembersTest extends InQuickstart {
                         "--port=" + nodePort,
                         "--data-dir=" + dir.resolve("n9"),
                         "--coordinator=" + coordinator));
-        other.start();
+        other.embedded(true).start();
         try {
             Await.until(
                     "it to join",
@@ -113,9 +112,9 @@ class QuickstartMembersTest extends InQuickstart {
                     () -> Tool.kv(dir, coordinator, "", "nodes").out().contains("n9"));
             Tool.Result demo = quickstart("demo");
             assertThat(demo.exitCode()).as(demo.out()).isZero();
-            assertThat(demo.out()).contains("healthy: 4 nodes");
+            assertThat(demo.out()).contains("healthy: 2 nodes");
         } finally {
-            other.kill9();
+            RealServer.abort(List.of(other));
         }
     }
 
@@ -126,7 +125,7 @@ class QuickstartMembersTest extends InQuickstart {
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         String server = "--server=127.0.0.1:" + port;
         Tool.demand(dir, Tool.KV, "put", "k", "v", server);
-        long coordinator = processes(quickstart("status")).get(0);
+        long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
         Await.until("it is gone", Duration.ofSeconds(10), () -> !runs(coordinator));
         Tool.Result status = quickstart("status");

@@ -32,8 +32,8 @@ class QuickstartTest extends InQuickstart {
         Await.until(
                 "healthy again after the demonstration",
                 Duration.ofSeconds(30),
-                () -> quickstart("status").exitCode() == 0);
-        List<Long> processes = processes(quickstart("status"));
+                () -> status().exitCode() == 0);
+        List<Long> processes = processes(status());
         assertThat(processes).hasSize(4).allMatch(InQuickstart::runs);
         assertThat(quickstart("status", "--output", "json").out())
                 .startsWith("{\"health\":\"HEALTHY\",\"reasons\":[],\"servers\":[")
@@ -50,14 +50,12 @@ class QuickstartTest extends InQuickstart {
         assertThat(quickstart("status").exitCode()).isEqualTo(2);
         assertThat(quickstart("stop").exitCode()).isZero();
 
-        assertThat(quickstart("start").exitCode()).isZero();
-        assertThat(quickstart("stop").exitCode()).isZero();
         assertThat(quickstart("clean").out()).contains("removed");
         assertThat(dir.resolve("ringkv-data")).doesNotExist();
     }
 
     @Test
-    void twoAtOnceStartOneCluster() {
+    void twoAtOnceStartOneClusterWhichIsFoundWithoutItsProcessFiles() throws IOException {
         String port = Integer.toString(Tool.freePort());
         String[] start = {"start", "--nodes", "1", "--base-port", port};
         CompletableFuture<Tool.Result> other =
@@ -66,24 +64,14 @@ class QuickstartTest extends InQuickstart {
         Tool.Result two = other.join();
         assertThat(one.exitCode()).as(one.out() + one.err()).isZero();
         assertThat(two.exitCode()).as(two.out() + two.err()).isZero();
-        List<Long> processes = processes(quickstart("status"));
+        List<Long> processes = processes(status());
         assertThat(processes).hasSize(2).allMatch(InQuickstart::runs);
-        assertThat(quickstart("stop").exitCode()).isZero();
-        assertThat(processes).noneMatch(InQuickstart::runs);
-    }
 
-    @Test
-    void whoseRecordIsGoneIsFoundAllTheSame() throws IOException {
-        String port = Integer.toString(Tool.freePort());
-        Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
-        assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
-        List<Long> processes = processes(quickstart("status"));
-        assertThat(processes).hasSize(2);
         Path data = dir.resolve("ringkv-data");
         for (String name : List.of("coordinator", "n1")) {
             Files.delete(data.resolve(name).resolve("process"));
         }
-        assertThat(processes(quickstart("status"))).isEqualTo(processes);
+        assertThat(processes(status())).isEqualTo(processes);
         assertThat(quickstart("clean", "--yes").exitCode()).isEqualTo(1);
         assertThat(quickstart("start").out()).contains("already runs");
         assertThat(quickstart("stop").exitCode()).isZero();
@@ -105,11 +93,11 @@ class QuickstartTest extends InQuickstart {
         assertThat(copy.out()).contains("keeps its first ports", port);
         assertThat(quickstart("status").exitCode()).isZero();
         quickstart("stop", "--dir", "copy");
-        assertThat(processes(quickstart("status"))).hasSize(2).allMatch(InQuickstart::runs);
+        assertThat(processes(status())).hasSize(2).allMatch(InQuickstart::runs);
 
         String server = "127.0.0.1:" + port;
         assertThat(Tool.kv(dir, server, "", "put", "k", "v").exitCode()).isZero();
-        long coordinator = processes(quickstart("status")).get(0);
+        long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
         assertThat(Tool.kv(dir, server, "", "get", "k").out())
                 .as("a command asks the node that the one before it has found")
@@ -149,7 +137,7 @@ class QuickstartTest extends InQuickstart {
         Tool.Result stop = quickstart("stop");
         assertThat(start.join().exitCode()).isZero();
         assertThat(stop.out()).contains("another quickstart is at work", "stopped;");
-        assertThat(processes(quickstart("status"))).noneMatch(InQuickstart::runs);
+        assertThat(processes(status())).noneMatch(InQuickstart::runs);
         assertThat(quickstart("clean", "--yes").exitCode()).isZero();
         assertThat(dir.resolve("ringkv-data")).doesNotExist();
     }

@@ -120,12 +120,13 @@ public final class RealServer {
         return spawned;
     }
 
-    /** Before {@code kv}, the command may have {@code env} and its variables. */
+    /** Of the words before {@code kv}, only the variables of a leading {@code env} apply. */
     private Process embed(List<String> words, Map<String, String> environment) throws IOException {
         int kv = words.indexOf(Tool.KV);
         words.stream()
-                .limit(kv)
                 .skip(1)
+                .limit(Math.max(0, kv - 1))
+                .takeWhile(word -> word.contains("="))
                 .map(variable -> variable.split("=", 2))
                 .forEach(variable -> environment.put(variable[0], variable[1]));
         return new EmbeddedServer(words.subList(kv + 1, words.size()), environment, log());

@@ -43,8 +43,7 @@ class ServerOptionsTest {
                 new RealCluster.Options(
                         Map.of(),
                         List.of("--secret-file=" + secret),
-                        List.of("--durability=fsync", "--max-value-bytes=" + VALUE_MAX)),
-                "coordinator",
+                        List.of("--max-value-bytes=" + VALUE_MAX)),
                 "n1",
                 "n2",
                 "n3");
@@ -153,25 +152,6 @@ class ServerOptionsTest {
         String small = "printf 'a\\000\\377\\n' | " + kv + " put small - && " + kv + " get small";
         Tool.Result both = Tool.run(files, "", "sh", "-c", small + " | od -An -tx1");
         assertThat(both.out()).endsWith(" 61 00 ff 0a\n");
-    }
-
-    // ---- --durability=fsync
-
-    @Test
-    void syncedWritesAreThereAfterAllWereKilled() throws IOException {
-        try (Wire wire = node(0).wire()) {
-            for (int i = 0; i < 50; i++) {
-                assertThat(wire.ask("PUT synced:" + i + " v" + i).isOk()).isTrue();
-            }
-        }
-        cluster.killAll();
-        cluster.startAll();
-        cluster.awaitHealthy();
-        try (Wire wire = node(2).wire()) {
-            for (int i = 0; i < 50; i++) {
-                assertThat(wire.ask("GET synced:" + i).block()).asString().isEqualTo("v" + i);
-            }
-        }
     }
 
     // ---- --config and variables

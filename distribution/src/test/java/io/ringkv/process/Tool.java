@@ -70,6 +70,10 @@ public final class Tool {
     static Result kv(Path home, String server, String input, String... arguments) {
         List<String> words = new ArrayList<>(List.of("--server=" + server));
         words.addAll(Arrays.asList(arguments));
+        return kv(home, input, words);
+    }
+
+    static Result kv(Path home, String input, List<String> words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(
