@@ -72,7 +72,9 @@ public final class Quickstart {
     private int startAlone(First first) throws IOException {
         StartedServers known = present();
         if (known.allRun()) {
-            say(RedisAccess.of(known, launcher).explanation());
+            if (!known.nodes().isEmpty()) {
+                say(RedisAccess.of(known, launcher).explanation());
+            }
             say("the cluster in " + dir + " already runs; stop it with: "
                     + suggestedCommands.quickstart("stop"));
             return 0;
