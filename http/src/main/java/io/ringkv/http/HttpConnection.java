@@ -118,6 +118,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         HttpRequest request = head;
         if (part instanceof HttpContent content && request != null) {
+            if (content.decoderResult().isFailure()) {
+                answer(
+                        context,
+                        request,
+                        done(Answer.text(
+                                400, "the body's chunks are malformed; nothing was applied")),
+                        false);
+                return;
+            }
             body.add(content.content());
             if (part instanceof LastHttpContent) {
                 answer(context, request, answerTo(context, request), HttpUtil.isKeepAlive(request));

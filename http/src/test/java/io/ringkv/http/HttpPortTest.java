@@ -427,4 +427,12 @@ class HttpPortTest {
                 .hasMessageContaining("cannot listen for HTTP on 127.0.0.1:" + port)
                 .hasMessageContaining("choose another --http-port");
     }
+
+    @Test
+    void a_body_with_a_broken_chunk_stores_nothing() throws Exception {
+        String put = "PUT /v1/keys/part HTTP/1.1\r\nHost: n\r\nTransfer-Encoding: chunked\r\n\r\n";
+        assertThat(pipelined(put + "5\r\nhello\r\nworld\r\n", new byte[0]))
+                .startsWith("HTTP/1.1 400");
+        assertThat(get("/v1/keys/part").statusCode()).isEqualTo(404);
+    }
 }
