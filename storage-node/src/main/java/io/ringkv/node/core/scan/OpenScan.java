@@ -35,6 +35,9 @@ final class OpenScan extends OpenRequest {
     private long deleted;
     private boolean progressed;
 
+    /** A primary deletes before its replicas confirm, so a part that fails or stays unanswered may have deleted keys. */
+    private boolean mayHaveDeleted;
+
     OpenScan(Primaries primaries, CursorNumbers numbers, Request request, long deadline) {
         super(primaries, request, deadline);
         this.numbers = numbers;
@@ -76,6 +79,7 @@ final class OpenScan extends OpenRequest {
         }
         part.option(Option.CURSOR, reached == null ? "" : KeyText.of(reached));
         if (query.deletes()) {
+            mayHaveDeleted = true;
             return part;
         }
         // Each node has about its share of the keys. Asking for twice that makes another round
@@ -174,11 +178,13 @@ final class OpenScan extends OpenRequest {
     @Nullable
     Reply unfinished() {
         if (query.deletes()) {
-            return deleted == 0
+            return !mayHaveDeleted
                     ? null
                     : Reply.error(
                                     ErrorCode.TIMEOUT,
-                                    "the time was too short for all keys; some are deleted. Repeat the request,"
+                                    "the time was too short for all keys; some "
+                                            + (deleted == 0 ? "may be" : "are")
+                                            + " deleted. See the nodes with kv status, and repeat the request"
                                             + " with a longer --timeout")
                             .with("deleted", deleted);
         }
