@@ -19,6 +19,9 @@ record RedisAddress(
     /** With TLS, there is an {@code s} more. */
     private static final Pattern SCHEME = Pattern.compile("redis(s?)://");
 
+    private static final Pattern SETTINGS = Pattern.compile("[,;?]");
+    private static final Pattern PASSWORD_SETTING = Pattern.compile("(?i)[,;?&]password=");
+
     private static final String PORT = ":6379";
 
     /**
@@ -31,6 +34,13 @@ record RedisAddress(
         boolean url = scheme.lookingAt();
         String given = url ? text.substring(scheme.end()) : text;
         int at = given.lastIndexOf('@');
+        // Settings may have a password, of which no message may repeat a part.
+        if (SETTINGS.matcher(given.substring(at + 1)).find()
+                || PASSWORD_SETTING.matcher(given).find()) {
+            throw new IllegalArgumentException(
+                    "the address has settings, which are not read; write it as"
+                            + " redis://USER:PASSWORD@HOST:PORT/DATABASE");
+        }
         String[] who = given.substring(0, Math.max(0, at)).split(":", 2);
         String[] place = given.substring(at + 1).split("/", 2);
         boolean hasPort = place[0].matches(".*:[0-9]+");

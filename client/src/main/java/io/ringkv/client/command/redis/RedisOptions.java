@@ -116,7 +116,8 @@ public final class RedisOptions {
 
     /** Returns a message that repeats what was typed, without the passwords in addresses. */
     public static String discreet(String message) {
-        return message.replaceAll("(rediss?://)\\S*@", "$1...@");
+        return message.replaceAll("(\\w+://)\\S*@", "$1...@")
+                .replaceAll("(?i)([,;?&](password|pass|pwd|auth)=)\\S*", "$1...");
     }
 
     /** Copies the Redis, and returns the exit code. */

@@ -26,7 +26,10 @@ class RedisAddressTest {
                 "redis://:hidden@",
                 "redis://:hidden@h:0",
                 "redis://:hidden@h/x",
-                ":hidden%@h:1"
+                ":hidden%@h:1",
+                "h:1,password=hidden",
+                "redis://h/0?password=hidden",
+                "h:1,password=hi@hidden:x"
             })
     void whatIsWrongIsSaidWithoutThePassword(String text) {
         assertThatThrownBy(() -> RedisAddress.parse(text))
