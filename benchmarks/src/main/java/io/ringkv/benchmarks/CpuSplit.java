@@ -42,9 +42,12 @@ public final class CpuSplit {
             }
         }
         int all = samples.values().stream().mapToInt(Integer::intValue).sum();
-        System.out.printf("samples of the nodes' loops: %d%n", all);
+        System.out.printf(Locale.ROOT, "samples of the nodes' loops: %d%n", all);
         samples.forEach((part, count) -> System.out.printf(
-                "%-10s %5.1f %%%n", part.name().toLowerCase(Locale.ROOT), 100.0 * count / all));
+                Locale.ROOT,
+                "%-10s %5.1f %%%n",
+                part.name().toLowerCase(Locale.ROOT),
+                100.0 * count / all));
     }
 
     private static void count(RecordedEvent event, Map<Part, Integer> samples) {

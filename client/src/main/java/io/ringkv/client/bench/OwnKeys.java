@@ -14,6 +14,7 @@ import io.ringkv.client.command.redis.Window;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
@@ -41,7 +42,8 @@ final class OwnKeys {
     OwnKeys(CommonOptions options, RingKvClient client, int count) {
         this.options = options;
         this.client = client;
-        this.prefix = String.format("kv-bench:%08x:", new SplittableRandom().nextInt());
+        this.prefix =
+                String.format(Locale.ROOT, "kv-bench:%08x:", new SplittableRandom().nextInt());
         this.keys = NumberedKeys.of(prefix, count);
     }
 

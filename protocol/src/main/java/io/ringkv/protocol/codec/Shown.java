@@ -1,6 +1,7 @@
 package io.ringkv.protocol.codec;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /** Makes bytes of a line fit to be quoted in an error or a list: short, printable, and without line ends. */
 public final class Shown {
@@ -17,7 +18,9 @@ public final class Shown {
         for (int i = from; i < to && i < from + BYTES_MAX; i++) {
             byte b = bytes[i];
             shown.append(
-                    b >= ' ' && b < 0x7F ? String.valueOf((char) b) : String.format("\\x%02X", b));
+                    b >= ' ' && b < 0x7F
+                            ? String.valueOf((char) b)
+                            : String.format(Locale.ROOT, "\\x%02X", b));
         }
         return to - from > BYTES_MAX ? shown.append("...").toString() : shown.toString();
     }
@@ -31,10 +34,10 @@ public final class Shown {
         return switch (b) {
             case 0 -> "NUL (\\x00)";
             case 4 -> "Ctrl-D (\\x04)";
-            case 8, 0x7F -> String.format("backspace (\\x%02X)", b);
+            case 8, 0x7F -> String.format(Locale.ROOT, "backspace (\\x%02X)", b);
             case '\r' -> "a CR that ends no line (\\x0D)";
             case 0x1B -> "ESC (\\x1B), such as an arrow key";
-            default -> String.format("\\x%02X", b);
+            default -> String.format(Locale.ROOT, "\\x%02X", b);
         };
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -135,6 +136,6 @@ final class IdentityFile {
 
     private static String checksum(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return String.format("%08x", Checksums.of(bytes, bytes.length));
+        return String.format(Locale.ROOT, "%08x", Checksums.of(bytes, bytes.length));
     }
 }

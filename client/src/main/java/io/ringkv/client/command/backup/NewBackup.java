@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,8 +29,9 @@ final class NewBackup implements AutoCloseable {
     static final String PARTIAL = ".partial";
     private static final String USERS = "users";
     private static final long FILE_BYTES_MAX = 64 << 20;
-    private static final DateTimeFormatter NAME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd'T'HH-mm-ss.SSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private final Path parent;
     private final Path folder;
@@ -98,7 +100,8 @@ final class NewBackup implements AutoCloseable {
 
     private Path next(int database) {
         long before = files.stream().filter(file -> file.database() == database).count();
-        return folder.resolve(String.format("db%d-%04d.jsonl.gz", database, before + 1));
+        return folder.resolve(
+                String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, before + 1));
     }
 
     private CommandException failed(IOException why) {

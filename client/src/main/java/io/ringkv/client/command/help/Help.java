@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -36,8 +37,8 @@ public final class Help {
     /** Lists all verbs that users may send. */
     public static String all() {
         StringBuilder text = new StringBuilder();
-        verbs().forEach(verb ->
-                text.append(String.format("%-18s %s%n", verb.name(), verb.help().summary())));
+        verbs().forEach(verb -> text.append(String.format(
+                Locale.ROOT, "%-18s %s%n", verb.name(), verb.help().summary())));
         return text + "help VERB says more.\n";
     }
 

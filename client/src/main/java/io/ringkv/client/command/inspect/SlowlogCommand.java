@@ -25,6 +25,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** {@code kv slowlog}: lists the last slow requests of all servers, in the order of time. */
 @Command(
@@ -39,8 +40,9 @@ public final class SlowlogCommand extends InspectCommand {
     /** More than any number of servers remembers. */
     private static final int COUNT_MAX = 1_000_000;
 
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /** One line of the list. Its place is approximate, because the clocks of different machines may differ. */
     private record Entry(String server, Item item) {

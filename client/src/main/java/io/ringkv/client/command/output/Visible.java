@@ -7,6 +7,7 @@ import io.ringkv.transport.text.WhiteSpace;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.Locale;
 
 /**
  * Makes text safe for a terminal. Control characters could move the cursor, change colours or rename the window, so
@@ -44,7 +45,7 @@ public final class Visible {
 
     private static void append(StringBuilder shown, int c, boolean hidden) {
         if (hidden || c < ' ' && c != '\n' && c != '\t') {
-            shown.append(String.format("\\x%02x", c));
+            shown.append(String.format(Locale.ROOT, "\\x%02x", c));
         } else {
             shown.appendCodePoint(c);
         }

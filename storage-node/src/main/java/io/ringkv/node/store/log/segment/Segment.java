@@ -1,5 +1,7 @@
 package io.ringkv.node.store.log.segment;
 
+import java.util.Locale;
+
 /**
  * One file of rows. Except for the file itself, only the thread that writes uses it.
  */
@@ -50,7 +52,7 @@ public final class Segment {
     }
 
     public static String name(int number) {
-        return String.format("%010d.seg", number);
+        return String.format(Locale.ROOT, "%010d.seg", number);
     }
 
     /** Returns the number in a segment's name, or 0 if the file is none. */
