@@ -3,7 +3,6 @@ package io.ringkv.server;
 import io.ringkv.coordinator.server.CoordinatorProcess;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerDirectory;
 
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -26,7 +25,6 @@ final class BothRoles implements ServerCommand.Running {
 
     static BothRoles start(BothSettings settings, Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
-        ServerDirectory.prepareForBoth(settings.dataDir());
         CoordinatorProcess coordinator =
                 CoordinatorProcess.start(settings.coordinator(), onFailure);
         NodeProcess node = NodeProcess.start(settings.node(), onFailure);

@@ -9,6 +9,7 @@ import io.ringkv.transport.process.ListenOptions;
 import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.process.Problems;
 import io.ringkv.transport.process.ServerCommand;
+import io.ringkv.transport.process.ServerDirectory;
 import io.ringkv.transport.process.ServerMain;
 
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -128,6 +131,21 @@ public final class BothRolesCommand implements ServerCommand {
 
     @Override
     public Running start(Consumer<Throwable> onFailure) throws Exception {
-        return BothRoles.start(Objects.requireNonNull(settings, "checked before"), onFailure);
+        BothSettings checked = Objects.requireNonNull(settings, "checked before");
+        ServerDirectory.prepareForBoth(checked.dataDir());
+        boolean needsSecret =
+                !listen.hasSecretFile() && checked.coordinator().peers().isEmpty();
+        Optional<Path> secret = needsSecret ? OwnSecret.in(checked.dataDir()) : Optional.empty();
+        return BothRoles.start(secret.map(this::withSecret).orElse(checked), onFailure);
+    }
+
+    private BothSettings withSecret(Path file) {
+        listen.useSecretFile(file);
+        Problems problems = new Problems();
+        check(problems);
+        if (!problems.none()) {
+            throw new ServerMain.Explained(String.join("; ", problems.all()), null);
+        }
+        return Objects.requireNonNull(settings);
     }
 }

@@ -5,20 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.simulation.cluster.SimCoordinators;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Who may do what holds on every node, whichever servers are away. */
 class UsersScenarioTest {
-    private final Script script = new Script(SimSettings.quiet(7, Rules.ALL));
+    private final Script script = new Script(SimSettings.quiet(7, Rules.ALL).coordinators(3));
     private final SimHost node = script.cluster().nodes().get(0);
     private final SimHost other = script.cluster().nodes().get(1);
+
+    @BeforeEach
+    void awaitTheFormatWithUsers() {
+        script.waitFor(
+                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
+    }
 
     @AfterEach
     void nothingIsBroken() {
@@ -87,5 +98,59 @@ class UsersScenarioTest {
         Request drain = Request.builder(Verb.DRAIN).argument("n1").build();
         assertThat(script.ask(coordinator, drain).isError(ErrorCode.NOT_LOGGED_IN))
                 .isTrue();
+    }
+
+    /** Asks without a login from the first moment of a start on, until the server demands one. */
+    private void assertNeverLetsIn(SimHost server, Request request) {
+        Reply reply = script.ask(server, request);
+        for (int i = 0; i < 1_000 && reply.isError(ErrorCode.STARTING); i++) {
+            assertThat(reply.text()).isEqualTo(Login.USERS_UNKNOWN);
+            script.seconds(0.01);
+            reply = script.ask(server, request);
+        }
+        assertThat(reply.errorCode()).isEqualTo("NOT_LOGGED_IN");
+    }
+
+    private void replaceDisk(SimHost host) {
+        script.cluster().kill(host);
+        script.cluster().disks().wipe(host);
+        script.cluster().startNode(host, StoreHealth.EMPTY);
+    }
+
+    @Test
+    void a_node_with_an_empty_disk_lets_nobody_in() {
+        assertThat(keepStrangersOut().isOk()).isTrue();
+        replaceDisk(other);
+        assertNeverLetsIn(other, Request.builder(Verb.GET).argument("a").build());
+    }
+
+    @Test
+    void a_node_with_an_empty_disk_serves_once_it_has_heard_that_there_are_no_users() {
+        replaceDisk(other);
+        script.waitFor("it to serve", () -> script.serves(other));
+        script.seconds(1);
+        assertThat(script.ask(other, Request.of(Verb.LIST_NODES)).isOk()).isTrue();
+    }
+
+    @Test
+    void a_coordinator_with_an_empty_log_lets_nobody_in() {
+        assertThat(keepStrangersOut().isOk()).isTrue();
+        SimCoordinators coordinators = script.cluster().coordinators();
+        SimHost follower = coordinators.all().stream()
+                .filter(one -> !coordinators.member(one).isLeading())
+                .findFirst()
+                .orElseThrow();
+        coordinators.kill(follower);
+        coordinators.member(follower).loseDisk();
+        coordinators.start(follower);
+        assertNeverLetsIn(follower, Request.of(Verb.LIST_USERS));
+    }
+
+    @Test
+    void operators_are_told_that_users_need_a_cluster_secret() {
+        assertThat(keepStrangersOut().field("secret")).isEqualTo("none");
+        Reply status = script.ask(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
+        assertThat(status.items())
+                .anyMatch(item -> item.line().text().equals(Users.NOTICE_OF_NO_SECRET));
     }
 }

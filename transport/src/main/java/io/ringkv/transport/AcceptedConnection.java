@@ -37,6 +37,8 @@ final class AcceptedConnection extends Connection {
 
     private static final int INTRODUCTION_SECONDS = 2;
 
+    /** A server that starts learns its users within this time, unless no coordinator answers. */
+    private static final int USERS_SECONDS = 5;
     /** Netty's longest read, behind the rest of the one before. */
     private static final int READ_BYTES_MAX = 128 << 10;
 
@@ -128,6 +130,7 @@ final class AcceptedConnection extends Connection {
         if (!promoted && (isGone || followed != null && !follows)) {
             end();
         }
+        goOn();
     }
 
     @Override
@@ -138,6 +141,16 @@ final class AcceptedConnection extends Connection {
             Future<?> unused = current.eventLoop()
                     .schedule(this::endUnlessServer, INTRODUCTION_SECONDS, TimeUnit.SECONDS);
         }
+        if (!login.users().areKnown() && current != null) {
+            login.waitForUsers(true);
+            Future<?> unused = current.eventLoop()
+                    .schedule(this::stopWaitingForUsers, USERS_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private void stopWaitingForUsers() {
+        login.waitForUsers(false);
+        goOn();
     }
 
     private void endUnlessServer() {
@@ -178,6 +191,9 @@ final class AcceptedConnection extends Connection {
         slice.begin();
         while (!ending && !closing() && !mustPause()) {
             Inbound found = barrier.holdsOne() ? barrier.release() : protocol.next(bytes);
+            if (found == null && protocol.codec().waits()) {
+                break;
+            }
             if (found == null) {
                 return;
             }
@@ -204,7 +220,7 @@ final class AcceptedConnection extends Connection {
      */
     private boolean mustPause() {
         boolean waits =
-                barrier.holdsOne() ? !pipeline.isEmpty() : protocol.codec().waitsForReplies();
+                barrier.holdsOne() ? !pipeline.isEmpty() : protocol.codec().waits();
         if (holds > 0 || waits) {
             return true;
         }

@@ -73,6 +73,14 @@ final class SecretRequests {
 
     private void logIn(
             Login login, String name, byte[] password, String address, Consumer<Inbound> then) {
+        if (!login.users().areKnown()) {
+            // Released clients repeat a login only if the server is busy.
+            answer(
+                    then,
+                    Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
+                            .with("retry-after", "1s"));
+            return;
+        }
         User user = whoMayLogIn(login, name);
         if (user != null && user.nopass()) {
             answer(then, admitted(login, user));

@@ -9,11 +9,14 @@ import io.ringkv.protocol.access.Users;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Users log in on real connections, while the requests behind the login wait. */
 class LoginTest {
@@ -96,5 +99,31 @@ class LoginTest {
             admit(users.without(List.of("alice")));
             assertThat(socket.getInputStream().readAllBytes()).isNotEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'GET a\\n', ERR AUTH NOT_LOGGED_IN",
+        "'AUTH alice pw\\nGET a\\n', OK user=alice",
+        "'*0\\r\\nGET a\\r\\n', -NOAUTH",
+        "'*0\\r\\nAUTH alice pw\\r\\n', +OK"
+    })
+    void requests_wait_until_the_users_are_known_and_are_judged_by_them(String sent, String reply)
+            throws IOException {
+        admitNow(Users.UNKNOWN);
+        try (Socket socket = send(sent.translateEscapes())) {
+            socket.shutdownOutput();
+            // The loop has read the first connection once it has answered a later one.
+            assertThat(answers("QUIT\n")).containsExactly("OK");
+            admit(users);
+            assertThat(socket.getInputStream().readAllBytes()).asString().startsWith(reply);
+        }
+    }
+
+    private void admitNow(Users changed) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        admit(changed);
+        loop.execute(actor -> done.complete(true));
+        done.join();
     }
 }

@@ -78,6 +78,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         parts.pauseDetector.begins(at);
         parts.group.start(at);
+        parts.enforced.start();
     }
 
     @Override
@@ -171,8 +172,12 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         View before = parts.metadata.view();
         parts.metadata.restore(snapshot);
-        parts.network.admit(parts.metadata.users());
+        enforceUsers();
         tellOfChange(before);
+    }
+
+    private void enforceUsers() {
+        parts.enforced.metadataChanged(parts.proposals.leading() && parts.rebuilding() == null);
     }
 
     private void tellOfChange(View before) {
@@ -191,11 +196,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         LogEntry entry = LogEntry.decode(bytes);
         View before = parts.metadata.view();
         boolean created = parts.metadata.created();
-        long users = parts.metadata.users().version();
         boolean applied = parts.metadata.apply(entry);
-        if (parts.metadata.users().version() != users) {
-            parts.network.admit(parts.metadata.users());
-        }
+        enforceUsers();
         if (!created && parts.metadata.created()) {
             // Members of a rebuilt cluster need time to register again.
             parts.detector.began(parts.now);
@@ -233,6 +235,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             }
         }
         parts.proposals.leading(nowLeading);
+        enforceUsers();
     }
 
     @Override

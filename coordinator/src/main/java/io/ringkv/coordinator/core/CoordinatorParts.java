@@ -32,6 +32,7 @@ import io.ringkv.coordinator.core.move.RingMembership;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.status.TakeOvers;
+import io.ringkv.coordinator.core.users.EnforcedUsers;
 import io.ringkv.coordinator.core.users.OpenDoor;
 import io.ringkv.coordinator.core.users.Spreading;
 import io.ringkv.coordinator.core.users.UserChanges;
@@ -72,7 +73,8 @@ final class CoordinatorParts {
     final NodeRequests nodeRequests;
     final Spreading spreading = new Spreading(metadata, nodeStates);
     final UserChanges userChanges;
-    final OpenDoor openDoor = new OpenDoor(metadata);
+    final OpenDoor openDoor;
+    final EnforcedUsers enforced;
     /** The time of the event that is handled. */
     long now;
 
@@ -90,6 +92,8 @@ final class CoordinatorParts {
         this.group = new CoordinatorGroup(metadata, log::group);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
+        this.openDoor = new OpenDoor(metadata, config.secret());
+        this.enforced = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
         Probing probing = new Probing(network, config.secret());
         this.detector =
@@ -97,7 +101,7 @@ final class CoordinatorParts {
         this.handshakes = new CoordinatorHandshakes(config, network, metadata, log);
         this.versions =
                 new Versions(network, metadata, nodeStates, () -> log.group().self());
-        this.userChanges = new UserChanges(metadata, proposals, versions, spreading);
+        this.userChanges = new UserChanges(metadata, proposals, versions, spreading, openDoor);
         LossReport losses = new LossReport(metadata);
         LostMajorities lost = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
@@ -154,7 +158,7 @@ final class CoordinatorParts {
                 new Heartbeats(
                         network, metadata, nodeStates, membership, proposals, probing, clock),
                 this::rebuilding);
-        own.add(probing, forwarding, introduction, versions);
+        own.add(probing, forwarding, introduction, versions, enforced);
     }
 
     /** Has the metadata taken from the views that nodes carry, unless the log has some (rule M4). */

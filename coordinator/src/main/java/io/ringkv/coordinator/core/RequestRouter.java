@@ -39,13 +39,13 @@ final class RequestRouter {
                 parts.network.answer(connection, sequence, parts.queries.answer(request));
             case LIST_USERS ->
                 parts.network.answer(
-                        connection, sequence, UserReplies.list(parts.metadata.users(), request));
+                        connection, sequence, UserReplies.list(parts.enforced.users(), request));
             case GET_USERS ->
                 parts.network.answer(
                         connection,
                         sequence,
                         UserReplies.whole(
-                                parts.metadata.users(),
+                                parts.enforced.users(),
                                 parts.handshakes.isNode(connection)
                                         || parts.handshakes.isCoordinator(connection)));
             case SUBSCRIBE_VIEW -> {

@@ -10,10 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Who uses one connection. It begins as the default user, and keeps its user until it logs in as another one. */
 public final class Login {
+    /** Why requests are refused while the users are {@link Users#UNKNOWN}. */
+    public static final String USERS_UNKNOWN =
+            "this server has not learnt its cluster's users from a coordinator yet; nothing was applied."
+                    + " Try again, or see: kv status";
+
     private Users users;
     private User user;
     private boolean known;
     private boolean loggedIn;
+    private boolean patient;
+    private String certified = "";
     /** Whether nothing needs to be judged. Every request reads this, so it is a field. */
     private boolean free;
 
@@ -46,6 +53,7 @@ public final class Login {
 
     /** Takes the user whom a certificate names. Nothing changes if there is none who may log in. */
     public void asCertified(String name) {
+        certified = name;
         User named = users.find(name);
         if (named != null && named.on()) {
             as(named);
@@ -56,7 +64,13 @@ public final class Login {
      * Takes changed users. A connection that has never logged in begins anew, so that it loses its rights as soon as the
      * default user needs a password. Returns false if the user of this connection is gone, and so the connection has to end. */
     public boolean adopt(Users changed) {
+        boolean first = !users.areKnown();
         users = changed;
+        if (first) {
+            reset();
+            asCertified(certified);
+            return true;
+        }
         User same = changed.find(user.name());
         if (same == null) {
             known = false;
@@ -69,6 +83,23 @@ public final class Login {
             reset();
         }
         return true;
+    }
+
+    /** Decides whether requests wait while the server does not know its users yet, or are refused. */
+    public void waitForUsers(boolean waits) {
+        patient = waits;
+    }
+
+    /** Whether requests that need a user have to wait. */
+    public boolean waitsForUsers() {
+        return patient && !users.areKnown();
+    }
+
+    /** Whether this request has to wait. Servers introduce themselves meanwhile, and operators ask for the status. */
+    public boolean delays(Request request) {
+        return waitsForUsers()
+                && request.verb().role() != Verb.Role.NODE
+                && (request.verb() == Verb.AUTH || !VerbRights.needNoLogin(request.verb()));
     }
 
     public Users users() {
@@ -93,6 +124,9 @@ public final class Login {
     public @Nullable Reply refusal(Request request) {
         if (free || VerbRights.needNoLogin(request.verb())) {
             return null;
+        }
+        if (!users.areKnown()) {
+            return Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
         }
         if (!known) {
             return Reply.error(

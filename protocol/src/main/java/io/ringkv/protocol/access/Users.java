@@ -20,6 +20,11 @@ public final class Users {
             "there are no users, so whoever reaches a port of this cluster can read, change and remove"
                     + " everything; kv users --help shows how to make some";
 
+    /** What operators are told while users can be bypassed. */
+    public static final String NOTICE_OF_NO_SECRET =
+            "there is no cluster secret, so any program on a server's machine can pose as a server and"
+                    + " bypass the users; restart all servers with the same --secret-file";
+
     private static final String HEAD = "users ";
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
@@ -27,6 +32,10 @@ public final class Users {
     /** Anybody may do everything. */
     public static final Users NONE =
             new Users(0, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.ANYBODY)));
+
+    /** What a server enforces until it has learnt the users of its cluster: nobody may do anything. */
+    public static final Users UNKNOWN = new Users(
+            -1, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.named(User.DEFAULT))));
 
     private final long version;
     private final Map<String, User> byName;
@@ -38,6 +47,10 @@ public final class Users {
 
     public long version() {
         return version;
+    }
+
+    public boolean areKnown() {
+        return version >= 0;
     }
 
     /** Whether whoever can connect may do everything. */

@@ -35,7 +35,7 @@ final class VerbRights {
         if (request.verb() == Verb.DELETE_ALL) {
             return user.denialOfDeletes(AclTable.get(command), prefix(request));
         }
-        boolean alsoReads = request.verb() == Verb.PUT && request.has(Option.GET);
+        boolean alsoReads = request.has(Option.GET);
         boolean hasKeys = request.verb().isData() || request.verb() == Verb.EXPLAIN;
         List<byte[]> keys = hasKeys ? request.arguments() : List.of();
         Denial denial = user.denial(AclTable.get(command), keys, alsoReads);
@@ -52,7 +52,10 @@ final class VerbRights {
         return given.size() == 1 && !request.has(Option.RANGE) ? given.get(0) : new byte[0];
     }
 
-    /** Returns the name of the command; null for what everybody may do who has logged in. */
+    /**
+     * Returns the name of the command; null for what everybody may do who has logged in. There is no default case, so a new
+     * verb does not compile until its permission is decided.
+     */
     private static @Nullable String command(Request request) {
         return switch (request.verb()) {
             case PUT -> "set";
@@ -60,7 +63,8 @@ final class VerbRights {
             case DELETE, MDELETE -> request.has(Option.GET) ? "getdel" : "del";
             case EXPIRE -> request.has(Option.GET) ? "getex" : "expire";
             case EXPLAIN -> "exists";
-            case EXISTS, PERSIST, TOUCH, APPEND, COPY, RENAME, WATCH, SCAN ->
+            case PERSIST -> request.has(Option.GET) ? "getex" : "persist";
+            case EXISTS, TOUCH, APPEND, COPY, RENAME, WATCH, SCAN ->
                 request.verb().name().toLowerCase(Locale.ROOT);
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
             case EVAL -> request.has(Option.READ_ONLY) ? "eval_ro" : "eval";
@@ -74,10 +78,40 @@ final class VerbRights {
             case LIST_USERS -> "acl|list";
             case SET_USER -> "acl|setuser";
             case DELETE_USER -> "acl|deluser";
-            default ->
-                request.changes() && request.verb() != Verb.BATCH
-                        ? request.verb().name().toLowerCase(Locale.ROOT)
-                        : null;
+            case HELLO, AUTH, PING, HELP, INFO, QUIT, STATUS, STATS -> null;
+            case GET_NODES_FOR_KEY, LIST_NODES, GET_VIEW, SUBSCRIBE_VIEW -> null;
+            case SAFE_TO_STOP, LIST_COORDINATORS -> null;
+            // Each part is judged.
+            case BATCH -> null;
+            case ACKNOWLEDGE_LOSS,
+                    ACCEPT_LOSS,
+                    SET_REPLICAS,
+                    RAISE_EPOCH,
+                    DRAIN,
+                    REMOVE_NODE,
+                    REBALANCE,
+                    ADD_COORDINATOR,
+                    REMOVE_COORDINATOR,
+                    REPAIR ->
+                request.changes() ? request.verb().name().toLowerCase(Locale.ROOT) : null;
+            // These need the cluster secret, which the cores check.
+            case REGISTER_NODE,
+                    HEARTBEAT,
+                    PROBE,
+                    ACTIVE,
+                    HAND_OVER,
+                    PROMOTE,
+                    SLOT_SIZES,
+                    RELEASE,
+                    UNREGISTER_NODE,
+                    GET_USERS,
+                    REPLICATE,
+                    CONFIRM,
+                    TAKE_OVER,
+                    DIGEST,
+                    FETCH_SLOT,
+                    SYNC_SLOT,
+                    GOSSIP -> null;
         };
     }
 }

@@ -41,7 +41,8 @@ public record ClusterSecret(String text) {
                 text.isEmpty()
                         ? "without a cluster secret, nodes are accepted from this machine only; start all"
                                 + " with --secret-file"
-                        : "the cluster secret does not match; give all processes the same --secret-file");
+                        : "the cluster secret does not match; give all processes the same --secret-file. A"
+                                + " standalone kv server has one in its data directory, named secret");
     }
 
     @Override

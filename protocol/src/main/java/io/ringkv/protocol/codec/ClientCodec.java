@@ -16,8 +16,8 @@ public interface ClientCodec {
     @Nullable
     Inbound next(ByteBuf in);
 
-    /** Whether the next request depends on replies that are not written yet, so that none may be read before. */
-    default boolean waitsForReplies() {
+    /** Whether the next request depends on replies that are not written yet, or on users that are not known yet. */
+    default boolean waits() {
         return false;
     }
 

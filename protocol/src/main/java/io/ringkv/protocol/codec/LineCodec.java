@@ -17,6 +17,9 @@ public final class LineCodec implements ClientCodec {
     private final RequestDecoder decoder;
     private final Login login;
 
+    /** The request that waits until the server knows its users. */
+    private @Nullable Request delayed;
+
     /** Creates the codec of a connection between servers. */
     public LineCodec(Limits limits) {
         decoder = new RequestDecoder(limits);
@@ -31,11 +34,21 @@ public final class LineCodec implements ClientCodec {
 
     @Override
     public @Nullable Inbound next(ByteBuf in) {
-        Inbound found = decoder.next(in);
+        Inbound found = delayed == null ? decoder.next(in) : delayed;
+        delayed = null;
         return login.isFree() || !(found instanceof Request request) ? found : judged(request);
     }
 
-    private Inbound judged(Request request) {
+    @Override
+    public boolean waits() {
+        return delayed != null && login.waitsForUsers();
+    }
+
+    private @Nullable Inbound judged(Request request) {
+        if (login.delays(request)) {
+            delayed = request;
+            return null;
+        }
         Reply refusal = login.refusal(request);
         return refusal == null
                 ? login.withRights(request)
@@ -54,7 +67,7 @@ public final class LineCodec implements ClientCodec {
 
     @Override
     public long heldBytes() {
-        return decoder.heldBytes();
+        return decoder.heldBytes() + (delayed == null ? 0 : delayed.valueBytes());
     }
 
     @Override

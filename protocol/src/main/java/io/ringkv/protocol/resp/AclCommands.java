@@ -190,7 +190,8 @@ final class AclCommands {
         }
         int parts = (int) (bits + PASSWORD_BITS - 1) / PASSWORD_BITS;
         Request part = Request.builder(Verb.INFO).argument("password").build();
-        call.ask(Collections.nCopies(parts, part), Answers.gathered(parts, (all, to) -> {
+        List<Request> requests = Collections.nCopies(parts, part);
+        call.ask(requests, Answers.gathered(requests, (all, to) -> {
             StringBuilder digits = new StringBuilder();
             all.forEach(reply -> digits.append(password(reply)));
             to.bulk(digits.substring(0, (int) (bits + 3) / 4));

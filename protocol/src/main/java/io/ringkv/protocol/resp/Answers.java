@@ -3,11 +3,11 @@ package io.ringkv.protocol.resp;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -15,7 +15,6 @@ import java.util.function.ToLongFunction;
 
 /** The answers that many commands share. */
 final class Answers {
-    private static final long GATHERED_BYTES_MAX = 16 << 20;
     /** Programs look for the words of Redis. */
     private static final String OUT_OF_MEMORY =
             "OOM command not allowed when used memory > 'maxmemory'.";
@@ -76,9 +75,9 @@ final class Answers {
     }
 
     /** The sum over several replies. */
-    static Answer sum(int replies, ToLongFunction<Reply> part) {
+    static Answer sum(List<Request> requests, ToLongFunction<Reply> part) {
         return gathered(
-                replies, (all, to) -> to.number(all.stream().mapToLong(part).sum()));
+                requests, (all, to) -> to.number(all.stream().mapToLong(part).sum()));
     }
 
     /** The same command in Redis has its own words for two errors. */
@@ -96,45 +95,9 @@ final class Answers {
         };
     }
 
-    /** Waits for several replies. The first error among them is the answer. */
-    static Answer gathered(int replies, BiConsumer<List<Reply>, RespWriter> writing) {
-        return gathered(replies, replies, writing);
-    }
-
-    /** @param needed the number of first replies that must not be errors */
-    static Answer gathered(int replies, int needed, BiConsumer<List<Reply>, RespWriter> writing) {
-        return new Answer() {
-            private final List<Reply> all = new ArrayList<>();
-            private int left = replies;
-            private long bytes;
-            private @Nullable String error;
-
-            @Override
-            public boolean write(Reply reply, RespWriter to) {
-                byte[] block = reply.block();
-                bytes += block == null ? 0 : block.length;
-                if (error == null && reply.isError() && all.size() < needed) {
-                    error = Answers.error(reply);
-                } else if (error == null && bytes > GATHERED_BYTES_MAX) {
-                    error = "ERR the values are longer than " + GATHERED_BYTES_MAX
-                            + " bytes together; ask for fewer keys at a time";
-                }
-                if (error == null) {
-                    all.add(reply);
-                } else {
-                    all.clear();
-                }
-                if (--left > 0) {
-                    return false;
-                }
-                if (error == null) {
-                    writing.accept(all, to);
-                } else {
-                    to.error(error);
-                }
-                return true;
-            }
-        };
+    /** Waits for the replies to all these requests. */
+    static Answer gathered(List<Request> requests, BiConsumer<List<Reply>, RespWriter> writing) {
+        return new GatheredReplies(requests, requests.size(), writing);
     }
 
     static void value(byte @Nullable [] value, RespWriter to) {

@@ -3,6 +3,7 @@ package io.ringkv.protocol.resp;
 import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.AclTable;
 import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.value.WholeNumber;
 
@@ -20,6 +21,9 @@ final class CommandRights {
 
     /** @throws RespException if the user of the connection may not run the command */
     static void require(Call call, RespCommand command) throws RespException {
+        if (!call.login().users().areKnown() && command != RespCommand.QUIT) {
+            throw new RespException("LOADING " + Login.USERS_UNKNOWN);
+        }
         if (!call.login().isKnown()) {
             if (!command.flags().contains("no_auth")) {
                 call.transaction().spoil();

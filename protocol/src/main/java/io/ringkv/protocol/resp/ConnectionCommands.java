@@ -7,6 +7,8 @@ import io.ringkv.protocol.value.WholeNumber;
 
 /** Commands about the connection: its version, its name and its user. */
 final class ConnectionCommands {
+    /** Each of ten thousand connections keeps three names. */
+    private static final int NAME_BYTES_MAX = 512;
 
     private static final String HELLO_NEEDS_LOGIN =
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO"
@@ -87,6 +89,9 @@ final class ConnectionCommands {
     }
 
     private static String checkedName(String name) throws RespException {
+        if (name.length() > NAME_BYTES_MAX) {
+            throw new RespException("ERR a client name has up to " + NAME_BYTES_MAX + " bytes");
+        }
         if (name.chars().anyMatch(c -> c < '!' || c > '~')) {
             throw new RespException(
                     "ERR Client names cannot contain spaces, newlines or special characters.");

@@ -30,16 +30,13 @@ final class KeyCommands {
 
     static void del(Call call) throws RespException {
         List<Request> deletes = all(call, Verb.DELETE);
-        Together.ask(
-                call, deletes, Answers.sum(deletes.size(), reply -> reply.longField("existed", 0)));
+        Together.ask(call, deletes, Answers.sum(deletes, reply -> reply.longField("existed", 0)));
     }
 
     static void exists(Call call) throws RespException {
         List<Request> questions = all(call, Verb.EXISTS);
         Together.ask(
-                call,
-                questions,
-                Answers.sum(questions.size(), reply -> Answers.found(reply) ? 1 : 0));
+                call, questions, Answers.sum(questions, reply -> Answers.found(reply) ? 1 : 0));
     }
 
     static void rename(Call call) throws RespException {

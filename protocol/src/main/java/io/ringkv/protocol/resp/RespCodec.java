@@ -61,7 +61,7 @@ public final class RespCodec implements ClientCodec {
         this.ofClusterNode = ofClusterNode;
         this.client = client;
         this.login = login;
-        reader = new CommandReader(limits, mayHold);
+        reader = new CommandReader(limits, bytes -> mayHold.test(bytes + transaction.heldBytes()));
     }
 
     /** Whether the first byte of a connection begins a command of RESP. */
@@ -96,8 +96,8 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
-    public boolean waitsForReplies() {
-        return transaction.waits() && found.isEmpty();
+    public boolean waits() {
+        return found.isEmpty() && (transaction.waits() || login.waitsForUsers());
     }
 
     /** Whether the client finds the node of each key itself, as in a Redis Cluster. */
@@ -110,6 +110,9 @@ public final class RespCodec implements ClientCodec {
         while (found.isEmpty()) {
             if (closed) {
                 in.skipBytes(in.readableBytes());
+                return null;
+            }
+            if (login.waitsForUsers()) {
                 return null;
             }
             try {
@@ -236,15 +239,16 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public long heldBytes() {
-        return reader.heldBytes();
+        return reader.heldBytes() + transaction.heldBytes();
     }
 
     @Override
     public Refusal closeForWantOfRoom() {
         close();
         due.add(new Due(
-                Answers.immediate(to -> to.error(
-                        "ERR too many incomplete requests on this server; nothing was applied")),
+                Answers.immediate(
+                        to -> to.error(
+                                "ERR too many incomplete requests and open transactions on this server; nothing was applied")),
                 client.resp3()));
         return Refusal.of(Reply.error(ErrorCode.OVERLOADED, ""), true);
     }
@@ -253,5 +257,6 @@ public final class RespCodec implements ClientCodec {
     public void close() {
         closed = true;
         reader.close();
+        transaction.end();
     }
 }

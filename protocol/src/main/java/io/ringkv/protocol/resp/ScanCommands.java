@@ -130,7 +130,7 @@ final class ScanCommands {
         for (int database = 0; database < Slots.DATABASES; database++) {
             all.add(flush.option(Option.DB, database).build());
         }
-        call.ask(all, Answers.gathered(all.size(), (replies, to) -> to.ok()));
+        call.ask(all, Answers.gathered(all, (replies, to) -> to.ok()));
     }
 
     /** {@code CLUSTER COUNTKEYSINSLOT}. */

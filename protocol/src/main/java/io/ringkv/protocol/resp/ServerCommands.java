@@ -144,10 +144,8 @@ final class ServerCommands {
         }
         call.ask(
                 questions,
-                Answers.gathered(
-                        questions.size(),
-                        2,
-                        (all, to) -> to.text(info(all, sections, ofClusterNode))));
+                new GatheredReplies(
+                        questions, 2, (all, to) -> to.text(info(all, sections, ofClusterNode))));
     }
 
     private static String info(List<Reply> answers, List<String> sections, boolean ofClusterNode) {

@@ -136,7 +136,7 @@ final class StringCommands {
 
     static void mget(Call call) throws RespException {
         List<Request> gets = KeyCommands.all(call, Verb.GET);
-        Together.ask(call, gets, Answers.gathered(gets.size(), (all, to) -> {
+        Together.ask(call, gets, Answers.gathered(gets, (all, to) -> {
             to.array(all.size());
             all.forEach(reply -> Answers.value(reply.block(), to));
         }));
@@ -148,7 +148,7 @@ final class StringCommands {
             throw RespCommand.wrongNumber("mset");
         }
         List<Request> puts = puts(call, false);
-        Together.ask(call, puts, Answers.gathered(puts.size(), (all, to) -> to.ok()));
+        Together.ask(call, puts, Answers.gathered(puts, (all, to) -> to.ok()));
     }
 
     private static List<Request> puts(Call call, boolean ifAbsent) {

@@ -17,12 +17,14 @@ import java.util.Map;
  */
 final class Together {
     private static final int REQUESTS_MAX = 4096;
+    private static final Reply[] NONE = {};
 
     private final List<List<Integer>> places = new ArrayList<>();
     private final List<Request> asked = new ArrayList<>();
-    private final Reply[] replies;
     private final Answer answer;
+    private Reply[] replies;
     private int answered;
+    private long bytes;
 
     private Together(int database, List<Request> requests, Answer answer) throws RespException {
         this.answer = answer;
@@ -59,6 +61,10 @@ final class Together {
 
     private boolean write(Reply reply, RespWriter to) {
         List<Integer> of = places.get(answered++);
+        bytes += reply.blockBytes();
+        if (bytes > GatheredReplies.BYTES_MAX) {
+            return tooLarge(to);
+        }
         List<Item> items = reply.items();
         for (int i = 0; i < of.size(); i++) {
             boolean whole = of.size() == 1 || items.size() != of.size();
@@ -70,5 +76,15 @@ final class Together {
             written = answer.write(replies[i], to);
         }
         return written;
+    }
+
+    /** Keeps no value while the other replies arrive. Only reads have so many bytes. */
+    private boolean tooLarge(RespWriter to) {
+        replies = NONE;
+        if (answered < places.size()) {
+            return false;
+        }
+        to.error(GatheredReplies.TOO_LARGE);
+        return true;
     }
 }

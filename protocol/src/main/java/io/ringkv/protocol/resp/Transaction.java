@@ -14,6 +14,9 @@ final class Transaction {
     private static final int COMMANDS_MAX = 4096;
     private static final long BYTES_MAX = 16 << 20;
 
+    /** What a watched key takes beside its name. */
+    private static final long WATCH_BYTES = 256;
+
     private final List<Call> queued = new ArrayList<>();
     private final List<Request> watches = new ArrayList<>();
     private int watchedDatabase;
@@ -21,6 +24,7 @@ final class Transaction {
     private boolean spoilt;
     private int unanswered;
     private long bytes;
+    private long watchedBytes;
 
     boolean isOpen() {
         return open;
@@ -32,6 +36,11 @@ final class Transaction {
      */
     boolean waits() {
         return unanswered > 0;
+    }
+
+    /** Returns the memory that its commands and watched keys take. */
+    long heldBytes() {
+        return (queued.isEmpty() ? 0 : bytes) + watchedBytes;
     }
 
     void begin() throws RespException {
@@ -72,6 +81,7 @@ final class Transaction {
         open = false;
         spoilt = false;
         bytes = 0;
+        watchedBytes = 0;
         queued.clear();
         watches.clear();
     }
@@ -85,19 +95,17 @@ final class Transaction {
         List<Request> questions = KeyCommands.all(call, Verb.WATCH);
         call.ask(
                 questions,
-                Answers.withEnd(
-                        () -> unanswered--, Answers.gathered(questions.size(), (all, to) -> {
-                            for (int i = 0; i < all.size(); i++) {
-                                watches.add(Request.builder(Verb.WATCH)
-                                        .option(
-                                                Option.SINCE,
-                                                String.valueOf(all.get(i).field("place")))
-                                        .argument(call.bytes(i + 1))
-                                        .build());
-                            }
-                            to.ok();
-                        })));
+                Answers.withEnd(() -> unanswered--, Answers.gathered(questions, (all, to) -> {
+                    for (int i = 0; i < all.size(); i++) {
+                        watches.add(Request.builder(Verb.WATCH)
+                                .option(Option.SINCE, String.valueOf(all.get(i).field("place")))
+                                .argument(call.bytes(i + 1))
+                                .build());
+                    }
+                    to.ok();
+                })));
         unanswered++;
+        watchedBytes += call.size() + WATCH_BYTES * questions.size();
     }
 
     private void requireWatched(Call call) throws RespException {

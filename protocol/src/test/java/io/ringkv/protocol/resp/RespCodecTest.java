@@ -1,6 +1,7 @@
 package io.ringkv.protocol.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,11 +18,14 @@ import io.ringkv.protocol.access.Login;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -234,7 +238,7 @@ class RespCodecTest {
     void whatIsNotAboutSingleKeysIsAskedOnceItsTransactionIsApplied() {
         assertThat(send("MULTI", "SCRIPT LOAD 'return 1'", "SET a 1", "DBSIZE", "EXEC"))
                 .containsExactly("SCRIPT ", "BATCH a");
-        assertThat(codec.waitsForReplies()).isTrue();
+        assertThat(codec.waits()).isTrue();
         Reply written = Reply.ok().withItem(Item.of("OK"));
         assertThat(answers(request ->
                         request.verb() == Verb.BATCH ? written : Reply.ok().with("sha1", "f00")))
@@ -242,7 +246,7 @@ class RespCodecTest {
         assertThat(send()).containsExactly("COUNT ");
         assertThat(answers(request -> Reply.ok().with("keys", 7)))
                 .isEqualTo("*3\r\n$3\r\nf00\r\n+OK\r\n:7\r\n");
-        assertThat(codec.waitsForReplies()).isFalse();
+        assertThat(codec.waits()).isFalse();
     }
 
     @Test
@@ -283,5 +287,62 @@ class RespCodecTest {
         assertThat(answers(RespCodecTest::itsKey))
                 .contains("-ERR the commands of a transaction have up to 16 MiB")
                 .endsWith("-EXECABORT Transaction discarded because of previous errors.\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MSET a 1 b 2", "DEL a b", "UNLINK a b", "FLUSHALL"})
+    void aWriteIsRefusedOnlyIfAllItsPartsWere(String command) {
+        Reply refusal = Reply.error(ErrorCode.UNAVAILABLE, "nothing was applied");
+        for (Reply second : List.of(Reply.ok(), Reply.error(ErrorCode.TIMEOUT, "too late"))) {
+            Iterator<Reply> replies = List.of(refusal, second).iterator();
+            send(command);
+            assertThat(answers(request -> replies.hasNext() ? replies.next() : refusal))
+                    .startsWith("-UNKNOWN ");
+        }
+        send(command);
+        assertThat(answers(request -> refusal)).isEqualTo("-CLUSTERDOWN nothing was applied\r\n");
+    }
+
+    @Test
+    void valuesBeyondTheLimitAreNotKeptWhileTheOtherRepliesArrive() {
+        send("MGET a b c");
+        byte[] value = new byte[9 << 20];
+        WeakReference<byte[]> first = new WeakReference<>(value);
+        codec.write(Reply.value(value), out);
+        value = new byte[9 << 20];
+        codec.write(Reply.value(value), out);
+        await().until(() -> {
+            System.gc();
+            return first.get() == null;
+        });
+        codec.write(Reply.notFound(), out);
+        assertThat(out.toString(StandardCharsets.ISO_8859_1))
+                .startsWith("-ERR the values are longer");
+    }
+
+    @Test
+    void queuedCommandsAndWatchedKeysCountAsHeldMemory() {
+        String key = "k".repeat(1_000);
+        send("WATCH " + key);
+        answers(request -> Reply.ok().with("place", "1.1"));
+        assertThat(codec.heldBytes()).isGreaterThan(1_000);
+        send("MULTI", "SET " + key + " " + "v".repeat(50_000));
+        assertThat(codec.heldBytes()).isGreaterThan(52_000);
+        send("DISCARD");
+        assertThat(codec.heldBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CLIENT SETNAME",
+                "CLIENT SETINFO lib-name",
+                "CLIENT SETINFO lib-ver",
+                "HELLO 2 SETNAME"
+            })
+    void namesAreBounded(String command) {
+        send(command + " " + "n".repeat(513));
+        assertThat(answers(request -> Reply.ok()))
+                .startsWith("-ERR a client name has up to 512 bytes");
     }
 }

@@ -47,7 +47,7 @@ public final class SimDisk implements NodeDisk {
     private final Stored stored;
     private @Nullable View view;
     private @Nullable View lateView;
-    private Users users = Users.NONE;
+    private Users users = Users.UNKNOWN;
     private long lastRegistered;
     private boolean markedDoubtful;
     private boolean bootedBefore;
@@ -142,7 +142,7 @@ public final class SimDisk implements NodeDisk {
         live = new MemoryStore();
         unsynced.clear();
         view = null;
-        users = Users.NONE;
+        users = Users.UNKNOWN;
         lastRegistered = 0;
         markedDoubtful = false;
         bootedBefore = false;
@@ -203,7 +203,8 @@ public final class SimDisk implements NodeDisk {
     @Override
     public void saveUsers(Users next) {
         long life = host.life();
-        world.after(settings.syncNanos(world.network()), () -> {
+        // A fixed time keeps the saves in their order.
+        world.after(settings.cluster().syncNanosMax(), () -> {
             if (host.life() == life) {
                 users = next;
                 host.deliver(actor -> ((DiskEvents) actor).usersSaved(host.clock(), next));

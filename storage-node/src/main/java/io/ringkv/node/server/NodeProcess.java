@@ -144,7 +144,11 @@ public final class NodeProcess implements ServerCommand.Running {
         if (saved.epoch() > 0) {
             core.remember(saved);
         }
-        opened.directory().savedUsers().map(Users::decode).ifPresent(core::remember);
+        // Releases up to 0.2.0 saved no list while the cluster had no users.
+        core.remember(opened.directory()
+                .savedUsers()
+                .map(Users::decode)
+                .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
         if (!opened.createdHere().isEmpty()) {
             LOG.info("{} begins with {}", opened.directory().nodeId(), opened.createdHere());
         }

@@ -197,6 +197,15 @@ public final class ListenOptions {
         }
     }
 
+    public boolean hasSecretFile() {
+        return secretFile != null;
+    }
+
+    /** Has the next {@code read} take the cluster secret from this file. */
+    public void useSecretFile(Path file) {
+        secretFile = file.toString();
+    }
+
     public Listen read(Problems problems, int defaultPort) {
         return read(problems, new Address(Address.LOOPBACK, defaultPort));
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,8 +18,8 @@ public final class ServerDirectory {
             Set.of("lock", "view", "store", "quarantine", "ballast", "native"));
     private static final Role COORDINATOR =
             new Role("coordinator", "coordinator.properties", Set.of("lock", "log", "quarantine"));
-    private static final Role BOTH =
-            new Role("server", "coordinator", Set.of("coordinator", "node"));
+    private static final Role BOTH = new Role(
+            "server", "coordinator", Set.of("coordinator", "node", "secret", "secret.new"));
     /** Entries that belong to the file system, in the root of a volume. */
     private static final Set<String> ANYWHERE = Set.of("lost+found");
 
@@ -57,13 +58,13 @@ public final class ServerDirectory {
     }
 
     /** Whether a server has begun to keep its files there. */
-    static boolean isBegun(Path directory) {
+    public static boolean isBegun(Path directory) {
         return Stream.of(NODE, COORDINATOR, BOTH).anyMatch(role -> role.has(directory));
     }
 
     private static void prepare(Path directory, Role role, List<Role> others) {
         try {
-            Files.createDirectories(directory);
+            createForOwner(directory);
         } catch (IOException e) {
             throw unusable(directory, "created", e);
         }
@@ -77,6 +78,25 @@ public final class ServerDirectory {
         }
         if (!role.has(directory)) {
             refuseForeignFiles(directory, role, names(directory));
+        }
+    }
+
+    /** Other users of the machine must not read the values. A directory that exists keeps its permissions. */
+    private static void createForOwner(Path directory) throws IOException {
+        Path parent = directory.toAbsolutePath().getParent();
+        if (parent == null || Files.isDirectory(directory)) {
+            return;
+        }
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(parent);
+        }
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createDirectories(
+                    directory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+        } else {
+            Files.createDirectories(directory);
         }
     }
 

@@ -9,6 +9,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,9 @@ public final class UsersCommand extends InspectCommand {
     }
 
     private void tell(Reply changed) {
+        if ("none".equals(changed.field("secret"))) {
+            warn(Users.NOTICE_OF_NO_SECRET);
+        }
         String missing = changed.field("missing");
         if (missing != null) {
             warn("the change is made, and these nodes have not confirmed it: " + missing

@@ -32,7 +32,7 @@ public final class CoordinatorHello {
         return hello;
     }
 
-    static Request.Builder with(String secret, Metadata metadata) {
+    public static Request.Builder with(String secret, Metadata metadata) {
         return with(secret, metadata.created() ? metadata.view().clusterId() : "");
     }
 }

@@ -9,12 +9,22 @@ import io.ringkv.protocol.view.Member;
 
 import java.util.stream.Stream;
 
-/** Tells operators while anybody may do everything. That matters less if only programs of one machine reach the ports. */
+/**
+ * Tells operators while anybody may do everything, which matters less if only programs of one machine reach the ports; and
+ * while the users can be bypassed.
+ */
 public final class OpenDoor {
     private final Metadata metadata;
+    private final boolean hasSecret;
 
-    public OpenDoor(Metadata metadata) {
+    public OpenDoor(Metadata metadata, String secret) {
         this.metadata = metadata;
+        this.hasSecret = !secret.isEmpty();
+    }
+
+    /** Whether these users keep anybody out, and a local program could get past them. */
+    boolean canBeBypassed(Users users) {
+        return !hasSecret && !users.letAnybodyIn();
     }
 
     public boolean isOpen() {
@@ -22,6 +32,9 @@ public final class OpenDoor {
     }
 
     public Reply addedTo(Reply status) {
+        if (canBeBypassed(metadata.users())) {
+            return status.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NO_SECRET));
+        }
         if (!isOpen()) {
             return status;
         }

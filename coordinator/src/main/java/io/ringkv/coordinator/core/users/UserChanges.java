@@ -26,9 +26,15 @@ public final class UserChanges {
     private final Proposals proposals;
     private final Versions versions;
     private final Spreading spreading;
+    private final OpenDoor openDoor;
 
     public UserChanges(
-            Metadata metadata, Proposals proposals, Versions versions, Spreading spreading) {
+            Metadata metadata,
+            Proposals proposals,
+            Versions versions,
+            Spreading spreading,
+            OpenDoor openDoor) {
+        this.openDoor = openDoor;
         this.metadata = metadata;
         this.proposals = proposals;
         this.versions = versions;
@@ -94,8 +100,9 @@ public final class UserChanges {
                     "nobody could change users any more, so nothing was changed. First make"
                             + " another administrator: SET_USER admin on ~* +@all >PASSWORD");
         }
+        Reply done = reply.with("users", users.version());
         return new Decision(
                 List.of(new MetadataRecord.UsersChanged(users)),
-                reply.with("users", users.version()));
+                openDoor.canBeBypassed(users) ? done.with("secret", "none") : done);
     }
 }

@@ -413,7 +413,7 @@ public final class CoordinatorLink {
             // A coordinator of version 0.1.0 would refuse the options.
             heartbeat.option(Option.FORMAT, Formats.NEWEST);
             heartbeat.option(Option.CLUSTER_PORT, config.clusterPort());
-            heartbeat.option(Option.USERS, users.getAsLong());
+            heartbeat.option(Option.USERS, Math.max(0, users.getAsLong()));
         }
         if (leaving || state.diskFull) {
             heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");

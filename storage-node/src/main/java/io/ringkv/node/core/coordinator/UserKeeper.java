@@ -39,10 +39,14 @@ public final class UserKeeper {
         return users;
     }
 
-    /** Enforces the users that the disk had at the start. */
+    /** Enforces the users that the disk had at the start; {@link Users#UNKNOWN} for a new one. */
     public void remember(Users saved) {
         fetched = saved.version();
         enforce(saved);
+        if (!saved.areKnown()) {
+            // Before any view: a view without a list of users says that the cluster has none.
+            disk.saveUsers(saved);
+        }
     }
 
     private void enforce(Users next) {
@@ -52,22 +56,35 @@ public final class UserKeeper {
 
     /** Learns which version the leading coordinator has. */
     public void heard(long version) {
-        if (version > fetched) {
-            coordinator.ask(Request.builder(Verb.GET_USERS), (now, reply) -> {
-                byte[] block = reply.block();
-                Users received = block == null ? Users.NONE : Users.decode(block);
-                if (received.version() > fetched) {
-                    fetched = received.version();
-                    disk.saveUsers(received);
-                }
-            });
+        if (version <= fetched) {
+            return;
+        }
+        if (version == Users.NONE.version()) {
+            // A coordinator of version 0.1.0 could not be asked for them.
+            save(Users.NONE);
+            return;
+        }
+        coordinator.ask(Request.builder(Verb.GET_USERS), (now, reply) -> {
+            byte[] block = reply.block();
+            if (block != null) {
+                save(Users.decode(block));
+            }
+        });
+    }
+
+    private void save(Users received) {
+        if (received.version() > fetched) {
+            fetched = received.version();
+            disk.saveUsers(received);
         }
     }
 
     public void saved(Users saved) {
         if (saved.version() > users.version()) {
             enforce(saved);
-            coordinator.reportSoon();
+            if (saved.version() > Users.NONE.version()) {
+                coordinator.reportSoon();
+            }
         }
     }
 

@@ -1,0 +1,115 @@
+package io.ringkv.coordinator.core.users;
+
+import io.ringkv.coordinator.core.connection.CoordinatorHello;
+import io.ringkv.coordinator.core.connection.OwnConnections;
+import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.coordinator.port.LogGroup;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.view.Coordinator;
+
+import java.util.function.Supplier;
+
+/**
+ * The users that this coordinator enforces. After a start its log may be empty or half replayed, and so say that anybody
+ * may do everything. It therefore admits nobody until it leads, or has fetched the users of the leader.
+ */
+public final class EnforcedUsers implements OwnConnections {
+    private static final long RETRY_NANOS = 1_000_000_000L;
+    private static final String TAG = "users";
+
+    private final Network network;
+    private final String secret;
+    private final Metadata metadata;
+    private final Supplier<LogGroup> group;
+    private Users users = Users.UNKNOWN;
+    private long link = -1;
+    private long retryAt = Long.MIN_VALUE;
+
+    public EnforcedUsers(
+            Network network, String secret, Metadata metadata, Supplier<LogGroup> group) {
+        this.network = network;
+        this.secret = secret;
+        this.metadata = metadata;
+        this.group = group;
+    }
+
+    public Users users() {
+        return users;
+    }
+
+    public void start() {
+        network.admit(users);
+    }
+
+    /** @param upToDate whether the metadata is known to have every committed change */
+    public void metadataChanged(boolean upToDate) {
+        if (upToDate || users.areKnown()) {
+            enforce(metadata.users());
+        }
+    }
+
+    private void enforce(Users next) {
+        if (next.version() > users.version()) {
+            users = next;
+            network.admit(next);
+        }
+    }
+
+    @Override
+    public void tick(long now) {
+        if (users.areKnown() || now < retryAt) {
+            return;
+        }
+        Coordinator leader = group.get().leaderElsewhere();
+        if (leader != null) {
+            close();
+            retryAt = now + RETRY_NANOS;
+            link = network.connect(leader.host(), leader.port());
+        }
+    }
+
+    @Override
+    public boolean owns(long connection) {
+        return link >= 0 && connection == link;
+    }
+
+    @Override
+    public void connected(long connection) {
+        network.request(
+                link, CoordinatorHello.with(secret, metadata).tag("hello").build());
+        network.request(link, Request.builder(Verb.GET_USERS).tag(TAG).build());
+    }
+
+    @Override
+    public void reply(long connection, Reply reply) {
+        if (!TAG.equals(reply.tag())) {
+            return;
+        }
+        close();
+        byte[] block = reply.block();
+        if (block != null) {
+            enforce(Users.decode(block));
+        } else if (reply.isError(ErrorCode.UNKNOWN_COMMAND)) {
+            // A leader of version 0.1.0, which has no users.
+            enforce(Users.NONE);
+        }
+        metadataChanged(false);
+    }
+
+    @Override
+    public void disconnected(long connection) {
+        link = -1;
+    }
+
+    private void close() {
+        if (link >= 0) {
+            network.close(link);
+            link = -1;
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.ringkv.server;
+
+import io.ringkv.transport.process.AtomicFile;
+import io.ringkv.transport.process.ServerDirectory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** The cluster secret of a standalone server that was given none. Without one, any local program could bypass its users. */
+final class OwnSecret {
+    private static final int BYTES = 24;
+
+    private OwnSecret() {}
+
+    /** Returns its file. A directory of an earlier release gets none, because nodes may have joined without a secret. */
+    static Optional<Path> in(Path dataDir) throws IOException {
+        Path file = dataDir.resolve("secret");
+        if (!ServerDirectory.isBegun(dataDir) && !Files.exists(file)) {
+            byte[] random = new byte[BYTES];
+            new SecureRandom().nextBytes(random);
+            String line = HexFormat.of().formatHex(random) + "\n";
+            AtomicFile.writeForOwner(file, line.getBytes(StandardCharsets.US_ASCII));
+        }
+        return Optional.of(file).filter(Files::exists);
+    }
+}
