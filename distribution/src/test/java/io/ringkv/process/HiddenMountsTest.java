@@ -10,6 +10,7 @@ import java.util.List;
 
 /** In a chroot, and in some containers, the list of mounts lacks the one that the data lies on. Needs root. */
 @Tag("process")
+@Tag("machine")
 class HiddenMountsTest {
     private static final class WithoutList implements RealCluster.Machines {
         @Override

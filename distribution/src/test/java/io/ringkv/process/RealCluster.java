@@ -319,7 +319,7 @@ public final class RealCluster implements AutoCloseable {
         boolean decided = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
         if (!decided || !allNodesRun()) {
             Assertions.fail(
-                    "not healthy within " + HEALTHY_WITHIN.toSeconds() + " s: " + lastWords());
+                    "the cluster did not become healthy: " + lastWords());
         }
     }
 

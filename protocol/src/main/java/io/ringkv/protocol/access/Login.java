@@ -99,7 +99,13 @@ public final class Login {
     public boolean delays(Request request) {
         return waitsForUsers()
                 && request.verb().role() != Verb.Role.NODE
+                && !isIntroduction(request)
                 && (request.verb() == Verb.AUTH || !VerbRights.needNoLogin(request.verb()));
+    }
+
+    /** A leader asks this of a coordinator before it adds it, and sends no secret to an address that a client has named. */
+    private static boolean isIntroduction(Request request) {
+        return request.verb() == Verb.INFO && request.arguments().isEmpty();
     }
 
     public Users users() {
@@ -126,7 +132,7 @@ public final class Login {
             return null;
         }
         if (!users.areKnown()) {
-            return Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
+            return isIntroduction(request) ? null : Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
         }
         if (!known) {
             return Reply.error(

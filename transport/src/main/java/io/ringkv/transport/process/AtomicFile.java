@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Replaces a small file atomically: after a crash it has either the old or the new bytes. */
@@ -21,8 +20,8 @@ public final class AtomicFile {
     public static void writeForOwner(Path file, byte[] bytes) throws IOException {
         Path next = next(file);
         Files.deleteIfExists(next);
-        if (Files.getFileStore(next.toAbsolutePath().getParent())
-                .supportsFileAttributeView(PosixFileAttributeView.class)) {
+        // Not by its FileStore, which cannot be found in a chroot.
+        if (next.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(
                     next,
                     PosixFilePermissions.asFileAttribute(
