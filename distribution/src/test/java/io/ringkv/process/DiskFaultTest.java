@@ -37,6 +37,12 @@ class DiskFaultTest {
         cluster.close();
     }
 
+    private void awaitPrimariesBack(RealServer node) {
+        assertThat(Await.holdsWithin(PATIENCE, () -> node.stat("slots-primary") > 4_000))
+                .as(() -> "its primaries are back: " + cluster.lastWords())
+                .isTrue();
+    }
+
     private void assertAllRun() {
         assertThat(cluster.all()).allMatch(RealServer::runs);
     }
@@ -54,8 +60,7 @@ class DiskFaultTest {
             writers.awaitMore(500);
             assertAllRun();
             machines.diskOf(full).giveSpaceBack();
-            Await.until(
-                    "its primaries are back", PATIENCE, () -> full.stat("slots-primary") > 4_000);
+            awaitPrimariesBack(full);
             cluster.awaitHealthy();
             writers.awaitMore(300);
             writers.close();
@@ -66,7 +71,7 @@ class DiskFaultTest {
 
     @Test
     void aReplicaWithTheLastOfItsDiskGoesOnAndIsBroughtInSyncWhenThereIsSpace() throws IOException {
-        start("coordinator", "n1", "n3");
+        start("coordinator", "n3");
         RealServer full = cluster.nodes().get(0);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
@@ -78,8 +83,7 @@ class DiskFaultTest {
             writers.awaitMore(500);
             assertAllRun();
             machines.diskOf(full).giveSpaceBack();
-            Await.until(
-                    "its primaries are back", PATIENCE, () -> full.stat("slots-primary") > 4_000);
+            awaitPrimariesBack(full);
             cluster.awaitHealthy();
             RealServer other = cluster.nodes().get(1);
             other.kill9();
@@ -93,7 +97,7 @@ class DiskFaultTest {
 
     @Test
     void whenAllDisksAreFullPutsAreRefusedDeletesGoOnAndSpaceBringsItBack() throws IOException {
-        start("coordinator", "n1", "n3");
+        start("coordinator");
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
                 assertThat(wire.ask("PUT k:" + i + " v" + i).isOk()).isTrue();

@@ -362,7 +362,7 @@ public final class RealCluster implements AutoCloseable {
         return true;
     }
 
-    private String lastWords() {
+    String lastWords() {
         StringBuilder words = new StringBuilder();
         for (RealServer server : all()) {
             List<String> lines = server.logged().lines().toList();
