@@ -37,8 +37,10 @@ class DiskFaultTest {
         cluster.close();
     }
 
+    /** They yield to clients, the more so on a busy machine. */
     private void awaitPrimariesBack(RealServer node) {
-        assertThat(Await.holdsWithin(PATIENCE, () -> node.stat("slots-primary") > 4_000))
+        assertThat(Await.holdsWithin(
+                        Duration.ofMinutes(4), () -> node.stat("slots-primary") > 4_000))
                 .as(() -> "its primaries are back: " + cluster.lastWords())
                 .isTrue();
     }

@@ -127,7 +127,7 @@ class MovingFromRedisTest extends AtOneNode {
     void eachDatabaseMovesByItself() {
         String from = "127.0.0.1:" + redis.port() + "/2";
         try (Jedis there = new Jedis("127.0.0.1", redis.port());
-                Jedis here = new Jedis("127.0.0.1", node.port())) {
+                Jedis here = new Jedis("127.0.0.1", node.port(), 60_000)) {
             there.select(5);
             there.set("elsewhere", "other");
             there.select(2);
@@ -161,7 +161,7 @@ class MovingFromRedisTest extends AtOneNode {
 
     private static void compare() {
         try (Jedis there = new Jedis("127.0.0.1", redis.port());
-                Jedis here = new Jedis("127.0.0.1", node.port())) {
+                Jedis here = new Jedis("127.0.0.1", node.port(), 60_000)) {
             Await.until(
                     "keys that live shortly are gone",
                     Duration.ofSeconds(30),

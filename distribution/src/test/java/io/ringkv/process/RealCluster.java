@@ -318,8 +318,7 @@ public final class RealCluster implements AutoCloseable {
     public void awaitHealthy() {
         boolean decided = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
         if (!decided || !allNodesRun()) {
-            Assertions.fail(
-                    "the cluster did not become healthy: " + lastWords());
+            Assertions.fail("the cluster did not become healthy: " + lastWords());
         }
     }
 

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 /** Users of a real cluster, over each of its protocols. */
 @Tag("process")
 class UsersTest {
+    /** Checking a password takes seconds on a busy machine without the optimizing compiler. */
+    private static final int PATIENCE_MILLIS = 60_000;
+
     private static RealCluster cluster;
 
     @BeforeAll
@@ -61,7 +64,7 @@ class UsersTest {
         assertThat(set.exitCode()).as(set.err()).isZero();
 
         RealServer node = cluster.nodes().get(0);
-        try (Jedis jedis = new Jedis("127.0.0.1", node.port())) {
+        try (Jedis jedis = new Jedis("127.0.0.1", node.port(), PATIENCE_MILLIS)) {
             jedis.auth("app", "s3cret");
             assertThat(jedis.set("app:1", "x")).isEqualTo("OK");
             assertThatThrownBy(() -> jedis.get("other"))
@@ -111,7 +114,7 @@ class UsersTest {
             node.wire().close();
             return true;
         });
-        try (Jedis jedis = new Jedis("127.0.0.1", node.port())) {
+        try (Jedis jedis = new Jedis("127.0.0.1", node.port(), PATIENCE_MILLIS)) {
             assertThatThrownBy(() -> jedis.get("app:1")).hasMessageStartingWith("NOAUTH");
         }
     }

@@ -101,11 +101,13 @@ public final class ServerDirectory {
     }
 
     private static ServerMain.Explained unusable(Path directory, String how, IOException cause) {
-        String next = Files.isDirectory(directory) && !FileProblem.owner(directory).isEmpty()
-                ? "give it to this user with chown -R, or name another --data-dir"
-                : "check --data-dir and its permissions, or choose another";
+        String next =
+                Files.isDirectory(directory) && !FileProblem.owner(directory).isEmpty()
+                        ? "give it to this user with chown -R, or name another --data-dir"
+                        : "check --data-dir and its permissions, or choose another";
         return new ServerMain.Explained(
-                "the data directory " + directory + " cannot be " + how + ": " + why(cause) + "; " + next,
+                "the data directory " + directory + " cannot be " + how + ": " + why(cause) + "; "
+                        + next,
                 cause);
     }
 
