@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.transport.process.DirectoryInUse;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.log.LogPlace;
 import io.ringkv.coordinator.log.RatisLog;
@@ -55,12 +56,13 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final ProcessWatch watch;
     private @Nullable HttpPort http;
 
-    private CoordinatorProcess(CoordinatorSettings settings, Consumer<Throwable> onFailure)
+    private CoordinatorProcess(CoordinatorSettings settings, Consumer<Throwable> reportFailure)
             throws IOException {
         this.settings = settings;
-        this.onFailure = onFailure;
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
+        DirectoryInUse inUse = DirectoryInUse.of(settings.listen().dataDir());
+        this.onFailure = failure -> reportFailure.accept(inUse.explain(failure));
         if (!directory.createdHere().isEmpty()) {
             LOG.info("{} begins with {}", settings.self().id(), directory.createdHere());
         }

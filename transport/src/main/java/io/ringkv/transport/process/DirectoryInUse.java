@@ -48,6 +48,17 @@ public final class DirectoryInUse {
         }
     }
 
+    /** Returns the failure to report: the loss of the directory if that has happened, because it causes others. */
+    public Throwable explain(Throwable failure) {
+        try {
+            requireSame();
+            return failure;
+        } catch (ServerMain.Explained gone) {
+            gone.addSuppressed(failure);
+            return gone;
+        }
+    }
+
     /** Returns null on systems that have no such key. */
     private static @Nullable Object key(Path directory) throws IOException {
         return Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
