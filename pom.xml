@@ -120,7 +120,7 @@
     <faults.skip>true</faults.skip>
     <faults.groups>faults</faults.groups>
     <faults.seconds>30</faults.seconds>
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Dio.netty.jfr.enabled=false</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xss4m -XX:+UseSerialGC -Dio.netty.jfr.enabled=false</test.jvm.args>
     <test.forks>1</test.forks>
     <test.timeout.s>1800</test.timeout.s>
     <!-- Most test JVMs end before the optimizing compiler has paid for itself. -->

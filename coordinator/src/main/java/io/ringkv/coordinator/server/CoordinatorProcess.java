@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.server;
 
-import io.ringkv.transport.process.DirectoryInUse;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.log.LogPlace;
 import io.ringkv.coordinator.log.RatisLog;
@@ -19,6 +18,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.process.Address;
+import io.ringkv.transport.process.DirectoryInUse;
 import io.ringkv.transport.process.LogSetup;
 import io.ringkv.transport.process.ServerCommand;
 import io.ringkv.transport.tls.ServerTls;

@@ -43,17 +43,27 @@ final class PackDecoder {
         checkCount(count);
         call.machine().work(1);
         int first = (int) number(1);
+        if (first >= 0x80 && first < 0x90 || first == 0xde || first == 0xdf) {
+            return map(length(first));
+        }
+        if (first >= 0x90 && first < 0xa0 || first == 0xdc || first == 0xdd) {
+            return array(length(first));
+        }
+        return scalar(first);
+    }
+
+    /** Returns the number of entries of an array or a map. */
+    private long length(int first) {
+        return first < 0xa0 ? first & 0xf : number(2 << (first & 1));
+    }
+
+    /** Apart from {@link #value}, because its large stack frame would not fit {@link #DEPTH_MAX} times into a stack. */
+    private Object scalar(int first) {
         if (first < 0x80) {
             return (double) first;
         }
         if (first >= 0xe0) {
             return (double) (byte) first;
-        }
-        if (first < 0x90) {
-            return map(first & 0xf);
-        }
-        if (first < 0xa0) {
-            return array(first & 0xf);
         }
         if (first < 0xc0) {
             return string(first & 0x1f);
@@ -70,8 +80,6 @@ final class PackDecoder {
             case 0xd2 -> (double) (int) number(4);
             case 0xd3 -> (double) number(8);
             case 0xd9, 0xda, 0xdb -> string(number(1 << (first - 0xd9)));
-            case 0xdc, 0xdd -> array(number(2 << (first - 0xdc)));
-            case 0xde, 0xdf -> map(number(2 << (first - 0xde)));
             default -> throw call.error("Bad data format in input.");
         };
     }
