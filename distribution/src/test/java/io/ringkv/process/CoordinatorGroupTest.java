@@ -30,6 +30,12 @@ class CoordinatorGroupTest {
     private void start(String... processes) throws IOException {
         cluster = RealCluster.start(
                 3, 3, RealCluster.Options.NONE, RealCluster.embeddedExcept(processes));
+        for (RealServer one : cluster.coordinators()) {
+            Await.until(
+                    one.name() + " has the log",
+                    Tool.PATIENCE,
+                    () -> ask(one, "LIST_NODES").items().size() == 3);
+        }
     }
 
     /** Its next start is that of a process. */

@@ -9,7 +9,9 @@ import java.net.ServerSocket;
  * below the ports of outgoing connections, so a stopped server finds its port free again.
  */
 final class TestPorts {
-    private static final int FIRST = 12_000;
+    /** The ports in use then avoid 15,000 to 15,500, which the examples of the documents take. */
+    private static final int FIRST = 12_400;
+
     /** A node also takes the port 10,000 above its own, which must not be in another range. */
     private static final int END = FIRST + 10_000;
 

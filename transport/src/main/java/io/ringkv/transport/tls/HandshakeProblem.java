@@ -73,9 +73,8 @@ public final class HandshakeProblem {
             return "it has no certificate for clients; start it with --tls-cert, or connect without"
                     + " TLS";
         }
-        if (message.contains("certificate_unknown")
-                || message.contains("bad_certificate")
-                || message.contains("unknown_ca")) {
+        // Newer Javas also name the alert that they send, but do not call it one.
+        if (message.matches("(?s).*alert.*(certificate_unknown|bad_certificate|unknown_ca).*")) {
             return "it refuses this client's certificate, which must be of an authority in its"
                     + " --tls-client-ca";
         }
