@@ -46,10 +46,11 @@ class ClusterPortTest {
 
     @Test
     void itIsTheUsualPortPlusTenThousand() throws IOException {
-        RealServer node = cluster.nodes().get(0);
-        int port = node.port() + ABOVE;
-        assertThat(ping(port)).isEqualTo("+PONG\r\n");
-        try (RespWire wire = new RespWire(port)) {
+        // The other tests add nodes to the shared cluster, and those take slots.
+        try (RealCluster own = RealCluster.embedded(1);
+                RespWire wire = new RespWire(own.nodes().get(0).port() + ABOVE)) {
+            int port = own.nodes().get(0).port() + ABOVE;
+            assertThat(ping(port)).isEqualTo("+PONG\r\n");
             assertThat(wire.ask("SET", "a", "1")).isEqualTo("+OK\r\n");
             assertThat(wire.ask("MGET", "a", "b"))
                     .isEqualTo("-CROSSSLOT Keys in request don't hash to the same slot\r\n");
