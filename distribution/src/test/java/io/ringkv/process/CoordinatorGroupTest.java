@@ -185,6 +185,7 @@ class CoordinatorGroupTest {
                 "drain",
                 "n1",
                 "--no-wait",
+                "--timeout=60s",
                 "--server=127.0.0.1:" + follower.port());
         awaitNodeState(leader(), cluster.nodes().get(0), "DRAINING");
         assertThat(ask(follower, "LIST_COORDINATORS").items()).hasSize(3);
@@ -315,6 +316,7 @@ class CoordinatorGroupTest {
                 "coordinators",
                 "remove",
                 removed.name(),
+                "--timeout=60s",
                 "--server=127.0.0.1:" + leader().port());
         removed.start();
         removed.awaitEnd(PATIENCE);

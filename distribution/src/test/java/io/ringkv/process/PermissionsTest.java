@@ -76,15 +76,8 @@ class PermissionsTest {
                 "SET_USER nothing on nopass ~*")) {
             Await.until(line, Tool.PATIENCE, () -> admin.ask(line).isOk());
         }
-        try (RespWire wire = new RespWire(PORT)) {
-            commands = Pattern.compile("\\*\\d+\r\n\\$\\d+\r\n([a-z_]+)\r\n:")
-                    .matcher(wire.ask("COMMAND"))
-                    .results()
-                    .map(found -> found.group(1))
-                    .filter(command -> !command.equals("quit"))
-                    .toList();
-        }
-        assertThat(commands).contains("get", "eval", "flushall").hasSizeGreaterThan(70);
+        commands =
+                RedisCommands.of(PORT).stream().map(RedisCommands.Command::name).toList();
         assertThat(admin.ask("AUTH admin x").isOk()).isTrue();
         assertThat(admin.ask("SET_USER default off").isOk()).isTrue();
     }

@@ -56,7 +56,11 @@ final class RespWire implements AutoCloseable {
     }
 
     RespWire send(String bytes) throws IOException {
-        socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        return send(bytes.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    RespWire send(byte[] bytes) throws IOException {
+        socket.getOutputStream().write(bytes);
         socket.getOutputStream().flush();
         return this;
     }
@@ -70,6 +74,21 @@ final class RespWire implements AutoCloseable {
             // A reset is an end too.
         }
         return all.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Discards replies up to this text, whose first character does not occur in it again. */
+    void skipThrough(String mark) throws IOException {
+        byte[] buffer = new byte[1 << 16];
+        int matched = 0;
+        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            for (int i = 0; i < read; i++) {
+                matched = buffer[i] == mark.charAt(matched) ? matched + 1 : 0;
+                if (matched == mark.length()) {
+                    return;
+                }
+            }
+        }
+        throw new EOFException("closed by the other side");
     }
 
     RespWire finishSending() throws IOException {

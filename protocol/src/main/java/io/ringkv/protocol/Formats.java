@@ -9,8 +9,8 @@ public final class Formats {
     public static final int FIRST = 1;
 
     /** The newest format that this build knows. Format 2 has keys that expire, counters, appended text, lists of
-     * keys, operations on several keys, and databases. */
-    public static final int NEWEST = 2;
+     * keys, operations on several keys, databases and users. Format 3 has ACL rules that name any command of Redis. */
+    public static final int NEWEST = 3;
 
     private Formats() {}
 

@@ -48,7 +48,8 @@ final class SmallRedis implements Commands {
                 values.put(key, bulk(words.get(2), none) + bulk(words.get(3), none));
                 yield ":1\r\n";
             }
-            case "hgetall" -> (resp3 ? "%1\r\n" : "*2\r\n") + values.get(key);
+            case "hgetall" ->
+                (resp3 ? "%1\r\n" : "*2\r\n") + values.getOrDefault(key, ":0\r\n:0\r\n");
             default -> "-ERR Unknown Redis command called from script\r\n";
         };
     }

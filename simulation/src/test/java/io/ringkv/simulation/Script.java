@@ -314,6 +314,10 @@ final class Script {
             }
         }
 
+        void close() {
+            network.close(id);
+        }
+
         @Override
         public void start(long now) {
             id = network.connect(node.name(), node.port());

@@ -39,6 +39,12 @@ final class AcceptedConnection extends Connection {
 
     /** A server that starts learns its users within this time, unless no coordinator answers. */
     private static final int USERS_SECONDS = 5;
+    /**
+     * A Redis client that closes its socket after such a wait has timed out, and may repeat its command. A program like netcat
+     * closes its output at once, and still reads the replies.
+     */
+    private static final long GAVE_UP_NANOS = 200_000_000L;
+
     /** Netty's longest read, behind the rest of the one before. */
     private static final int READ_BYTES_MAX = 128 << 10;
 
@@ -86,7 +92,9 @@ final class AcceptedConnection extends Connection {
         this.login = new Login(owner.users());
         this.secretRequests = owner.secretRequests();
         this.protocol = new SpokenProtocol(
-                new LineCodec(login, limits, unfinished::tryHold), () -> respCodec(false));
+                new LineCodec(login, limits, unfinished::tryHold),
+                () -> respCodec(false),
+                owner.clientCounts());
         this.pipeline = new Pipeline(limits, owner.crowd(), this::write);
         this.times = owner.requestTimes(clientAddress);
     }
@@ -96,11 +104,6 @@ final class AcceptedConnection extends Connection {
         return peer;
     }
 
-    /** Whether a server has proved itself on this connection. */
-    boolean isOfServer() {
-        return promoted;
-    }
-
     /** Admits only servers, because there is no room for one more client. */
     void admitServersAlone() {
         serversAlone = true;
@@ -108,7 +111,7 @@ final class AcceptedConnection extends Connection {
 
     /** Speaks RESP from the first byte, so that a line of words is an inline command. */
     void speakOnlyResp(boolean ofClusterNode) {
-        protocol.isResp(respCodec(ofClusterNode));
+        protocol.speak(respCodec(ofClusterNode));
     }
 
     private RespCodec respCodec(boolean ofClusterNode) {
@@ -333,6 +336,9 @@ final class AcceptedConnection extends Connection {
     @Override
     void inputEnded() {
         turns().input(actor -> {
+            if (protocol.isResp() && times.longestWaitNanos() > GAVE_UP_NANOS) {
+                actor.abandoned(id());
+            }
             if (!paused) {
                 finishInput();
             }
@@ -412,7 +418,7 @@ final class AcceptedConnection extends Connection {
 
     /** Whether the client has taken all its answers, and so may be waiting for those to earlier requests. */
     boolean waitsForAnswers() {
-        return paused && unsentBytes() == 0;
+        return (paused || !pipeline.isEmpty() && followed == null) && unsentBytes() == 0;
     }
 
     /** Closes the connection, because others need the memory of its incomplete request. */
@@ -423,6 +429,7 @@ final class AcceptedConnection extends Connection {
 
     @Override
     void freeResources() {
+        protocol.release();
         times.clientLeft();
         pipeline.release();
         share.release();

@@ -59,6 +59,7 @@ final class Connections implements Network {
     private final Dialer dialer;
     private final SlowLog slowLog;
     private final Crowd crowd = new Crowd();
+    private final ClientCounts clientCounts = new ClientCounts();
     private final Latencies latencies = new Latencies();
     private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
     private final LocalAnswers localAnswers;
@@ -82,7 +83,7 @@ final class Connections implements Network {
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
-        this.localAnswers = new LocalAnswers(slowLog, latencies);
+        this.localAnswers = new LocalAnswers(slowLog, latencies, clientCounts);
         this.turns = turns;
         this.unsentOutput = new UnsentOutput(bytesMax, stallClock);
         this.unfinishedInput = new UnfinishedInput(bytesMax, stallClock);
@@ -105,6 +106,10 @@ final class Connections implements Network {
 
     Crowd crowd() {
         return crowd;
+    }
+
+    ClientCounts clientCounts() {
+        return clientCounts;
     }
 
     UnsentOutput unsentOutput() {
@@ -175,9 +180,7 @@ final class Connections implements Network {
 
     /** @param cpuNanos the processor time of the loop's thread */
     LoopFigures figures(long cpuNanos) {
-        int clients = (int) byId.values().stream()
-                .filter(one -> one instanceof AcceptedConnection accepted && !accepted.isOfServer())
-                .count();
+        int clients = clientCounts.clients();
         return new LoopFigures(
                 clients,
                 byId.size() - clients,

@@ -25,8 +25,10 @@ final class LocalAnswers {
 
     private final SlowLog slowLog;
     private final Latencies latencies;
+    private final ClientCounts clients;
 
-    LocalAnswers(SlowLog slowLog, Latencies latencies) {
+    LocalAnswers(SlowLog slowLog, Latencies latencies, ClientCounts clients) {
+        this.clients = clients;
         this.slowLog = slowLog;
         this.latencies = latencies;
     }
@@ -68,7 +70,7 @@ final class LocalAnswers {
         String section =
                 info.arguments().isEmpty() ? "" : info.argument(0).toLowerCase(Locale.ROOT);
         return switch (section) {
-            case ProcessInfo.SECTION -> ProcessInfo.reply();
+            case ProcessInfo.SECTION -> ProcessInfo.reply(clients);
             case PASSWORD ->
                 Reply.ok().withItem(Item.of(PASSWORD, PasswordHash.randomHex(PASSWORD_BYTES)));
             case Latencies.SECTION -> latencies.reply(System.nanoTime());

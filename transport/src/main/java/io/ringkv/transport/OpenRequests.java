@@ -45,7 +45,7 @@ final class OpenRequests {
     }
 
     void arrived(long sequence, Request request) {
-        long size = request.value() == null ? 0 : request.requiredValue().length;
+        long size = request.valueBytes();
         for (int i = 0; i < request.argumentCount(); i++) {
             size += request.argumentBytes(i);
         }
@@ -65,8 +65,7 @@ final class OpenRequests {
 
     /** The request is answered. Its reply has left, or waits for those of earlier requests. */
     void answered(long sequence, Reply reply) {
-        byte[] block = reply.block();
-        int size = block == null ? 0 : block.length;
+        int size = (int) Math.min(reply.blockBytes(), Integer.MAX_VALUE);
         // The estimate rises at once and falls slowly, because an estimate that is too low would
         // exceed the memory.
         expectedReplyBytes = Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);

@@ -46,7 +46,7 @@ final class Pipeline {
     }
 
     void answer(long sequence, Reply reply) {
-        parkedBytes += sizeOf(reply);
+        parkedBytes += reply.blockBytes();
         open.answered(sequence, reply);
         order.answer(sequence, reply, leaving);
     }
@@ -54,13 +54,8 @@ final class Pipeline {
     private void leave(long sequence, Reply reply) {
         open.left(sequence);
         crowd.add(released ? 0 : -1);
-        parkedBytes -= sizeOf(reply);
+        parkedBytes -= reply.blockBytes();
         out.accept(reply);
-    }
-
-    private static int sizeOf(Reply reply) {
-        byte[] block = reply.block();
-        return block == null ? 0 : block.length;
     }
 
     /** Returns the bytes of the values in replies that wait for earlier ones. */

@@ -5,6 +5,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.transport.process.Version;
 
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,22 +17,20 @@ final class ProcessInfo {
 
     private ProcessInfo() {}
 
-    static Reply reply() {
+    static Reply reply(ClientCounts clients) {
         Runtime runtime = Runtime.getRuntime();
-        return Reply.ok()
-                .withItems(List.of(
-                        Item.of("version", Version.number()),
-                        Item.of("jvm", property("java.vendor") + " " + Runtime.version()),
-                        Item.of("os", property("os.name") + " " + property("os.arch")),
-                        Item.of("pid", Long.toString(ProcessHandle.current().pid())),
-                        Item.of("clock", Long.toString(System.currentTimeMillis())),
-                        Item.of(
-                                "uptime",
-                                ManagementFactory.getRuntimeMXBean().getUptime() / 1000 + "s"),
-                        Item.of("processors", Integer.toString(runtime.availableProcessors())),
-                        Item.of("heap-max", Long.toString(runtime.maxMemory())),
-                        Item.of("files-max", Long.toString(filesMax()))))
-                .with("section", SECTION);
+        List<Item> items = new ArrayList<>(List.of(
+                Item.of("version", Version.number()),
+                Item.of("jvm", property("java.vendor") + " " + Runtime.version()),
+                Item.of("os", property("os.name") + " " + property("os.arch")),
+                Item.of("pid", Long.toString(ProcessHandle.current().pid())),
+                Item.of("clock", Long.toString(System.currentTimeMillis())),
+                Item.of("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / 1000 + "s"),
+                Item.of("processors", Integer.toString(runtime.availableProcessors())),
+                Item.of("heap-max", Long.toString(runtime.maxMemory())),
+                Item.of("files-max", Long.toString(filesMax()))));
+        items.addAll(clients.items());
+        return Reply.ok().withItems(items).with("section", SECTION);
     }
 
     private static String property(String name) {

@@ -85,6 +85,11 @@ final class RequestTimes {
         }
     }
 
+    /** Returns how long the oldest open request has waited; 0 if there is none. */
+    long longestWaitNanos() {
+        return open == 0 ? 0 : System.nanoTime() - began[at(first)];
+    }
+
     /** The client is gone. Operators look for the requests that it waited for in vain, so slow ones are logged. */
     void clientLeft() {
         long now = System.nanoTime();

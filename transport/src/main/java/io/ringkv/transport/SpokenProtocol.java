@@ -17,12 +17,15 @@ import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.resp.RespCodec;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 /** The protocol of a client, which the first byte of its connection tells, with the codec for it. */
 final class SpokenProtocol {
+    private static final Logger LOG = LoggerFactory.getLogger(SpokenProtocol.class);
     private static final String FOR_CLIENTS =
             "TLS is required here, so connect with it (--tls); if you have sent a password,"
                     + " change it, because it went over the network unprotected";
@@ -32,12 +35,16 @@ final class SpokenProtocol {
                     + " cluster secret; give all processes the same --secret-file";
 
     private final Supplier<RespCodec> resp;
+    private final ClientCounts counts;
     private ClientCodec codec;
+    private boolean isCounted = true;
     private boolean isKnown;
     private boolean lacksTls;
 
     /** @param resp makes the codec for a client that turns out to speak RESP */
-    SpokenProtocol(LineCodec lines, Supplier<RespCodec> resp) {
+    SpokenProtocol(LineCodec lines, Supplier<RespCodec> resp, ClientCounts counts) {
+        this.counts = counts;
+        counts.connected();
         this.codec = lines;
         this.resp = resp;
     }
@@ -46,8 +53,12 @@ final class SpokenProtocol {
         return codec;
     }
 
+    boolean isResp() {
+        return codec instanceof RespCodec;
+    }
+
     /** Speaks RESP from the first byte. */
-    void isResp(RespCodec its) {
+    void speak(RespCodec its) {
         isKnown = true;
         codec = its;
     }
@@ -55,6 +66,16 @@ final class SpokenProtocol {
     /** Speaks as servers do among themselves. */
     void isOfServer(Limits limits) {
         codec = new LineCodec(limits);
+        isCounted = false;
+        counts.wasServer();
+    }
+
+    /** Stops counting the client, whose connection has ended. */
+    void release() {
+        if (isCounted) {
+            isCounted = false;
+            counts.disconnected();
+        }
     }
 
     /** Refuses whatever comes, in the words of its protocol, because it comes without TLS. */
@@ -77,12 +98,27 @@ final class SpokenProtocol {
             }
         }
         if (lacksTls && isKnown) {
-            boolean isResp = codec instanceof RespCodec;
-            String text = !isResp && isServer(bytes) ? FOR_SERVERS : FOR_CLIENTS;
+            String text = !isResp() && isServer(bytes) ? FOR_SERVERS : FOR_CLIENTS;
             codec.close();
-            return tlsRequired(text, isResp);
+            return tlsRequired(text, isResp());
         }
-        return codec.next(bytes);
+        Inbound found = decode(bytes);
+        if (found != null && isCounted && codec.isBetweenCommands()) {
+            counts.command();
+        }
+        return found;
+    }
+
+    /** A codec shares no state with other connections, so a bug in it need not stop the server. */
+    private @Nullable Inbound decode(ByteBuf bytes) {
+        try {
+            return codec.next(bytes);
+        } catch (RuntimeException bug) {
+            LOG.error(
+                    "cannot decode a request, and closes its connection; please report this", bug);
+            codec.close();
+            return Refusal.raw(new byte[0], true);
+        }
     }
 
     /** Whether another server says hello. */

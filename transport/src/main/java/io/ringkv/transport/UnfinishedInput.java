@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory of incomplete requests, over all client connections. If more is needed, connections whose request
+ * Limits the memory of incomplete requests, open transactions and large unanswered commands, over all client connections. If more is needed, connections whose request
  * has not grown for a while are closed, the longest stalled first. So stalled clients make room for those that send. If
  * that is not enough, the request that asks for room is refused, and its client has to send it again.
  */

@@ -121,20 +121,20 @@ final class UnsentOutput {
          * happened, so its value gets twice the room, and beyond that its client must not be told to repeat it.
          */
         Reply fitting(@Nullable Request request, Reply reply) {
-            byte[] value = reply.block();
-            if (released || value == null || hasRoom(value.length)) {
+            long size = reply.blockBytes();
+            if (released || size == 0 || hasRoom(size)) {
                 return reply;
             }
             if (clock.getAsLong() - recountedAt > RECOUNT_NANOS) {
                 recount();
             }
             if (request != null && request.changes()) {
-                return bytes + value.length <= 2 * bytesMax ? reply : LOST;
+                return bytes + size <= 2 * bytesMax ? reply : LOST;
             }
-            return hasRoom(value.length) ? reply : refusal();
+            return hasRoom(size) ? reply : refusal();
         }
 
-        private boolean hasRoom(int size) {
+        private boolean hasRoom(long size) {
             return bytes + size <= (unsent > 0 ? bytesMax / 4 * 3 : bytesMax);
         }
 

@@ -20,6 +20,7 @@ final class TestActor implements Actor {
     final AtomicLong turns = new AtomicLong();
     final AtomicLong ticks = new AtomicLong();
     final AtomicLong disconnects = new AtomicLong();
+    final AtomicLong abandonments = new AtomicLong();
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
     final AtomicLong mostHeld = new AtomicLong();
@@ -81,6 +82,9 @@ final class TestActor implements Actor {
         String key = request.argument(0);
         byte[] value = valueBytes == 0 ? request.key() : new byte[valueBytes];
         Runnable answer = () -> network.answer(connection, sequence, Reply.value(value));
+        if (key.equals("never")) {
+            return;
+        }
         if (key.startsWith("later")) {
             held.add(answer);
             mostHeld.accumulateAndGet(held.size(), Math::max);
@@ -116,6 +120,11 @@ final class TestActor implements Actor {
     @Override
     public void disconnected(long now, long connection) {
         disconnects.incrementAndGet();
+    }
+
+    @Override
+    public void abandoned(long connection) {
+        abandonments.incrementAndGet();
     }
 
     /** What was held back two ticks long is answered. */

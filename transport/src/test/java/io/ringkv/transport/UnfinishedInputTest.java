@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Many clients that send half of a request, and some that send all of it, at one process on real sockets. */
 @Timeout(60)
@@ -169,5 +171,52 @@ class UnfinishedInputTest {
         Socket whole = connect();
         send(whole, PUT + "x".repeat(VALUE_BYTES) + "\n");
         assertThat(line(whole)).isEqualTo("PONG");
+    }
+
+    private static String mget(String key, int times) {
+        return "*" + (times + 1) + "\r\n$4\r\nMGET\r\n"
+                + ("$" + key.length() + "\r\n" + key + "\r\n").repeat(times);
+    }
+
+    @Test
+    void largeCommandsCountUntilTheyAreAnswered() throws IOException {
+        String command = "*5001\r\n$4\r\nMGET\r\n$5\r\nnever\r\n"
+                + IntStream.range(10_001, 15_000)
+                        .mapToObj(key -> "$5\r\n" + key + "\r\n")
+                        .collect(Collectors.joining());
+        send(connect(), command);
+        awaitHeld(1_200_000);
+        send(connect(), command);
+        awaitHeld(2_400_000);
+        Socket third = connect();
+        send(third, command);
+        assertThat(line(third)).startsWith("-TRYAGAIN large commands");
+        send(third, mget("a", 1));
+        assertThat(line(third)).isEqualTo("*1");
+    }
+
+    @Test
+    void anAnsweredCommandHoldsNothing() throws IOException {
+        Socket one = connect();
+        send(one, mget("a", 4_000));
+        assertThat(line(one)).isEqualTo("*4000");
+        actor.awaitReads();
+        assertThat(current.get()).isZero();
+    }
+
+    @Test
+    void aRedisClientThatLeavesAfterAWaitHasAbandonedItsRequests() throws IOException {
+        Socket typed = connect();
+        Socket redis = connect();
+        send(typed, "GET never\n");
+        send(redis, mget("never", 1));
+        Wait.until(() -> actor.requests.get() == 2);
+        long before = actor.ticks.get();
+        Wait.until(() -> actor.ticks.get() > before + 10);
+        typed.close();
+        actor.awaitReads();
+        assertThat(actor.abandonments).hasValue(0);
+        redis.close();
+        Wait.until(() -> actor.abandonments.get() == 1);
     }
 }

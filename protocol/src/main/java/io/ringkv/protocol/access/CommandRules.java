@@ -37,6 +37,10 @@ final class CommandRules {
         return fromAll && rules.isEmpty();
     }
 
+    boolean namesMissingCommand() {
+        return rules.stream().anyMatch(rule -> MissingCommands.has(rule.substring(1)));
+    }
+
     /** @param rule begins with a plus or a minus */
     CommandRules with(String rule) throws BadRuleException {
         boolean adds = rule.charAt(0) == '+';
@@ -49,7 +53,7 @@ final class CommandRules {
                 : AclTable.all().stream().filter(one -> one.belongsTo(what)).toList();
         boolean known = what.startsWith("@")
                 ? AclTable.categories().contains(what.substring(1))
-                : !meant.isEmpty();
+                : !meant.isEmpty() || MissingCommands.has(what);
         if (!known) {
             throw new BadRuleException(rule, "Unknown command or category name in ACL");
         }

@@ -44,6 +44,11 @@ public record User(
         return commands.allowAll() && mayUseAllKeys();
     }
 
+    /** Returns the format that a member must know in order to read the rules. */
+    public int format() {
+        return commands.namesMissingCommand() ? 3 : 2;
+    }
+
     boolean canLogIn() {
         return on && (nopass || !passwords.isEmpty());
     }

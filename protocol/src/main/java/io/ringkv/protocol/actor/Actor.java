@@ -42,6 +42,11 @@ public interface Actor {
         disconnected(now, connection);
     }
 
+    /** A client has given up on its open requests. They are still answered, but need not be executed. */
+    default void abandoned(long connection) {
+        // Most requests do not wait.
+    }
+
     /** Time passed; called at least every {@link #TICK_NANOS}. */
     void tick(long now);
 

@@ -16,9 +16,15 @@ public interface ClientCodec {
     @Nullable
     Inbound next(ByteBuf in);
 
-    /** Whether the next request depends on replies that are not written yet, or on users that are not known yet. */
+    /** Whether the next request depends on replies that are not written yet, on the memory that those free, or on users
+     * that are not known yet. */
     default boolean waits() {
         return false;
+    }
+
+    /** Whether {@link #next} has returned the last of the requests that a client's command became. */
+    default boolean isBetweenCommands() {
+        return true;
     }
 
     /** Writes the reply to the oldest request or refusal that has none. */
@@ -28,7 +34,8 @@ public interface ClientCodec {
     @Nullable
     Refusal ended(ByteBuf in);
 
-    /** Returns the memory of an incomplete request, without the bytes that are still in the buffer. */
+    /** Returns the memory of an incomplete request, an open transaction and large unanswered commands, without the bytes
+     * that are still in the buffer. */
     long heldBytes();
 
     /** Stops reading, because the process has no memory left for this request. */

@@ -11,6 +11,8 @@ public final class Glob {
     /** Where the pattern goes on after the element that {@link #takes} has read. */
     private int next;
 
+    private long steps;
+
     public Glob(byte[] pattern) {
         this.pattern = pattern;
     }
@@ -22,12 +24,15 @@ public final class Glob {
         int starText = 0;
         while (t < text.length) {
             if (p < pattern.length && pattern[p] == '*') {
+                steps++;
                 star = ++p;
                 starText = t;
             } else if (p < pattern.length && takes(p, text[t] & 0xff)) {
+                steps += next - p;
                 p = next;
                 t++;
             } else if (star >= 0) {
+                steps += Math.max(1, next - p);
                 p = star;
                 t = ++starText;
             } else {
@@ -38,6 +43,11 @@ public final class Glob {
             p++;
         }
         return p == pattern.length;
+    }
+
+    /** Returns about how many bytes of the pattern all matches have read, so that callers can bound their work. */
+    public long steps() {
+        return steps;
     }
 
     private boolean takes(int p, int letter) {

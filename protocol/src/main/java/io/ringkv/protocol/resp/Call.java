@@ -96,6 +96,11 @@ final class Call {
         codec.ask(requests, answer);
     }
 
+    /** Whether the command may keep so many more bytes of replies until it is answered. */
+    boolean mayKeep(long bytes) {
+        return codec.mayKeep(bytes);
+    }
+
     /** Sends more requests for the answer that is due. */
     void askMore(List<Request> requests) {
         codec.askMore(requests);

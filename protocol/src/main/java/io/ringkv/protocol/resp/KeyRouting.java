@@ -46,7 +46,7 @@ final class KeyRouting {
 
     /** Returns the only request of a command with its marks. */
     static Request routed(Request request, boolean byClient, boolean fromReplicas) {
-        boolean fromAny = fromReplicas && !request.verb().writes();
+        boolean fromAny = fromReplicas && !request.verb().writes() && request.verb() != Verb.WATCH;
         if (!byClient && !fromAny || !request.verb().isData()) {
             return request;
         }

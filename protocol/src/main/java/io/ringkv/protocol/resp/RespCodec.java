@@ -28,7 +28,31 @@ public final class RespCodec implements ClientCodec {
     private static final String HOST = "host:";
 
     /** An answer that is due, in the version that the client had chosen when it sent the command. */
-    private record Due(Answer answer, boolean resp3) {}
+    private static final class Due {
+        final Answer answer;
+        final boolean resp3;
+
+        /** The memory that the command holds until it is answered, if that is much. */
+        long bytes;
+
+        Due(Answer answer, boolean resp3) {
+            this.answer = answer;
+            this.resp3 = resp3;
+        }
+    }
+
+    /** The limits of a pipeline bound what smaller commands hold. */
+    private static final int LARGE_BYTES = 16 << 10;
+
+    /** A key becomes a request and a reply. */
+    private static final int REQUEST_BYTES = 192;
+
+    /** Reading pauses while the unanswered commands hold more. */
+    private static final int UNANSWERED_BYTES_MAX = 2 << 20;
+
+    static final String NO_MEMORY =
+            "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
+                    + " Try again, with fewer keys at a time";
 
     private static final Reply PLACE = Reply.ok();
 
@@ -44,11 +68,13 @@ public final class RespCodec implements ClientCodec {
     /** The parts of a transaction, while its commands become requests; null otherwise. */
     private @Nullable List<Execution.Part> gathered;
 
+    private final LongPredicate mayHold;
+    private long unansweredBytes;
     private boolean closed;
 
     /**
      * @param login who uses the connection; the commands of a script are judged before they get here
-     * @param mayHold whether an incomplete command may take so many bytes
+     * @param mayHold whether the connection may hold so many bytes from now on
      * @param ofClusterNode whether the node behaves as one node of a Redis Cluster here
      */
     public RespCodec(
@@ -61,7 +87,9 @@ public final class RespCodec implements ClientCodec {
         this.ofClusterNode = ofClusterNode;
         this.client = client;
         this.login = login;
-        reader = new CommandReader(limits, bytes -> mayHold.test(bytes + transaction.heldBytes()));
+        this.mayHold = mayHold;
+        reader = new CommandReader(
+                limits, bytes -> mayHold.test(bytes + transaction.heldBytes() + unansweredBytes));
     }
 
     /** Whether the first byte of a connection begins a command of RESP. */
@@ -97,7 +125,15 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public boolean waits() {
-        return found.isEmpty() && (transaction.waits() || login.waitsForUsers());
+        return found.isEmpty()
+                && (transaction.waits()
+                        || login.waitsForUsers()
+                        || unansweredBytes > UNANSWERED_BYTES_MAX);
+    }
+
+    @Override
+    public boolean isBetweenCommands() {
+        return found.isEmpty();
     }
 
     /** Whether the client finds the node of each key itself, as in a Redis Cluster. */
@@ -137,7 +173,48 @@ public final class RespCodec implements ClientCodec {
             found.add(Refusal.raw(new byte[0], true));
             return;
         }
+        long bytes = memoryOf(call);
+        if (bytes < LARGE_BYTES) {
+            run(call);
+        } else {
+            runLarge(call, bytes);
+        }
+    }
+
+    private long memoryOf(Call call) {
+        long own = call.size() + (long) REQUEST_BYTES * call.count();
+        return transaction.isOpen() && call.count() == 1 && call.word(0).equals("exec")
+                ? own + (long) REQUEST_BYTES * transaction.arguments()
+                : own;
+    }
+
+    /** Asks for the memory before the command takes it, and holds it until the command is answered. */
+    private void runLarge(Call call, long bytes) {
+        boolean isFew = bytes - call.size() < LARGE_BYTES;
+        if (!isFew && !mayHold.test(heldBytes() + bytes)) {
+            transaction.abort(call);
+            answer(to -> to.error(NO_MEMORY), false);
+            return;
+        }
+        long queued = transaction.heldBytes();
         run(call);
+        // The pipeline and the node count a single request themselves.
+        boolean isOneRequest = isFew && found.size() == 1 && found.peek() instanceof Request;
+        long held = isOneRequest ? 0 : bytes + queued - transaction.heldBytes();
+        if (held > 0) {
+            due.getLast().bytes = held;
+            unansweredBytes += held;
+        }
+    }
+
+    /** Whether the command that is being answered may keep so many more bytes of replies. */
+    boolean mayKeep(long bytes) {
+        if (unansweredBytes + bytes >= LARGE_BYTES && !mayHold.test(heldBytes() + bytes)) {
+            return false;
+        }
+        due.getFirst().bytes += bytes;
+        unansweredBytes += bytes;
+        return true;
     }
 
     private void run(Call call) {
@@ -226,8 +303,12 @@ public final class RespCodec implements ClientCodec {
         if (next == null) {
             // The server ends the connection for a reason of its own, such as its connection limit.
             writer.to(out, client.resp3()).error(Answers.error(reply));
-        } else if (next.answer().write(reply, writer.to(out, next.resp3()))) {
+        } else if (next.answer.write(reply, writer.to(out, next.resp3))) {
             due.remove();
+            if (next.bytes > 0) {
+                unansweredBytes -= next.bytes;
+                boolean unused = mayHold.test(heldBytes());
+            }
         }
     }
 
@@ -239,7 +320,7 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public long heldBytes() {
-        return reader.heldBytes() + transaction.heldBytes();
+        return reader.heldBytes() + transaction.heldBytes() + unansweredBytes;
     }
 
     @Override

@@ -104,6 +104,9 @@ enum RespCommand {
 
     private static final int NAME_BYTES_MAX = 128;
 
+    /** Other clients wait while a command becomes requests, about a microsecond for each key. */
+    private static final int KEYS_MAX = 100_000;
+
     private final String lower = name().toLowerCase(Locale.ROOT);
     private final byte[] ascii = lower.getBytes(StandardCharsets.US_ASCII);
     private final int arity;
@@ -154,6 +157,11 @@ enum RespCommand {
                         + refusal.words().substring("ERR ".length()));
             }
             throw refusal;
+        }
+        if (command.lastKey < 0 && (call.count() - 1) / command.keyStep > KEYS_MAX) {
+            call.transaction().spoil();
+            throw new RespException(
+                    "ERR a command has up to " + KEYS_MAX + " keys; nothing was applied. Split it");
         }
         if (!call.login().isFree()) {
             CommandRights.require(call, command);

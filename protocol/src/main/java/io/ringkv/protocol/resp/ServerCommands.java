@@ -140,7 +140,10 @@ final class ServerCommands {
                 || sections.contains("all")
                 || sections.contains("everything")) {
             // It counts the other databases too.
-            questions.add(Request.builder(Verb.COUNT).option(Option.DB, 0).build());
+            questions.add(Request.builder(Verb.COUNT)
+                    .option(Option.DB, 0)
+                    .option(Option.SAMPLE)
+                    .build());
         }
         call.ask(
                 questions,
@@ -163,6 +166,9 @@ final class ServerCommands {
                         "process_id:" + item(process, "pid", "0"),
                         "uptime_in_seconds:" + uptime));
         texts.put(
+                "clients",
+                lines("connected_clients:" + item(process, "clients", "0"), "blocked_clients:0"));
+        texts.put(
                 "memory",
                 lines(
                         "used_memory:" + item(stats, "store-bytes", "0"),
@@ -172,6 +178,8 @@ final class ServerCommands {
         texts.put(
                 "stats",
                 lines(
+                        "total_connections_received:" + item(process, "connections-received", "0"),
+                        "total_commands_processed:" + item(process, "commands", "0"),
                         "total_writes_processed:" + item(stats, "writes", "0"),
                         "total_reads_processed:" + item(stats, "reads", "0"),
                         "expired_keys:" + item(stats, "expired", "0"),
@@ -185,7 +193,14 @@ final class ServerCommands {
                 || sections.contains("default")
                 || sections.contains("everything");
         for (String name : List.of(
-                "server", "memory", "persistence", "stats", "replication", "cluster", "keyspace")) {
+                "server",
+                "clients",
+                "memory",
+                "persistence",
+                "stats",
+                "replication",
+                "cluster",
+                "keyspace")) {
             boolean isAsked = everything || sections.contains(name);
             if (isAsked && (!name.equals("keyspace") || answers.size() > 2)) {
                 text.append(text.length() == 0 ? "" : "\r\n")
@@ -205,7 +220,10 @@ final class ServerCommands {
         for (int database = 0; database < Slots.DATABASES; database++) {
             long keys = count.longField(database == 0 ? "keys" : "db" + database, 0);
             if (keys > 0) {
-                text.append(lines("db" + database + ":keys=" + keys + ",avg_ttl=0"));
+                String of = database == 0 ? "" : "db" + database + "-";
+                text.append(lines("db" + database + ":keys=" + keys + ",expires="
+                        + count.longField(of + "expires", 0) + ",avg_ttl="
+                        + count.longField(of + "avg-ttl-ms", 0)));
             }
         }
         return text.toString();

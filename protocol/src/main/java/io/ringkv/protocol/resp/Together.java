@@ -6,6 +6,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,12 +23,16 @@ final class Together {
 
     private final List<List<Integer>> places = new ArrayList<>();
     private final List<Request> asked = new ArrayList<>();
+    private final Call call;
     private final Answer answer;
+    private @Nullable String error;
     private Reply[] replies;
     private int answered;
     private long bytes;
 
-    private Together(int database, List<Request> requests, Answer answer) throws RespException {
+    private Together(Call call, List<Request> requests, Answer answer) throws RespException {
+        int database = call.client().database();
+        this.call = call;
         this.answer = answer;
         this.replies = new Reply[requests.size()];
         Map<Integer, List<Integer>> ofSlots = new LinkedHashMap<>();
@@ -55,15 +61,21 @@ final class Together {
             call.ask(requests, answer);
             return;
         }
-        Together together = new Together(call.client().database(), requests, answer);
+        Together together = new Together(call, requests, answer);
         call.ask(together.asked, together::write);
     }
 
     private boolean write(Reply reply, RespWriter to) {
         List<Integer> of = places.get(answered++);
-        bytes += reply.blockBytes();
+        long more = reply.blockBytes();
+        bytes += more;
         if (bytes > GatheredReplies.BYTES_MAX) {
-            return tooLarge(to);
+            error = GatheredReplies.TOO_LARGE;
+        } else if (error == null && more > 0 && !call.mayKeep(more)) {
+            error = RespCodec.NO_MEMORY;
+        }
+        if (error != null) {
+            return refuse(error, to);
         }
         List<Item> items = reply.items();
         for (int i = 0; i < of.size(); i++) {
@@ -78,13 +90,13 @@ final class Together {
         return written;
     }
 
-    /** Keeps no value while the other replies arrive. Only reads have so many bytes. */
-    private boolean tooLarge(RespWriter to) {
+    /** Keeps no value while the other replies arrive. Only reads have values. */
+    private boolean refuse(String why, RespWriter to) {
         replies = NONE;
         if (answered < places.size()) {
             return false;
         }
-        to.error(GatheredReplies.TOO_LARGE);
+        to.error(why);
         return true;
     }
 }

@@ -55,6 +55,20 @@ final class Transaction {
         spoilt |= open;
     }
 
+    /** Notes that a command was refused. If that was EXEC, the transaction ends. */
+    void abort(Call refused) {
+        if (refused.word(0).equals("exec")) {
+            end();
+        } else {
+            spoil();
+        }
+    }
+
+    /** Returns the number of arguments of all queued commands. */
+    int arguments() {
+        return queued.stream().mapToInt(Call::count).sum();
+    }
+
     void queue(Call call) throws RespException {
         if (queued.size() == COMMANDS_MAX) {
             spoil();

@@ -3,6 +3,7 @@ package io.ringkv.protocol.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,15 @@ import java.util.List;
 
 /** The results are those of Redis 7.2, where it has the rule. */
 class UserRulesTest {
+    @Test
+    void rules_may_name_commands_of_redis_that_do_not_exist_here() throws BadRuleException {
+        User user = UserRules.apply(
+                User.named("a"), List.of("+@all", "-debug", "+xinfo", "-config|rewrite"));
+        assertThat(user.commandRules()).isEqualTo("+@all -debug +xinfo -config|rewrite");
+        assertThat(user.may(AclTable.get("config|get"))).isTrue();
+        assertThat(user.format()).isEqualTo(3);
+    }
+
     private static final String STORED = "pbkdf2:1:" + "0".repeat(32) + ":" + "a".repeat(64);
 
     private static User apply(String rules) throws BadRuleException {

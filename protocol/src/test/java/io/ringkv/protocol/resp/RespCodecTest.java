@@ -1,6 +1,7 @@
 package io.ringkv.protocol.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBuf;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /** Commands become requests, and their replies, which come in the order of the requests, become answers. */
@@ -37,11 +39,12 @@ class RespCodecTest {
                     + "\r\n$5\r\nproto\r\n:3\r\n$2\r\nid\r\n:7\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n"
                     + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*0\r\n";
 
+    private long memoryBytes = Long.MAX_VALUE;
     private final RespCodec codec = new RespCodec(
             new RespClient(7, "127.0.0.1:5"),
             Login.ofServer(),
             Limits.DEFAULT,
-            size -> true,
+            size -> size <= memoryBytes,
             false);
     private final ByteBuf in = Unpooled.buffer();
     private final ByteBuf out = Unpooled.buffer();
@@ -329,6 +332,7 @@ class RespCodecTest {
         send("MULTI", "SET " + key + " " + "v".repeat(50_000));
         assertThat(codec.heldBytes()).isGreaterThan(52_000);
         send("DISCARD");
+        answers(request -> Reply.ok());
         assertThat(codec.heldBytes()).isZero();
     }
 
@@ -344,5 +348,91 @@ class RespCodecTest {
         send(command + " " + "n".repeat(513));
         assertThat(answers(request -> Reply.ok()))
                 .startsWith("-ERR a client name has up to 512 bytes");
+    }
+
+    @Test
+    void aCommandWithTooManyKeysIsRefusedBeforeItBecomesRequests() {
+        assertThat(send("*100002\r\n$4\r\nMGET" + "\r\n$1\r\na".repeat(100_001)))
+                .isEmpty();
+        assertThat(answers(RespCodecTest::itsKey))
+                .startsWith("-ERR a command has up to 100000 keys");
+    }
+
+    @Test
+    void theValuesThatACommandGathersCountAndAreGivenUpWithoutMemory() {
+        memoryBytes = 250_000;
+        send("MGET a b", "MGET a b c d");
+        assertThat(answers(any -> Reply.value(new byte[100_000])))
+                .startsWith("*2\r\n$100000\r\n")
+                .endsWith("\0\r\n-" + RespCodec.NO_MEMORY + "\r\n");
+        assertThat(codec.heldBytes()).isZero();
+    }
+
+    @Test
+    void readingPausesWhileLargeRepliesWaitForAnEarlierOne() {
+        String echo = "*2\r\n$4\r\nECHO\r\n$1000000\r\n" + "x".repeat(1_000_000);
+        send("GET a", echo, echo);
+        assertThat(codec.waits()).isFalse();
+        send(echo);
+        assertThat(codec.waits()).isTrue();
+        answers(RespCodecTest::itsKey);
+        assertThat(codec.waits()).isFalse();
+    }
+
+    @Test
+    void anyCommandWithAnyArgumentsIsAnsweredAndHoldsNothingAfterwards() {
+        List<String> words = List.of(
+                "k",
+                "{a}1",
+                "''",
+                "0",
+                "1",
+                "2",
+                "-1",
+                "1.5",
+                "9223372036854775807",
+                "-9223372036854775808",
+                "99999999999999999999",
+                "ex",
+                "pxat",
+                "nx",
+                "get",
+                "count",
+                "match",
+                "db",
+                "*",
+                "setname",
+                "auth",
+                "info",
+                "getkeys",
+                "keyslot",
+                "countkeysinslot",
+                "getkeysinslot",
+                "setuser",
+                "dryrun",
+                "genpass",
+                "cat",
+                "load",
+                "exists",
+                "usage",
+                "samples",
+                "eval",
+                "mset",
+                "\"\\xff\\x00\"");
+        SplittableRandom random = new SplittableRandom(1);
+        for (int round = 0; round < 30_000; round++) {
+            RespCommand command = RespCommand.values()[random.nextInt(RespCommand.values().length)];
+            StringBuilder line = new StringBuilder(command.name());
+            int count = Math.abs(command.arity()) + (command.arity() < 0 ? random.nextInt(5) : 0);
+            for (int i = 1; i < count; i++) {
+                line.append(' ').append(words.get(random.nextInt(words.size())));
+            }
+            assertThatCode(() -> send(line.toString())).as("%s", line).doesNotThrowAnyException();
+            assertThat(answers(any -> Reply.error(ErrorCode.UNAVAILABLE, "away")))
+                    .as("%s", line)
+                    .endsWith("\r\n");
+        }
+        send("RESET");
+        assertThat(codec.heldBytes()).isZero();
     }
 }

@@ -97,10 +97,16 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.handshakes.disconnected(connection);
             parts.reports.disconnected(connection);
             parts.pieces.disconnected(connection);
+            parts.data.abandon(connection);
             parts.scans.disconnected(connection);
             parts.backups.disconnected(connection);
             parts.follows.disconnected(connection);
         }
+    }
+
+    @Override
+    public void abandoned(long connection) {
+        parts.data.abandon(connection);
     }
 
     @Override
@@ -226,7 +232,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.promotion.yielding().tick(now);
         parts.movedSlotCleanup.tick(now);
         parts.sizes.tick(now);
-        parts.rows.tidy();
+        parts.rows.tidy(parts.data.writes().refusals().diskIsFull());
         parts.reports.tick();
         parts.repair.tick(now);
     }

@@ -72,10 +72,12 @@ public interface KeyValueStore extends AutoCloseable {
     }
 
     /**
-     * Does a little of the work that keeps the next start short. Call it regularly: most of that work comes with writes, and
-     * is not finished when these end.
+     * Does a little of the work that frees disk space and keeps the next start short. Call it regularly: most of that work
+     * comes with writes, and is not finished when these end.
+     *
+     * @param diskIsFull whether space is worth more work than usual
      */
-    default void tidy() {
+    default void tidy(boolean diskIsFull) {
         // Other stores do this on threads of their own.
     }
 

@@ -43,7 +43,8 @@ public final class UserChanges {
 
     public void change(long now, Request request, Consumer<Reply> answer) {
         proposals.submit(
-                () -> metadata.view().format() < FORMAT ? tooEarly() : decide(request), reply -> {
+                () -> metadata.view().format() < FORMAT ? tooEarly("users") : decide(request),
+                reply -> {
                     if (reply.isOk()) {
                         spreading.await(now, reply.longField("users", 0), reply, answer);
                     } else {
@@ -52,11 +53,12 @@ public final class UserChanges {
                 });
     }
 
-    private Decision tooEarly() {
+    private Decision tooEarly(String what) {
         List<String> older = versions.older();
         return Decision.answer(Reply.error(
                 ErrorCode.UNAVAILABLE,
-                "there can be users once every member runs this version; nothing was changed. "
+                "there can be " + what
+                        + " once every member runs this version; nothing was changed. "
                         + (older.isEmpty()
                                 ? "Try again soon"
                                 : "Not yet known of: " + String.join(", ", older))));
@@ -95,6 +97,10 @@ public final class UserChanges {
     }
 
     private Decision changed(Users users, Reply reply) {
+        if (users.all().stream()
+                .anyMatch(user -> user.format() > metadata.view().format())) {
+            return tooEarly("rules about commands that RingKV lacks");
+        }
         if (metadata.users().canBeChanged() && !users.canBeChanged()) {
             return Decision.refused(
                     "nobody could change users any more, so nothing was changed. First make"

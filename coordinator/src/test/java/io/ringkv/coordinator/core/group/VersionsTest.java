@@ -3,6 +3,8 @@ package io.ringkv.coordinator.core.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.ScriptedCoordinator;
+import io.ringkv.coordinator.core.metadata.LogEntry;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -81,6 +83,20 @@ class VersionsTest {
         coordinator.seconds(3);
         assertThat(coordinator.member("n4").state()).isEqualTo(MemberState.JOINING);
         assertThat(status()).contains("it runs an older version");
+    }
+
+    @Test
+    void a_rule_that_an_older_member_cannot_read_waits_for_the_upgrade() {
+        Request set = Request.builder(Verb.SET_USER)
+                .argument("app")
+                .argument("-debug")
+                .build();
+        LogEntry last = coordinator.log.newest();
+        coordinator.log.append(
+                new LogEntry(last.basedOn() + 1, List.of(new MetadataRecord.FormatRaised(2)))
+                        .encode());
+        coordinator.seconds(0.1);
+        assertThat(coordinator.ask(9, set).text()).contains("commands that RingKV lacks", "n1");
     }
 
     @Test

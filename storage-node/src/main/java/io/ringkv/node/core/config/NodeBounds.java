@@ -79,6 +79,17 @@ public record NodeBounds(
         return Math.max(2 * (heldValuesBytes - aboveUsual), limits.valueBytesMax());
     }
 
+    /** Returns the memory of one script. Its reply and the rows that it reads take up to twice as much again. */
+    public long scriptBytes() {
+        long heapBytes = heldValuesBytes * (USUAL_HEAP_BYTES / DEFAULT.heldValuesBytes);
+        return Math.max(4L << 20, Math.min(64L << 20, (heapBytes - (48L << 20)) / 3));
+    }
+
+    /** Returns the limit for the keys that open scans have found. It grows with the heap, as the row cache does. */
+    public long scanBytes() {
+        return Math.max(heldValuesBytes, rowCacheBytes / 3);
+    }
+
     /**
      * Adapts the limits to the heap and the largest value. The backlog of a peer has room for two of the largest
      * values.

@@ -301,8 +301,8 @@ public final class Rows {
     }
 
     /** Lets the store do a little of its upkeep. */
-    public void tidy() {
-        store.tidy();
+    public void tidy(boolean diskIsFull) {
+        store.tidy(diskIsFull);
     }
 
     public long bytesOnDisk() {

@@ -5,7 +5,20 @@ import io.ringkv.protocol.Reply;
 
 /** The numbers of keys in an answer: those that were asked for, and those of the other databases that have any. */
 final class KeyCounts {
+    private static final String EXPIRES = "expires";
+    private static final String AVERAGE_TTL = "avg-ttl-ms";
+
     private final long[] keys = new long[Slots.DATABASES];
+
+    private final long[] expires = new long[Slots.DATABASES];
+
+    /** The sums of the times to live, in milliseconds. */
+    private final double[] ttls = new double[Slots.DATABASES];
+
+    void addExpiring(int database, long more, double averageTtlMs) {
+        expires[database] += more;
+        ttls[database] += more * averageTtlMs;
+    }
 
     /** @param database 0 for the keys that were asked for */
     void add(int database, long more) {
@@ -15,6 +28,10 @@ final class KeyCounts {
     void add(Reply part) {
         for (int database = 0; database < keys.length; database++) {
             keys[database] += part.longField(field(database), 0);
+            addExpiring(
+                    database,
+                    part.longField(field(database, EXPIRES), 0),
+                    part.longField(field(database, AVERAGE_TTL), 0));
         }
     }
 
@@ -22,11 +39,20 @@ final class KeyCounts {
         return database == 0 ? "keys" : "db" + database;
     }
 
+    private static String field(int database, String name) {
+        return database == 0 ? name : "db" + database + "-" + name;
+    }
+
     Reply toReply() {
         Reply reply = Reply.ok();
         for (int database = 0; database < keys.length; database++) {
             if (database == 0 || keys[database] > 0) {
                 reply = reply.with(field(database), keys[database]);
+            }
+            if (expires[database] > 0) {
+                reply = reply.with(field(database, EXPIRES), expires[database])
+                        .with(field(database, AVERAGE_TTL), (long)
+                                (ttls[database] / expires[database]));
             }
         }
         return reply;

@@ -94,6 +94,10 @@ record KeyQuery(
         return (onlySlot < 0 || onlySlot == slotOfKey) && (match == null || match.matches(key));
     }
 
+    long patternSteps() {
+        return match == null ? 0 : match.steps();
+    }
+
     int database() {
         return Slots.databaseOf(onlySlot);
     }

@@ -32,6 +32,7 @@ abstract class OpenRequest {
     private final long deadline;
     private final List<Reply> replies = new ArrayList<>();
     private State state = State.READY;
+    private int asked;
     private int missing;
     private @Nullable Reply error;
     private @Nullable Reply answer;
@@ -56,6 +57,21 @@ abstract class OpenRequest {
 
     /** Returns the answer when the time is over; null if there is none yet. */
     abstract @Nullable Reply unfinished();
+
+    /** Returns the memory of what the rounds have found so far. */
+    long foundBytes() {
+        return 0;
+    }
+
+    /** Returns the most memory that the replies of one node take. */
+    long partBytes() {
+        return 0;
+    }
+
+    /** Returns the memory of what was found, and of the replies that are awaited. */
+    final long heldBytes() {
+        return foundBytes() + (state == State.ASKS ? asked * partBytes() : 0);
+    }
 
     /** Returns the answer to the client once there is one. */
     final @Nullable Reply answer() {
@@ -93,7 +109,8 @@ abstract class OpenRequest {
         state = State.ASKS;
         replies.clear();
         error = null;
-        missing = nodes.size();
+        asked = nodes.size();
+        missing = asked;
         Request.Builder part = request.toBuilder()
                 .tag(null)
                 .option(Option.FORWARDED)

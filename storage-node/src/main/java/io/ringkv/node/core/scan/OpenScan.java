@@ -1,6 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -24,7 +25,11 @@ final class OpenScan extends OpenRequest {
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final int LIST_BYTES_MAX = 16 << 20;
 
+    /** The memory of a listed key beside its bytes. */
+    private static final int KEY_OBJECT_BYTES = 64;
+
     private final CursorNumbers numbers;
+    private final long memoryMax;
     private final long limit;
     private final long bytesMax;
     private final List<ListedKey> found = new ArrayList<>();
@@ -38,8 +43,15 @@ final class OpenScan extends OpenRequest {
     /** A primary deletes before its replicas confirm, so a part that fails or stays unanswered may have deleted keys. */
     private boolean mayHaveDeleted;
 
-    OpenScan(Primaries primaries, CursorNumbers numbers, Request request, long deadline) {
+    /** @param memoryMax the memory at which a page ends, whatever its limit */
+    OpenScan(
+            Primaries primaries,
+            CursorNumbers numbers,
+            Request request,
+            long deadline,
+            long memoryMax) {
         super(primaries, request, deadline);
+        this.memoryMax = memoryMax;
         this.numbers = numbers;
         query = KeyQuery.of(request);
         limit = Math.max(1, request.longOption(Option.LIMIT, LIMIT));
@@ -123,8 +135,22 @@ final class OpenScan extends OpenRequest {
         if (last != null) {
             goBeyond(last);
         }
-        boolean full = found.size() >= limit || bytes >= bytesMax;
-        return last == null || full ? page(last) : null;
+        return last == null || isFull() ? page(last) : null;
+    }
+
+    private boolean isFull() {
+        return found.size() >= limit || bytes >= bytesMax || foundBytes() >= memoryMax;
+    }
+
+    @Override
+    long foundBytes() {
+        return bytes + (long) KEY_OBJECT_BYTES * found.size();
+    }
+
+    @Override
+    long partBytes() {
+        long keys = query.deletes() ? 0 : Math.min(limit, OwnParts.LIMIT_MAX);
+        return query.values() ? PAGE_BYTES_MAX : keys * Limits.DEFAULT.keyBytesMax();
     }
 
     private Comparator<byte[]> inOrder() {
@@ -149,7 +175,7 @@ final class OpenScan extends OpenRequest {
         }
         all.sort((a, b) -> order.compare(a.key(), b.key()));
         for (int i = 0; i < all.size(); i++) {
-            if (found.size() >= limit || bytes >= bytesMax) {
+            if (isFull()) {
                 return all.get(i - 1).key();
             }
             found.add(all.get(i));

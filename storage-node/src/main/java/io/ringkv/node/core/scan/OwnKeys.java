@@ -31,6 +31,10 @@ final class OwnKeys {
     static final String LOOKED = "looked";
 
     private static final int STEPS_OF_A_ROW = 16;
+
+    /** A pattern can take a million steps for one key, and these are a few milliseconds. */
+    private static final int PATTERN_STEPS_MAX = 1_000_000;
+
     private static final int BYTES_MAX = 1 << 20;
 
     private final RoleTable roles;
@@ -114,6 +118,7 @@ final class OwnKeys {
         if (query.range().isEmpty()) {
             return null;
         }
+        long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
         try (KeyCursor listed = rows.listed(query.database(), begin, query.backwards())) {
             for (int steps = 1; listed.next(); steps++) {
@@ -125,7 +130,9 @@ final class OwnKeys {
                 if (role != null && query.wants(listed.slot(), key)) {
                     found.add(new Found(role, key));
                 }
-                if (steps == STEPS_MAX || found.size() >= limit) {
+                if (steps == STEPS_MAX
+                        || found.size() >= limit
+                        || query.patternSteps() - before > PATTERN_STEPS_MAX) {
                     return key;
                 }
             }

@@ -11,15 +11,17 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** Answers for the slots that this node leads, to the node that a client has asked. */
 final class OwnParts {
-    private static final long LIMIT_MAX = 1_000;
+    static final long LIMIT_MAX = 1_000;
 
     private final ViewKeeper views;
     private final RoleKeeper roles;
@@ -64,11 +66,7 @@ final class OwnParts {
         }
         long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
         if (request.verb() == Verb.COUNT) {
-            int slot = KeyQuery.slotOf(request);
-            Reply count = count(slot);
-            byte[] sample = request.has(Option.SAMPLE) ? sample(slot) : null;
-            unconfirmed.add(
-                    now, deadline, sample == null ? count : count.withBlock(sample), answer);
+            unconfirmed.add(now, deadline, count(now, request), answer);
             return;
         }
         long number = CursorNumbers.numberIn(request);
@@ -82,28 +80,24 @@ final class OwnParts {
         unconfirmed.add(now, deadline, part.toReply(), answer);
     }
 
-    private Reply count(int slot) {
-        KeyCounts counts = new KeyCounts();
+    private Reply count(long now, Request request) {
+        int slot = KeyQuery.slotOf(request);
         PrimaryRole one = slot < 0 ? null : roleTable.of(slot);
-        if (one != null) {
-            counts.add(0, one.slot().counts().keys());
-        } else if (slot < 0) {
-            for (PrimaryRole role : roles.all()) {
-                int database = Slots.databaseOf(role.slot().number());
-                counts.add(database, role.slot().counts().keys());
-            }
+        List<PrimaryRole> asked = slot < 0 ? roles.all() : one == null ? List.of() : List.of(one);
+        // The keys that were asked for count as database 0.
+        ToIntFunction<PrimaryRole> database =
+                role -> slot < 0 ? Slots.databaseOf(role.slot().number()) : 0;
+        KeyCounts counts = new KeyCounts();
+        asked.forEach(role ->
+                counts.add(database.applyAsInt(role), role.slot().counts().keys()));
+        if (!request.has(Option.SAMPLE)) {
+            return counts.toReply();
         }
-        return counts.toReply();
-    }
-
-    private byte @Nullable [] sample(int slot) {
-        PrimaryRole role = slot < 0 ? null : roleTable.of(slot);
-        return samples.key(
-                role != null
-                        ? List.of(role)
-                        : roles.all().stream()
-                                .filter(one ->
-                                        slot < 0 && Slots.databaseOf(one.slot().number()) == 0)
-                                .toList());
+        Map<Integer, List<PrimaryRole>> ofDatabases = asked.stream()
+                .collect(Collectors.groupingBy(
+                        database::applyAsInt, TreeMap::new, Collectors.toList()));
+        ofDatabases.forEach((number, its) -> samples.expiries(now, its).addTo(counts, number));
+        byte[] key = samples.key(now, ofDatabases.getOrDefault(0, List.of()));
+        return key == null ? counts.toReply() : counts.toReply().withBlock(key);
     }
 }

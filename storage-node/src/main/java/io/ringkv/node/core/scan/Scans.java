@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Answers requests about the keys of all slots. Clients ask any node. That node asks the primaries, each for the slots
@@ -56,7 +57,7 @@ public final class Scans {
         this.network = network;
         unconfirmed = new UnconfirmedParts(config.id(), views, roles, roleTable, data.reads());
         OwnKeys keys = new OwnKeys(roleTable, rows, data.writes(), clock);
-        KeySamples samples = new KeySamples(rows, this.random);
+        KeySamples samples = new KeySamples(rows, clock, this.random);
         own = new OwnParts(views, roles, roleTable, keys, samples, unconfirmed, data::writesWait);
         primaries = new Primaries(config, views, peers, own::request);
     }
@@ -91,7 +92,12 @@ public final class Scans {
         long timeout = request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos());
         return request.verb() == Verb.COUNT
                 ? new OpenCount(primaries, random, request, now + timeout)
-                : new OpenScan(primaries, numbers, request, now + timeout);
+                : new OpenScan(
+                        primaries,
+                        numbers,
+                        request,
+                        now + timeout,
+                        config.bounds().scanBytes());
     }
 
     public void tick(long now) {
@@ -100,11 +106,30 @@ public final class Scans {
 
     /** Begins the next rounds. They may write, so this comes before everything else at the end of a turn. */
     public void beginTurnEnd(long now) {
-        for (Asked asked : open) {
-            if (asked.request.isReady()) {
-                asked.request.goOn(now);
+        long held = heldBytes();
+        for (int i = 0; i < open.size(); i++) {
+            OpenRequest request = open.get(i).request;
+            if (mayGoOn(i, held)) {
+                held -= request.heldBytes();
+                request.goOn(now);
+                held += request.heldBytes();
             }
         }
+    }
+
+    /** While memory is short, only the oldest request goes on, and its end frees some. */
+    private boolean mayGoOn(int i, long held) {
+        OpenRequest request = open.get(i).request;
+        return request.isReady()
+                && (i == 0 || request.partBytes() == 0 || held < config.bounds().scanBytes());
+    }
+
+    private long heldBytes() {
+        long held = 0;
+        for (int i = 0; i < open.size(); i++) {
+            held += open.get(i).request.heldBytes();
+        }
+        return held;
     }
 
     /** Answers what is confirmed. */
@@ -122,7 +147,8 @@ public final class Scans {
 
     /** Whether a round can begin at once. */
     public boolean unfinished() {
-        return !open.isEmpty() && open.stream().anyMatch(asked -> asked.request.isReady());
+        long held = heldBytes();
+        return !open.isEmpty() && IntStream.range(0, open.size()).anyMatch(i -> mayGoOn(i, held));
     }
 
     /** Ends the lists that nobody waits for any more. Deletes go on. */

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
@@ -30,13 +30,13 @@ final class BackgroundCompiler {
     }
 
     private final Background background;
-    private final Limits limits;
+    private final NodeBounds bounds;
     private final Deque<Compilation> waiting = new ArrayDeque<>();
     private boolean compiling;
 
-    BackgroundCompiler(Background background, Limits limits) {
+    BackgroundCompiler(Background background, NodeBounds bounds) {
         this.background = background;
-        this.limits = limits;
+        this.bounds = bounds;
     }
 
     void compile(byte[] source, Receiver receiver) {
@@ -69,7 +69,7 @@ final class BackgroundCompiler {
         @Override
         public void run(Background.Core core) {
             try {
-                compiled = new Scripts(limits).compile(source, core::isOver);
+                compiled = new Scripts(bounds).compile(source, core::isOver);
             } catch (ScriptException e) {
                 failure = ScriptTable.refused(e);
             } catch (StoppedException e) {

@@ -2,10 +2,10 @@ package io.ringkv.node.core.script;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -41,13 +41,17 @@ public final class ScriptTable implements Peers.Listener {
 
     private long bytes;
 
-    public ScriptTable(Peers peers, Scripts scripts, Background background, Limits limits) {
+    public ScriptTable(Peers peers, Scripts scripts, Background background, NodeBounds bounds) {
         this.peers = peers;
         this.scripts = scripts;
-        this.compiler = new BackgroundCompiler(background, limits);
+        this.compiler = new BackgroundCompiler(background, bounds);
     }
 
-    /** Returns the request with the sources of its scripts instead of their digests, as far as these are known. */
+    /**
+     * Returns the request with the sources of its scripts instead of their digests, as far as these are known.
+     *
+     * @throws IllegalArgumentException if a block is no call of a script
+     */
     public Request withSources(Request request) {
         if (request.verb() == Verb.EVAL) {
             return withSource(request);

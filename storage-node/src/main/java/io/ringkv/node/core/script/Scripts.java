@@ -1,10 +1,10 @@
 package io.ringkv.node.core.script;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.group.GroupRows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -33,7 +33,6 @@ import java.util.Map;
  * compiled, and runs one script at a time. So each thread has its own object of this class.
  */
 public final class Scripts {
-    private static final long BYTES_MAX = 64 << 20;
     /** A compiled script takes about ten times its source. */
     private static final long SOURCES_BYTES_MAX = 1 << 20;
 
@@ -41,14 +40,16 @@ public final class Scripts {
             Reply.error(ErrorCode.NO_SCRIPT, "no script has this digest; send the script itself");
 
     private final ScriptedCommands commands;
+    private final long bytesMax;
     /** The compiled scripts by their sources, the one that was used longest ago first. */
     private final Map<ByteBuffer, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
     private long sourceBytes;
     private @Nullable ScriptEngine engine;
 
-    public Scripts(Limits limits) {
-        commands = new ScriptedCommands(limits);
+    public Scripts(NodeBounds bounds) {
+        commands = new ScriptedCommands(bounds.limits());
+        bytesMax = bounds.scriptBytes();
     }
 
     /** Throws {@link ScriptException} if the source is no script, and {@link StoppedException} if it is too long. */
@@ -82,7 +83,7 @@ public final class Scripts {
     private ScriptEngine engine() {
         ScriptEngine made = engine;
         if (made == null) {
-            made = new ScriptEngine(BYTES_MAX);
+            made = new ScriptEngine(bytesMax);
             engine = made;
         }
         return made;

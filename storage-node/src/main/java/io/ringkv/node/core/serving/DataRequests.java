@@ -113,13 +113,12 @@ public final class DataRequests implements Counted {
         this.clock = clock;
         this.arrivals = new Arrivals(roles, rows);
         this.held = new HeldSlots();
-        Scripts scripts = new Scripts(config.bounds().limits());
-        this.scriptTable =
-                new ScriptTable(peers, scripts, background, config.bounds().limits());
+        Scripts scripts = new Scripts(config.bounds());
+        this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
         this.forwarding = new Forwarding(answers, refused -> held.addFirst(latest, refused));
         this.reads = new ReadConfirmation(peers, answers, config, views::epoch, again::add);
         this.longOnes = new LongOperations(
-                background, config.bounds().limits(), rows, views, answers, new LongOnes());
+                background, config.bounds(), rows, views, answers, new LongOnes());
         this.writes = new Writes(
                 rows, reads, answers, views, clock, room, config.bounds(), scripts, longOnes, uses);
         this.redirects = new Redirects(config, views, answers);
@@ -174,7 +173,14 @@ public final class DataRequests implements Counted {
     }
 
     public void admit(long now, long connection, long sequence, Request given) {
-        Request request = Groups.isGroup(given) ? scriptTable.withSources(given) : given;
+        Request request = given;
+        Reply malformed = null;
+        try {
+            request = Groups.isGroup(given) ? scriptTable.withSources(given) : given;
+        } catch (IllegalArgumentException e) {
+            malformed =
+                    Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied");
+        }
         int slot = request.slot();
         long timeout = Math.min(
                 request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos()),
@@ -201,9 +207,9 @@ public final class DataRequests implements Counted {
             answers.answer(operation, CROSS_SLOT);
             return;
         }
-        Reply tooNew = refusalOfFormat(request);
-        if (tooNew != null) {
-            answers.answer(operation, tooNew);
+        Reply refusal = malformed == null ? refusalOfFormat(request) : malformed;
+        if (refusal != null) {
+            answers.answer(operation, refusal);
             return;
         }
         if (answers.open() > config.bounds().openOperationsMax()) {
@@ -404,6 +410,11 @@ public final class DataRequests implements Counted {
         longOnes.look(now);
         held.addFirst(now, again);
         retryWaiting(now);
+    }
+
+    /** Drops the requests that wait for their slot. Their client may repeat them elsewhere, and they must not count twice. */
+    public void abandon(long connection) {
+        held.remove(connection).forEach(vainWaits::answer);
     }
 
     /** Tries all waiting requests again. */

@@ -25,7 +25,14 @@ import java.util.Set;
 public final class Expiries implements Counted {
     private static final int ROWS_IN_A_TURN = 100;
 
+    /** Finding the expired values of a slot reads all its rows. Quick passes may read this many per tick, on average. */
+    private static final int QUICK_ROWS_IN_A_TICK = 100;
+
+    private static final int QUICK_ROWS_MAX = 20_000;
+
     private final RolePasses passes;
+    private final RolePasses quickPasses;
+    private long quickRowsLeft;
     private final Rows rows;
     private final Writes writes;
     private final AgreedClock clock;
@@ -40,6 +47,7 @@ public final class Expiries implements Counted {
             RoleKeeper roleKeeper, Rows rows, Writes writes, AgreedClock clock, NodeConfig config) {
         this.passes =
                 new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
+        this.quickPasses = RolePasses.quick(roleKeeper);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
         this.rows = rows;
         this.writes = writes;
@@ -53,12 +61,24 @@ public final class Expiries implements Counted {
 
     public void tick(long now) {
         for (PrimaryRole role : passes.due(now)) {
-            boolean mayHaveSome = role.slot().counts().firstExpiryMs() != Long.MAX_VALUE;
-            if (mayHaveSome && role.slot().counts().firstExpiryMs() <= clock.millis(now)) {
+            if (mayHaveExpired(now, role)) {
                 due.add(role);
             }
         }
+        quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_IN_A_TICK);
+        for (PrimaryRole role : quickPasses.due(now)) {
+            SlotCounts counts = role.slot().counts();
+            long read = counts.keys() + counts.tombstones();
+            if (read <= quickRowsLeft && mayHaveExpired(now, role) && due.add(role)) {
+                quickRowsLeft -= read;
+            }
+        }
         waits = false;
+    }
+
+    private boolean mayHaveExpired(long now, PrimaryRole role) {
+        long firstMs = role.slot().counts().firstExpiryMs();
+        return firstMs != Long.MAX_VALUE && firstMs <= clock.millis(now);
     }
 
     /** Whether there is more to delete in the next turn. */

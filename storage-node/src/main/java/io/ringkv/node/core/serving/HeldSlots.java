@@ -10,8 +10,10 @@ import io.ringkv.protocol.view.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -83,6 +85,17 @@ final class HeldSlots implements Counted {
                 times.took(now - queue.since);
             }
         }
+    }
+
+    /** Takes the operations of a connection from the queues. */
+    List<Operation> remove(long connection) {
+        List<Operation> removed = new ArrayList<>();
+        for (int number = held.nextSetBit(0); number >= 0; number = held.nextSetBit(number + 1)) {
+            Objects.requireNonNull(queues[number])
+                    .waiting
+                    .removeIf(one -> one.connection() == connection && removed.add(one));
+        }
+        return removed;
     }
 
     /** Records the wait of requests that were open when their slot's term ended, from the arrival of the first one. */

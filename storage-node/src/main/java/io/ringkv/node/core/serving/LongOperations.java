@@ -1,6 +1,7 @@
 package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.group.GroupRows;
 import io.ringkv.node.core.group.NewestRows;
 import io.ringkv.node.core.group.SlotPlace;
@@ -11,7 +12,6 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.script.StoppedException;
 
@@ -53,7 +53,7 @@ final class LongOperations {
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
     private final Background background;
-    private final Limits limits;
+    private final NodeBounds bounds;
     private final Rows rows;
     private final ViewKeeper views;
     private final Answers answers;
@@ -71,13 +71,13 @@ final class LongOperations {
 
     LongOperations(
             Background background,
-            Limits limits,
+            NodeBounds bounds,
             Rows rows,
             ViewKeeper views,
             Answers answers,
             Listener listener) {
         this.background = background;
-        this.limits = limits;
+        this.bounds = bounds;
         this.rows = rows;
         this.views = views;
         this.answers = answers;
@@ -119,7 +119,7 @@ final class LongOperations {
         Attempt(Taken of) {
             Scripts free = idle.poll();
             this.of = of;
-            this.scripts = free == null ? new Scripts(limits) : free;
+            this.scripts = free == null ? new Scripts(bounds) : free;
         }
 
         void begin() {
@@ -136,7 +136,8 @@ final class LongOperations {
         @Override
         public void run(Background.Core core) {
             NewestRows asked = new AskedRows(rows, of.operation.slot(), core);
-            GroupRows group = new GroupRows(asked, of.place, of.nowMs, limits.valueBytesMax());
+            GroupRows group =
+                    new GroupRows(asked, of.place, of.nowMs, bounds.limits().valueBytesMax());
             try {
                 decision = Groups.decide(of.operation.request(), group, scripts, core::isOver);
             } catch (StoppedException | Background.EndedException e) {

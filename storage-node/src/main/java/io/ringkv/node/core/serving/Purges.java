@@ -19,7 +19,8 @@ import java.util.Set;
 
 /**
  * Decides when the tombstones of this node's own slots are purged. In this term, every voter and learner must first
- * have reported that it has them (rule D1). Each interval covers all slots, a few at a time. A purge is a record in the
+ * have reported that it has them (rule D1). Each interval covers all slots, a few at a time; a full
+ * node takes seconds for that, since deleted keys free its index only with their purge. A purge is a record in the
  * slot's order, so it waits for many tombstones unless the slot is small. It takes the oldest ones, and others follow in
  * the next ticks, so that it delays no request. A slot from which values were evicted does not wait for the
  * interval, nor for replicas that are away: their absence would fill the store with tombstones.
@@ -37,6 +38,7 @@ public final class Purges implements Counted {
     private static final int TOMBSTONES_IN_A_PURGE = 250;
 
     private final RolePasses passes;
+    private final RolePasses quickPasses;
     private final Set<PrimaryRole> soon = new LinkedHashSet<>();
     /** Slots of which only the oldest tombstones are purged so far. */
     private final Set<PrimaryRole> begun = new LinkedHashSet<>();
@@ -49,6 +51,7 @@ public final class Purges implements Counted {
     public Purges(RoleKeeper roleKeeper, Rows rows, Writes writes, NodeConfig config) {
         this.passes =
                 new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
+        this.quickPasses = RolePasses.quick(roleKeeper);
         this.rules = config.rules();
         this.rows = rows;
         this.writes = writes;
@@ -73,7 +76,7 @@ public final class Purges implements Counted {
     }
 
     public void tick(long now) {
-        for (PrimaryRole role : passes.due(now)) {
+        for (PrimaryRole role : (writes.refusals().full() ? quickPasses : passes).due(now)) {
             SlotCounts counts = role.slot().counts();
             if (hasMany(counts) || counts.unpurged() > 0 && counts.keys() < SMALL_KEYS) {
                 begun.add(role);

@@ -39,6 +39,10 @@ public final class Refusals {
         diskFull = full;
     }
 
+    public boolean diskIsFull() {
+        return diskFull;
+    }
+
     /** Whether the disk or the limit for rows leaves no room for puts. */
     public boolean full() {
         return diskFull || room.full();

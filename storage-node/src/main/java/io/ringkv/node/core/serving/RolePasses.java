@@ -20,6 +20,11 @@ final class RolePasses {
         this.stepNanos = passNanos / STEPS;
     }
 
+    /** Takes a step in each tick, and so a few seconds for a pass. */
+    static RolePasses quick(RoleKeeper roleKeeper) {
+        return new RolePasses(roleKeeper, 0);
+    }
+
     /** Returns the roles whose turn has come; usually none. */
     List<PrimaryRole> due(long now) {
         if (now < nextAt) {

@@ -1,8 +1,9 @@
 package io.ringkv.node.store.log;
 
+import io.ringkv.node.store.log.index.HashPage;
+import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.segment.BatchReader;
-import io.ringkv.node.store.log.segment.Condition;
 import io.ringkv.node.store.log.segment.FileAppender;
 import io.ringkv.node.store.log.segment.NewSegments;
 import io.ringkv.node.store.log.segment.Place;
@@ -12,17 +13,25 @@ import io.ringkv.node.store.log.segment.SegmentHead;
 import io.ringkv.node.store.log.segment.Segments;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
  * Empties segments: it copies the rows that are their keys' newest ones to another segment. Deletes go nowhere, since a saved
- * index takes the place of the log before a segment is removed.
+ * index takes the place of the log before a segment is removed. The rows of a damaged segment are found through the index, so
+ * that damage to dead rows does no harm.
  */
 final class Cleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
+
+    private record Live(int space, int slot, byte[] key, long place) {}
     /** So much is written and moved at once. More would hold up requests, and less would take more writes. */
     private static final int MOVED_AT_ONCE_BYTES = 8 << 10;
 
@@ -31,9 +40,9 @@ final class Cleaner {
     private final NewSegments newSegments;
     private final Segments segments;
     private final Content content;
-    private final Condition condition;
     private final LogConfig config;
     private final FileAppender appender;
+    private final RowReader rows;
     private final KeyRef key;
     private final long storeId;
     private final CRC32C crc = new CRC32C();
@@ -42,6 +51,7 @@ final class Cleaner {
 
     private @Nullable Segment source;
     private @Nullable BatchReader reader;
+    private @Nullable IndexWalk walk;
     private @Nullable Segment target;
     private byte[] text = new byte[2 * MOVED_AT_ONCE_BYTES];
     private int end = Records.BATCH_HEAD;
@@ -52,16 +62,16 @@ final class Cleaner {
             NewSegments newSegments,
             Segments segments,
             Content content,
-            Condition condition,
             LogConfig config,
             FileAppender appender,
+            RowReader rows,
             long storeId) {
         this.newSegments = newSegments;
         this.segments = segments;
         this.content = content;
-        this.condition = condition;
         this.config = config;
         this.appender = appender;
+        this.rows = rows;
         this.key = new KeyRef(storeId);
         this.storeId = storeId;
     }
@@ -79,6 +89,7 @@ final class Cleaner {
     void stop() {
         source = null;
         reader = null;
+        walk = null;
         clear();
     }
 
@@ -96,33 +107,70 @@ final class Cleaner {
             return null;
         }
         for (long left = bytes; left > 0; ) {
-            if (!hasNext(from, batches)) {
+            int read = walk == null ? copyBatch(from, batches) : copyByIndex(from, walk);
+            if (read < 0) {
                 moveRows();
                 stop();
                 return from;
             }
-            int length = Records.batchLength(batches.text(), batches.batch());
-            copyRows(from, batches, length);
-            left -= length;
-            if (end >= MOVED_AT_ONCE_BYTES) {
-                moveRows();
-            }
+            left -= read;
         }
         return null;
     }
 
-    private boolean hasNext(Segment from, BatchReader batches) {
-        boolean found;
+    /** Returns the bytes read, or -1 at the end of the segment. */
+    private int copyBatch(Segment from, BatchReader batches) throws IOException {
         try {
-            found = batches.next();
+            if (!batches.next()) {
+                return batches.offset() < from.length
+                        ? useIndex(from, "is damaged at " + batches.offset())
+                        : -1;
+            }
         } catch (IOException e) {
-            throw condition.failed("read from the store", e);
+            return useIndex(from, "cannot be read (" + e.getMessage() + ")");
         }
-        if (!found && batches.offset() < from.length) {
-            throw condition.failed(condition.corrupt(
-                    Segment.name(from.number) + " is damaged at " + batches.offset()));
+        int length = Records.batchLength(batches.text(), batches.batch());
+        copyRows(from, batches, length);
+        moveIfMany();
+        return length;
+    }
+
+    private int useIndex(Segment from, String problem) {
+        LOG.warn(
+                "{} {}; its live rows are checked and moved one by one. Check the disk",
+                Segment.name(from.number),
+                problem);
+        walk = new IndexWalk(content.index);
+        return 0;
+    }
+
+    /** Copies the segment's rows that the next page of the index has. Returns the bytes read, or -1 after the last page. */
+    private int copyByIndex(Segment from, IndexWalk pages) throws IOException {
+        HashPage page = pages.next();
+        if (page == null) {
+            return -1;
         }
-        return found;
+        int read = page.size();
+        List<Live> found = new ArrayList<>();
+        for (int i = 0; i < page.count(); i++) {
+            if (page.place(i) != Place.NONE && segments.of(page.place(i)) == from) {
+                found.add(new Live(page.space(i), pages.slot(), page.key(i), page.place(i)));
+            }
+        }
+        for (Live row : found) {
+            byte[] record = rows.record(key.set(row.space, row.slot, row.key), row.place);
+            int size = Records.size(record, 0);
+            add(record, 0, size, row.place);
+            read += size;
+            moveIfMany();
+        }
+        return read;
+    }
+
+    private void moveIfMany() throws IOException {
+        if (end >= MOVED_AT_ONCE_BYTES) {
+            moveRows();
+        }
     }
 
     private void copyRows(Segment from, BatchReader batches, int length) {

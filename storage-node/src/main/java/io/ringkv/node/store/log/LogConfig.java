@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
  * @param segmentBytesMin size of a segment of a small store
  * @param segmentBytesMax size of a segment of a large store
  * @param segmentsMin with fewer segments than these, none is cleaned
- * @param indexBytesMax memory outside of the heap for the places of all keys
+ * @param indexBytesMax direct memory up to which puts may grow the index; deletes may take as much again
  */
 public record LogConfig(
         long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
@@ -24,14 +24,17 @@ public record LogConfig(
     private static final int MACHINE_PART = 4;
 
     /** The heap has an entry for each page of the index. With a larger index, collecting garbage takes most of the time. */
-    static final int INDEX_BYTES_PER_HEAP_BYTE = 24;
+    private static final int INDEX_BYTES_PER_HEAP_BYTE = 24;
+
+    /** A deleted key has a second entry in the index until its tombstone is purged, and deletes are never refused. */
+    private static final int GROWTH_BY_DELETES = 2;
 
     /** What connections and other users of memory outside of the heap may need. */
     private static final long OTHER_MEMORY_BYTES = 128L << 20;
 
     /**
-     * Returns sizes for this process and its machine. If the JVM has a limit for memory outside of the heap, the index may
-     * take all but 128 MB of it, or half. A limit above the machine's memory is none. The size of the heap limits the index too.
+     * Returns sizes for this process and its machine. A limit for direct memory above the machine's memory is none. The size of
+     * the heap limits the index too.
      */
     public static LogConfig ofThisProcess() {
         long limit = directMemoryBytes();
@@ -39,7 +42,7 @@ public record LogConfig(
                 .getTotalMemorySize();
         long index = limit > machine
                 ? machine / MACHINE_PART
-                : Math.max(limit / 2, limit - OTHER_MEMORY_BYTES);
+                : Math.max(limit / 2, limit - OTHER_MEMORY_BYTES) / GROWTH_BY_DELETES;
         return new LogConfig(
                 16L << 20,
                 256L << 20,

@@ -1,6 +1,5 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.log.index.PageMemory;
@@ -84,15 +83,6 @@ final class LogOpening {
         }
     }
 
-    static StoreException withoutMemory(LogConfig config) {
-        return new StoreException(
-                StoreException.Kind.FULL,
-                "the keys of this store need more than the " + (config.indexBytesMax() >> 20)
-                        + " MB of memory for their places; give more with KV_JAVA_OPTS=-XX:MaxDirectMemorySize=,"
-                        + " and a " + LogConfig.INDEX_BYTES_PER_HEAP_BYTE
-                        + "th of that with -Xmx; or delete keys");
-    }
-
     long firstBatch() {
         return replay.lastBatch() == 0 ? 1 : replay.lastBatch() + NUMBERS_LEFT_OUT;
     }
@@ -105,9 +95,9 @@ final class LogOpening {
         return new IndexSaver(files, segments, content, syncs, condition, helper, storeId);
     }
 
-    Upkeep upkeep(Scans scans, IndexSaver saver) {
+    Upkeep upkeep(Scans scans, RowReader rows, IndexSaver saver) {
         Cleaner cleaner =
-                new Cleaner(newSegments, segments, content, condition, config, appender, storeId);
+                new Cleaner(newSegments, segments, content, config, appender, rows, storeId);
         return new Upkeep(
                 segments, files, config, scans, helper, cleaner, saver, savedIndex, replay.bytes());
     }

@@ -34,7 +34,7 @@ import java.nio.file.Path;
  * index. One thread writes and reads; another one may sync. {@link LogOpening} reads the log at a start.
  */
 public final class LogStore implements KeyValueStore {
-    /** The part of the index's memory that puts leave free, for deletes and for what replicas have to keep. */
+    /** The part of the index's memory that puts leave free, for the writes in flight and for request ids. */
     private static final int RESERVED_PART = 10;
 
     private final Condition condition;
@@ -70,7 +70,7 @@ public final class LogStore implements KeyValueStore {
         this.newSegments = opened.newSegments;
         this.saver = opened.saver();
         this.savedIndex = opened.savedIndex;
-        this.upkeep = opened.upkeep(scans, saver);
+        this.upkeep = opened.upkeep(scans, rows, saver);
         this.key = new KeyRef(opened.storeId);
         this.hasHole = opened.replay.hasHole();
         this.lastBatch = opened.firstBatch() - 1;
@@ -109,7 +109,6 @@ public final class LogStore implements KeyValueStore {
         if (changes.isEmpty()) {
             return;
         }
-        refuseWithoutMemory();
         long began = System.nanoTime();
         long number = lastBatch + 1;
         changes.finish(number);
@@ -131,17 +130,10 @@ public final class LogStore implements KeyValueStore {
         return stalls.nanos();
     }
 
-    /** Throws before anything is written, because an index without its last change would be wrong. */
-    private void refuseWithoutMemory() {
-        if (memory.usedBytes() > config.indexBytesMax()) {
-            throw LogOpening.withoutMemory(config);
-        }
-    }
-
     @Override
-    public void tidy() {
+    public void tidy(boolean diskIsFull) {
         condition.check();
-        upkeep.rests();
+        upkeep.rests(diskIsFull);
     }
 
     @Override

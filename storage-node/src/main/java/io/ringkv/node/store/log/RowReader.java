@@ -29,6 +29,13 @@ final class RowReader {
     }
 
     byte[] row(KeyRef key, long place) {
+        byte[] text = record(key, place);
+        int from = Records.HEAD + key.length;
+        return Arrays.copyOfRange(text, from, from + Records.rowLength(text, 0));
+    }
+
+    /** Returns an array that starts with the row's record. It is valid until the next call. */
+    byte[] record(KeyRef key, long place) {
         condition.check();
         Segment segment = segments.of(place);
         int size = Place.size(place);
@@ -43,8 +50,7 @@ final class RowReader {
             throw condition.corrupt("the row of a key of slot " + key.slot + " is damaged in "
                     + Segment.name(segment.number) + " at " + Place.offset(place));
         }
-        int from = Records.HEAD + key.length;
-        return Arrays.copyOfRange(text, from, from + Records.rowLength(text, 0));
+        return text;
     }
 
     /** Returns how many bytes there are, since the rounded size may reach beyond the end of the file. */

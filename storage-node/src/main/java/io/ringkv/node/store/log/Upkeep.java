@@ -14,7 +14,8 @@ import java.io.IOException;
 
 /**
  * Keeps the files of the log in bounds. After each write it cleans a little, copies a little of the index for the next
- * start, and removes emptied segments once no start needs them.
+ * start, and removes emptied segments once no start needs them. Without writes it does the same at a fixed rate, because a
+ * full disk refuses most of them.
  */
 final class Upkeep {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
@@ -50,7 +51,16 @@ final class Upkeep {
     private long written;
 
     private long writtenAtSaving;
+
+    /** The bytes written plus what the rests count for. Work that has failed is tried again at {@link #retryAt}. */
+    private long progress;
+
     private long retryAt;
+    private boolean diskIsFull;
+
+    /** How many savings of the index had begun when the last segment was emptied. */
+    private int emptiedDuring = -1;
+
     private int restsSinceWrite;
     private @Nullable LogPosition last;
 
@@ -78,23 +88,33 @@ final class Upkeep {
     /** Call this method after each write. */
     void wrote(int bytes, LogPosition end) {
         written += bytes;
+        progress += bytes;
         last = end;
         restsSinceWrite = 0;
         if (isIndexRead(bytes)) {
             saveIndex(bytes, end);
-            if (written >= retryAt) {
-                clean(bytes);
-            }
+            clean(bytes);
         }
     }
 
     /** Call this method regularly, whether there are writes or not. Its work is small, so that it holds up no request. */
-    void rests() {
+    void rests(boolean diskIsFull) {
+        this.diskIsFull = diskIsFull;
         restsSinceWrite++;
+        progress += RESTED;
         LogPosition end = last;
         if (isIndexRead(RESTED) && end != null) {
             saveIndex(RESTED, end);
+            if (isEager()) {
+                clean(RESTED);
+                removeEmptied();
+            }
         }
+    }
+
+    /** Whether to free space without waiting for writes. */
+    private boolean isEager() {
+        return diskIsFull || restsSinceWrite > RESTS_OF_IDLE;
     }
 
     /** Reads a little of the saved index. All other work needs the whole index. */
@@ -111,7 +131,7 @@ final class Upkeep {
                 retryLater();
             }
         }
-        if (written >= retryAt && !saver.isSaving() && needsIndex()) {
+        if (progress >= retryAt && !saver.isSaving() && needsIndex()) {
             writtenAtSaving = written;
             saver.begin(end);
         }
@@ -122,13 +142,16 @@ final class Upkeep {
     }
 
     private void retryLater() {
-        retryAt = written + segmentBytes();
+        retryAt = progress + segmentBytes();
     }
 
     /** Emptied segments wait for a new index, and a long log would make the next start slow. */
     private boolean needsIndex() {
         long live = segments.liveBytes();
         long much = live / 4;
+        if (isEager() && waitsForIndex() && !cleaner.isCleaning() && next() == null) {
+            return true;
+        }
         if (restsSinceWrite > RESTS_OF_IDLE) {
             return written - writtenAtSaving > Math.max(segmentBytes(), live / 32);
         }
@@ -136,7 +159,14 @@ final class Upkeep {
                 || written - writtenAtSaving > Math.max(4 * segmentBytes(), much);
     }
 
+    private boolean waitsForIndex() {
+        return emptiedDuring >= saver.valid();
+    }
+
     private void clean(int bytes) {
+        if (progress < retryAt) {
+            return;
+        }
         if (!cleaner.isCleaning()) {
             Segment next = next();
             if (next == null) {
@@ -161,14 +191,16 @@ final class Upkeep {
     }
 
     private void emptied(Segment segment) {
+        emptiedDuring = saver.begun();
         segments.emptied(segment, saver.begun(), scans.opened());
     }
 
     /** Returns the segment that gives the most room for the least work, if any is to be cleaned. */
     private @Nullable Segment next() {
         long used = segments.bytes() - segments.emptiedBytes();
-        if (used < SPACE_MAX * segments.liveBytes()
-                || used < config.segmentsMin() * segmentBytes()) {
+        boolean isCompact = used < SPACE_MAX * segments.liveBytes()
+                || used < config.segmentsMin() * segmentBytes();
+        if (isCompact && !diskIsFull) {
             return null;
         }
         Segment best = null;
@@ -180,7 +212,13 @@ final class Upkeep {
                 least = live;
             }
         }
-        return best;
+        return best == null || hasRoomFor(best) ? best : null;
+    }
+
+    /** Moved rows take space before their segment is removed. Most free space is left to deletes and the saved index. */
+    private boolean hasRoomFor(Segment next) {
+        long moved = next.liveBytes + (waitsForIndex() ? segments.emptiedBytes() : 0);
+        return !diskIsFull || next.liveBytes == 0 || moved <= files.usableBytes() / 2;
     }
 
     /** Cursors may read from an emptied segment that were opened before. */

@@ -13,6 +13,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,40 @@ class OwnPartsTest {
         assertThat(primary.answerTo("COUNT --forwarded --epoch=5").longField("keys", 0))
                 .as("nobody has deleted the expired one yet")
                 .isEqualTo(3);
+    }
+
+    @Test
+    void a_sample_has_no_expired_key_and_counts_the_keys_with_a_time_to_live() {
+        String sample = "COUNT --sample --forwarded --epoch=5";
+        primary.answerTo("PUT --ttl=100ms" + KEY + "a v");
+        primary.node.seconds(0.2);
+        assertThat(primary.answerTo(sample).block()).isNull();
+        primary.answerTo("DELETE" + KEY + "a");
+        primary.answerTo("PUT" + KEY + "b v");
+        primary.answerTo("PUT --ttl=60s" + KEY + "c v");
+        primary.answerTo("PUT --ttl=20s" + KEY + "d v");
+        Reply count = primary.answerTo(sample);
+        assertThat(count.block()).isNotNull();
+        assertThat(count.longField("expires", 0)).isEqualTo(2);
+        assertThat(count.longField("avg-ttl-ms", 0)).isBetween(39_900L, 40_000L);
+    }
+
+    @Test
+    void a_small_store_deletes_expired_keys_within_seconds() {
+        primary.answerTo("PUT --ttl=100ms" + KEY + "a v");
+        primary.livesFor(4);
+        assertThat(primary.rows()).last().matches(Row::isTombstone);
+    }
+
+    @Test
+    void a_part_ends_early_if_its_pattern_takes_long() {
+        for (int i = 0; i < 10; i++) {
+            primary.answerTo("PUT" + KEY + i + "a".repeat(1_000) + " v");
+        }
+        assertThat(KeyPart.of(primary.answerTo(SCAN + " --match=*ab")).through())
+                .isNull();
+        Reply part = primary.answerTo(SCAN + " --match=*" + "a".repeat(500) + "b");
+        assertThat(KeyPart.of(part).through()).isNotNull();
     }
 
     @Test

@@ -214,7 +214,7 @@ class DamageTest {
                 assertThat(scan(store, 1)).isEqualTo(all);
                 // At rest, a store reads what no request has asked for.
                 for (int rest = 0; rest < 5; rest++) {
-                    store.tidy();
+                    store.tidy(false);
                 }
             } catch (StoreException e) {
                 assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);

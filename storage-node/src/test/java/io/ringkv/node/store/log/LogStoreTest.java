@@ -8,16 +8,23 @@ import static io.ringkv.node.store.Rows.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.FrozenRows;
 import io.ringkv.node.port.KeyValueStore;
+import io.ringkv.node.port.RowSpace;
+import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.KeyValueStoreContract;
+import io.ringkv.node.store.Rows;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 class LogStoreTest extends KeyValueStoreContract {
@@ -59,6 +66,48 @@ class LogStoreTest extends KeyValueStoreContract {
             assertThat(frozen.areGivenUp()).isTrue();
             assertThatThrownBy(frozen::next).isInstanceOf(IllegalStateException.class);
             assertThat(scan(small, 1)).hasSize(20_000);
+        }
+    }
+
+    private static void change(KeyValueStore store, int from, int step, int to, Change change) {
+        for (int i = from; i < to; i += step) {
+            try (StoreBatch batch = store.newBatch()) {
+                change.add(batch, Rows.bytes(String.format("%08d", i)));
+                store.write(batch);
+            }
+        }
+    }
+
+    private interface Change {
+        void add(StoreBatch batch, byte[] key);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_full_index_takes_deletes_and_has_room_after_their_purge(int step) {
+        LogConfig little = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        int slot = Slots.ofDatabase(1);
+        int keys = 0;
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), little)) {
+            for (; small.bytesLeft() > 0; keys++) {
+                change(small, keys, 1, keys + 1, (batch, key) -> {
+                    batch.put(RowSpace.DATA, slot, key, key);
+                    batch.list(slot, key);
+                });
+            }
+            change(small, 0, step, keys, (batch, key) -> {
+                batch.unlist(slot, key);
+                batch.put(RowSpace.TOMBSTONE, slot, Arrays.copyOf(key, 16), key);
+            });
+            assertThat(small.bytesLeft()).isBetween(-little.indexBytesMax(), -1L);
+        }
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), little)) {
+            change(small, 0, step, keys, (batch, key) -> {
+                batch.delete(RowSpace.DATA, slot, key);
+                batch.delete(RowSpace.TOMBSTONE, slot, Arrays.copyOf(key, 16));
+            });
+            assertThat(scan(small, slot)).hasSize(step == 1 ? 0 : keys / 2);
+            assertThat(small.bytesLeft()).isPositive();
         }
     }
 

@@ -129,6 +129,11 @@ final class MemoryFiles implements LogFiles {
     }
 
     @Override
+    public long usableBytes() {
+        return bytesLeft;
+    }
+
+    @Override
     public void sync() throws IOException {
         take(0);
         syncedNames.clear();

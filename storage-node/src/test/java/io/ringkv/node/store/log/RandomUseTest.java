@@ -165,7 +165,7 @@ class RandomUseTest {
                 emptyBoth(store, SLOTS[random.nextInt(SLOTS.length)]);
             }
             if (random.nextInt(4) == 0) {
-                store.tidy();
+                store.tidy(random.nextBoolean());
             }
             if (random.nextInt(8) == 0) {
                 openCursors(store);

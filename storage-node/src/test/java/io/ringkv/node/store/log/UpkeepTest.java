@@ -6,13 +6,16 @@ import static io.ringkv.node.store.Rows.put;
 import static io.ringkv.node.store.Rows.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.store.DamagedFiles;
 import io.ringkv.node.store.log.segment.DiskFiles;
+import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
+import io.ringkv.node.store.log.segment.SegmentHead;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,12 +154,12 @@ class UpkeepTest {
                 put(store, i % 3, "k" + i, ROW);
             }
             for (int rest = 0; rest < 1_000; rest++) {
-                store.tidy();
+                store.tidy(false);
             }
             assertThat(Files.getLastModifiedTime(index)).isGreaterThan(saved);
             byte[] idle = Files.readAllBytes(index);
             for (int rest = 0; rest < 1_000; rest++) {
-                store.tidy();
+                store.tidy(false);
             }
             assertThat(Files.readAllBytes(index))
                     .as("nothing was written since")
@@ -174,10 +177,95 @@ class UpkeepTest {
                 put(store, 0, "k" + i % KEYS, ROW + 1);
             }
             for (int rest = 0; rest < 10; rest++) {
-                store.tidy();
+                store.tidy(false);
             }
             assertThat(unfinished).doesNotExist();
             assertThat(temp.resolve(IndexForm.FILE)).exists();
+        }
+    }
+
+    private static void rest(LogStore store, int times, boolean diskIsFull) {
+        for (int rest = 0; rest < times; rest++) {
+            store.tidy(diskIsFull);
+        }
+    }
+
+    @Test
+    void a_full_disk_gets_the_space_of_deleted_rows_back_without_further_writes()
+            throws IOException {
+        try (LogStore store = open()) {
+            for (int i = 0; i < KEYS; i++) {
+                put(store, 0, "k" + i, ROW.repeat(10));
+            }
+            long before = bytesOfFiles();
+            for (int i = 0; i < KEYS; i += 3) {
+                delete(store, 0, "k" + i);
+            }
+            rest(store, 1_000, false);
+            assertThat(bytesOfFiles()).as("not worth the work").isGreaterThan(before);
+            rest(store, 100, true);
+            assertThat(bytesOfFiles()).isLessThan(before * 3 / 4);
+        }
+        try (LogStore store = open()) {
+            assertThat(scan(store, 0)).hasSize(KEYS * 2 / 3);
+        }
+    }
+
+    @Test
+    void a_full_disk_keeps_its_last_space_for_deletes() {
+        MemoryFiles files = new MemoryFiles();
+        try (LogStore store = LogOpening.open(temp, files, SIZES, Runnable::run)) {
+            rewrite(store, 0);
+            for (int i = 0; i < KEYS; i += 3) {
+                delete(store, 0, "k" + i);
+            }
+            rest(store, 100, false);
+            files.fillUpAfter(20_000);
+            rest(store, 100, true);
+            for (int i = 1; i < 300; i += 3) {
+                delete(store, 1, "k" + i);
+            }
+            assertThat(get(store, 1, "k1")).isNull();
+        }
+    }
+
+    /** Leaves a first segment with a dead row, a live one in the same batch, and many more live ones. */
+    private Path firstSegmentWithOneDeadRow(LogStore store) {
+        try (StoreBatch batch = store.newBatch()) {
+            batch.put(RowSpace.DATA, 5, bytes("dead"), bytes(ROW));
+            batch.put(RowSpace.DATA, 5, bytes("live"), bytes(ROW));
+            store.write(batch);
+        }
+        rewrite(store, 0);
+        delete(store, 5, "dead");
+        for (int i = 0; i < KEYS; i += 3) {
+            delete(store, 0, "k" + i);
+        }
+        return temp.resolve(Segment.name(1));
+    }
+
+    @Test
+    void damage_to_a_dead_row_does_not_stop_the_cleaning() {
+        try (LogStore store = open()) {
+            Path first = firstSegmentWithOneDeadRow(store);
+            DamagedFiles.flipBit(first, SegmentHead.BYTES + Records.BATCH_HEAD + 50, 3);
+            rest(store, 100, true);
+            assertThat(first).doesNotExist();
+        }
+        try (LogStore store = open()) {
+            assertThat(scan(store, 5)).containsExactly("live=" + ROW);
+            assertThat(scan(store, 2)).hasSize(KEYS / 3).allMatch(endsWith(0));
+        }
+    }
+
+    @Test
+    void a_damaged_live_row_is_reported_and_not_moved() {
+        try (LogStore store = open()) {
+            Path first = firstSegmentWithOneDeadRow(store);
+            DamagedFiles.flipBit(first, SegmentHead.BYTES + Records.BATCH_HEAD + 200, 3);
+            assertThatThrownBy(() -> rest(store, 100, true))
+                    .hasMessageContaining("slot 5 is damaged in " + first.getFileName());
+            assertThat(first).exists();
         }
     }
 }

@@ -161,6 +161,16 @@ public final class HashPage {
         into.set(space(i), slot, into.bytes, 0, length);
     }
 
+    /** Whether a page of half the size would hold the entries, with room for a few more. */
+    boolean fitsIntoHalf() {
+        int half = size() / 2;
+        int entryBytes = size() - entriesBegin() - removedBytes();
+        int room = half - TAGS_AT - half / 32 - half / 16;
+        return half >= PageMemory.PAGE_BYTES_MIN
+                && count() <= half / 32 * 7 / 8
+                && entryBytes <= room * 7 / 8;
+    }
+
     boolean fits(int keyLength) {
         int behindOffsets = TAGS_AT + size() / 32 + size() / 16;
         return count() < size() / 32 && entriesBegin() - KEY_AT - keyLength >= behindOffsets;

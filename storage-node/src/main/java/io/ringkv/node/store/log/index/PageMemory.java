@@ -1,5 +1,7 @@
 package io.ringkv.node.store.log.index;
 
+import io.ringkv.node.port.StoreException;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -88,12 +90,25 @@ public final class PageMemory {
         if (slabCount == slabs.length) {
             slabs = Arrays.copyOf(slabs, 2 * slabCount);
         }
-        slabs[slabCount] = ByteBuffer.allocateDirect(SLAB_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        slabs[slabCount] = allocate();
         int first = slabCount++ << SLAB_SHIFT;
         int step = PAGE_BYTES_MAX / PAGE_BYTES_MIN;
         for (int page = first + SLAB_MASK + 1 - step; page > first; page -= step) {
             keep(page, CLASSES - 1);
         }
         return first;
+    }
+
+    private ByteBuffer allocate() {
+        try {
+            return ByteBuffer.allocateDirect(SLAB_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        } catch (OutOfMemoryError e) {
+            throw new StoreException(
+                    StoreException.Kind.FULL,
+                    "the index of the store needs more than " + (usedBytes >> 20)
+                            + " MB of direct memory, which the JVM refuses; no write is lost. Raise"
+                            + " -XX:MaxDirectMemorySize in KV_JAVA_OPTS, and start the node again",
+                    e);
+        }
     }
 }

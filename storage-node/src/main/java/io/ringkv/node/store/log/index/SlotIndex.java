@@ -10,7 +10,8 @@ import java.util.Arrays;
 
 /**
  * Tells where each key's newest row lies. A slot has a directory of pages, found by the first bits of a key's hash. A full
- * page grows, and from 2 KiB on it is split by the next bit. So no step changes more than one page and one array.
+ * page grows, and from 2 KiB on it is split by the next bit; a page with few entries shrinks. So no step changes more than
+ * one page and one array.
  */
 public final class SlotIndex {
     /** The kinds of rows that a slot has. */
@@ -117,7 +118,7 @@ public final class SlotIndex {
         if (page.listed(entry)) {
             page.place(entry, Place.NONE);
         } else {
-            drop(key.slot, entry);
+            drop(key, entry);
         }
         return old;
     }
@@ -133,7 +134,7 @@ public final class SlotIndex {
         }
         page.listed(entry, listed);
         if (page.place(entry) == Place.NONE && !listed) {
-            drop(key.slot, entry);
+            drop(key, entry);
         }
         return true;
     }
@@ -243,11 +244,13 @@ public final class SlotIndex {
     }
 
     /** Removes an entry of the present page. The last one takes the slot's pages with it. */
-    private void drop(int slot, int entry) {
+    private void drop(KeyRef key, int entry) {
         ofSpaces[page.space(entry)]--;
         page.remove(entry);
-        if (--entries[slot] == 0) {
-            clear(slot);
+        if (--entries[key.slot] == 0) {
+            clear(key.slot);
+        } else if (page.fitsIntoHalf()) {
+            replace(key, page.size() / 2);
         }
     }
 

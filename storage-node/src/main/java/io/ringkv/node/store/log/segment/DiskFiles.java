@@ -51,6 +51,11 @@ public record DiskFiles(Path directory) implements LogFiles {
         Files.deleteIfExists(directory.resolve(name));
     }
 
+    @Override
+    public long usableBytes() {
+        return directory.toFile().getUsableSpace();
+    }
+
     /** Windows has no such call and does not need one. */
     @Override
     public void sync() throws IOException {

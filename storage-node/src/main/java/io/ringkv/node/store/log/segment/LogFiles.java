@@ -20,6 +20,9 @@ public interface LogFiles {
 
     void delete(String name) throws IOException;
 
+    /** Returns the free space of the disk. */
+    long usableBytes();
+
     /** Makes the names of all files durable. */
     void sync() throws IOException;
 }

@@ -1,0 +1,152 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/**
+ * Many connections send every Redis command and every verb at its limits to a node with the smallest heap. The lists come from
+ * {@code COMMAND} and {@link Verb}, so additions are covered. The node may refuse or close, but must go on.
+ */
+@Tag("process")
+class MemoryBudgetTest {
+    private static final int CONNECTIONS = 40;
+    private static final String LARGE = "x".repeat(1_000_000);
+
+    /** The first keys have large values, so that a short command has a long reply. */
+    private static final List<String> KEYS =
+            IntStream.range(0, 5_000).mapToObj(i -> "k" + i).toList();
+
+    private static final int LARGE_KEYS = 14;
+    private static final ExecutorService CLIENTS = Executors.newFixedThreadPool(CONNECTIONS);
+
+    private static RealCluster cluster;
+    private static RealServer node;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Map<String, String> java = Map.of("KV_JAVA_OPTS", "-Xmx70m -XX:TieredStopAtLevel=1");
+        cluster =
+                RealCluster.embedded(1, new RealCluster.Options(java, List.of(), List.of()), "n1");
+        node = cluster.nodes().get(0);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        CLIENTS.shutdownNow();
+        cluster.close();
+    }
+
+    private static void fill(List<String> keys, String value) throws IOException {
+        try (RespWire wire = new RespWire(node.port())) {
+            for (String key : keys) {
+                wire.send(RespWire.command(List.of("SET", key, value)));
+            }
+            for (String key : keys) {
+                assertThat(wire.answer()).as(key).isEqualTo("+OK\r\n");
+            }
+        }
+    }
+
+    /** Each connection sends the text and reads the replies. All stay open until the last one has done so. */
+    private static void fromAll(String what, String text) throws Exception {
+        byte[] bytes = (text + (text.startsWith("*") ? "" : "@") + "Zend PING\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
+        Callable<RespWire> client = () -> {
+            RespWire wire = new RespWire(node.port(), Tool.PATIENCE);
+            try {
+                wire.send(bytes).skipThrough("Zend");
+            } catch (SocketTimeoutException hangs) {
+                throw hangs;
+            } catch (IOException closedForWantOfMemory) {
+                assertThat(node.runs()).as("%s: %s", what, node.logged()).isTrue();
+            }
+            return wire;
+        };
+        List<Future<RespWire>> all = CLIENTS.invokeAll(Collections.nCopies(CONNECTIONS, client));
+        assertThat(node.logged()).as(what).doesNotContain("OutOfMemoryError");
+        for (Future<RespWire> one : all) {
+            one.get().close();
+        }
+        try (RespWire wire = new RespWire(node.port(), Tool.PATIENCE)) {
+            assertThat(wire.ask("PING")).as(what).isEqualTo("+PONG\r\n");
+        }
+    }
+
+    private static String command(List<String> name, List<String> arguments) {
+        List<String> words = new ArrayList<>(name);
+        words.addAll(arguments);
+        return RespWire.command(words);
+    }
+
+    @Test
+    void every_redis_command_with_a_large_argument_and_with_many() throws Exception {
+        List<RedisCommands.Command> commands = new ArrayList<>(RedisCommands.of(node.port()));
+        // Reads come first, while the large values are there.
+        commands.sort(Comparator.comparing(RedisCommands.Command::writes));
+        fill(KEYS.subList(0, LARGE_KEYS), LARGE);
+        for (RedisCommands.Command command : commands) {
+            int least = Math.abs(command.arity()) - 1;
+            for (List<String> name :
+                    command.arity() == 1 ? List.<List<String>>of() : command.forms()) {
+                List<String> arguments =
+                        new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
+                arguments.add(LARGE);
+                fromAll(name + " with a large argument", command(name, arguments));
+            }
+            if (command.arity() < 0) {
+                List<String> name = List.of(command.name());
+                fromAll(name + " of large values", command(name, KEYS.subList(0, LARGE_KEYS)));
+                fromAll(name + " with many arguments", command(name, KEYS));
+            }
+        }
+    }
+
+    @Test
+    void every_verb_with_large_values() throws Exception {
+        for (Verb verb : Verb.values()) {
+            if (verb.supported() && verb.role() != Verb.Role.NODE && verb.isData()) {
+                fill(KEYS.subList(0, 1), LARGE);
+                String block = verb + " --length=" + LARGE.length() + " k0\n" + LARGE + "\n";
+                fromAll(verb + " with a block", block);
+                fromAll(verb + " in a pipeline", (verb + " k0\n").repeat(4));
+                fromAll(verb + " in a batch", "BATCH --count=4\n" + (verb + " k0\n").repeat(4));
+            }
+        }
+    }
+
+    @Test
+    void lists_transactions_and_scripts_with_long_replies() throws Exception {
+        fill(KEYS.subList(0, LARGE_KEYS), LARGE);
+        fill(KEYS.subList(0, 2_000).stream().map(key -> key + "y".repeat(1_000)).toList(), "v");
+        fromAll("KEYS", RespWire.command(List.of("KEYS", "*")));
+        fromAll("SCAN", "SCAN --values --limit=1000\n");
+        fromAll("DELETE_ALL", "DELETE_ALL k1y\n");
+        String get = RespWire.command(List.of("GET", "k0"));
+        String multi = RespWire.command(List.of("MULTI"));
+        fromAll("EXEC", multi + get.repeat(4) + RespWire.command(List.of("EXEC")));
+        fromAll("MULTI", multi + RespWire.command(List.of("SET", "k0", LARGE)).repeat(3));
+        String script =
+                "local t = {} for i = 1, 12 do t[i] = redis.call('get', KEYS[1]) end return t";
+        fromAll("EVAL", RespWire.command(List.of("EVAL", script, "1", "k0")));
+    }
+}

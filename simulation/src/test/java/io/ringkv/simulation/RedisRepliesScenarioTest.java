@@ -1,0 +1,105 @@
+package io.ringkv.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.resp.RespClient;
+import io.ringkv.protocol.resp.RespCodec;
+import io.ringkv.simulation.settings.SimSettings;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What a Redis client is told about its writes is true, and what it has given up is not applied later. */
+class RedisRepliesScenarioTest {
+    private static final List<String> KEYS =
+            IntStream.range(0, 20).mapToObj(i -> "key" + i).toList();
+
+    private final Script script = new Script(SimSettings.quiet(7, Rules.ALL).sized(5, 3));
+    private final List<SimHost> nodes = script.cluster().nodes();
+
+    /** Sends one command through the codec of a node's Redis port. */
+    private String redis(SimHost node, String command) {
+        RespCodec codec = new RespCodec(
+                new RespClient(1, "test"), Login.ofServer(), Limits.DEFAULT, any -> true, false);
+        ByteBuf in = Unpooled.copiedBuffer(command + "\r\n", StandardCharsets.US_ASCII);
+        Script.Connection connection = script.connect(node);
+        int[] sent = {0};
+        for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
+            connection.send((Request) next);
+            sent[0]++;
+        }
+        for (int second = 0; second < 70 && connection.replies.size() < sent[0]; second++) {
+            script.seconds(1);
+        }
+        ByteBuf out = Unpooled.buffer();
+        connection.replies.forEach(reply -> codec.write(reply, out));
+        return out.toString(StandardCharsets.US_ASCII);
+    }
+
+    private static String pairs(String value) {
+        return KEYS.stream().map(key -> " " + key + " " + value).collect(Collectors.joining());
+    }
+
+    private String values() {
+        String[] read = {"-"};
+        script.waitFor("all values", () -> {
+            read[0] = redis(nodes.get(0), "MGET " + String.join(" ", KEYS));
+            return read[0].startsWith("*");
+        });
+        return read[0];
+    }
+
+    /** With two nodes away some keys lack a majority, and with four all do. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void a_command_about_many_keys_is_refused_only_if_it_changed_none(int away) {
+        List<String> commands = List.of("MSET" + pairs("new"), "DEL " + String.join(" ", KEYS));
+        List<SimHost> paused = nodes.subList(5 - away, 5);
+        for (String command : commands) {
+            assertThat(redis(nodes.get(0), "MSET" + pairs("old"))).isEqualTo("+OK\r\n");
+            String before = values();
+            paused.forEach(script.cluster()::pause);
+            script.seconds(5);
+            String reply = redis(nodes.get(0), command);
+            paused.forEach(script.cluster()::resume);
+            script.seconds(5);
+            assertThat(reply).startsWith(away == 2 ? "-UNKNOWN" : "-CLUSTERDOWN");
+            assertThat(values().equals(before)).as(reply).isEqualTo(away == 4);
+        }
+        assertThat(script.broken()).isEmpty();
+    }
+
+    @Test
+    void a_request_that_waits_for_a_failover_is_dropped_when_its_client_leaves() {
+        SimHost primary = script.primaryOf("counter");
+        SimHost asked = script.listOf("counter").get(1);
+        Request increment = Request.builder(Verb.INCR).argument("counter").build();
+        script.cluster().coordinators().all().forEach(SimHost::pause);
+        script.cluster().kill(primary);
+        script.seconds(0.5);
+        Script.Connection leaves = script.connect(asked);
+        leaves.send(increment);
+        script.seconds(0.5);
+        leaves.close();
+        script.seconds(0.5);
+        script.cluster().coordinators().all().forEach(SimHost::resume);
+        assertThat(redis(asked, "INCR counter")).isEqualTo(":1\r\n");
+    }
+}

@@ -1,0 +1,42 @@
+package io.ringkv.transport;
+
+import io.ringkv.protocol.Item;
+
+import java.util.List;
+
+/** Counts the connections and commands of clients, without those of other servers. For the loop's own thread. */
+final class ClientCounts {
+    private int connected;
+    private long received;
+    private long commands;
+
+    void connected() {
+        connected++;
+        received++;
+    }
+
+    void disconnected() {
+        connected--;
+    }
+
+    /** Takes back a connection that has turned out to be a server's. */
+    void wasServer() {
+        connected--;
+        received--;
+    }
+
+    void command() {
+        commands++;
+    }
+
+    int clients() {
+        return connected;
+    }
+
+    List<Item> items() {
+        return List.of(
+                Item.of("clients", Integer.toString(connected)),
+                Item.of("connections-received", Long.toString(received)),
+                Item.of("commands", Long.toString(commands)));
+    }
+}
