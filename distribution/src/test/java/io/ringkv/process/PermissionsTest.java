@@ -198,6 +198,39 @@ class PermissionsTest {
     }
 
     @Test
+    void an_empty_node_without_a_coordinator_serves_nobody(@TempDir Path dir) throws IOException {
+        int port = Tool.freePort();
+        RealServer empty = new RealServer(
+                        "n9",
+                        port,
+                        dir,
+                        List.of(
+                                Tool.KV,
+                                "node",
+                                "--data-dir=" + dir.resolve("data"),
+                                "--port=" + port,
+                                "--coordinator=127.0.0.1:" + Tool.freePort()))
+                .embedded(true);
+        empty.start();
+        try (Wire wire = Await.answer("it listens", Tool.PATIENCE, empty::wire);
+                RespWire redis = new RespWire(port)) {
+            for (Verb verb : Verb.values()) {
+                boolean isOpen = WITHOUT_LOGIN.contains(verb) || verb == Verb.INFO;
+                for (String line : isOpen || verb.role() == Verb.Role.NODE
+                        ? List.<String>of()
+                        : lines(verb)) {
+                    assertThat(wire.ask(line).isError()).as(line).isTrue();
+                }
+            }
+            for (String command : commands) {
+                assertThat(redis.ask(command, "k", "1")).as(command).startsWith("-");
+            }
+        } finally {
+            assertThat(empty.stop(Tool.PATIENCE)).as(empty.logged()).isZero();
+        }
+    }
+
+    @Test
     void without_a_login_no_route_shows_the_cluster_or_its_keys() throws IOException {
         List<String> routes = Pattern.compile("/v1/[a-z]+")
                 .matcher(Files.readString(Tool.ROOT.resolve("docs/HTTP.md")))

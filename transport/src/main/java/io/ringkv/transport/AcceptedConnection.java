@@ -35,10 +35,6 @@ import java.util.concurrent.TimeUnit;
 final class AcceptedConnection extends Connection {
     private static final int PUSH_BACKLOG_BYTES_MAX = 16 << 20;
 
-    private static final int INTRODUCTION_SECONDS = 2;
-
-    /** A server that starts learns its users within this time, unless no coordinator answers. */
-    private static final int USERS_SECONDS = 5;
     /**
      * A Redis client that closes its socket after such a wait has timed out, and may repeat its command. A program like netcat
      * closes its output at once, and still reads the replies.
@@ -59,7 +55,7 @@ final class AcceptedConnection extends Connection {
     private final SpokenProtocol protocol;
     private final Pipeline pipeline;
     private final Barrier barrier = new Barrier();
-    private final Login login;
+    private final Admission admission;
     private final SecretRequests secretRequests;
     private final RequestTimes times;
     private final UnsentOutput.Share share;
@@ -69,13 +65,9 @@ final class AcceptedConnection extends Connection {
 
     private long nodeHello = -1;
     private boolean promoted;
-    private boolean serversAlone;
     private boolean paused;
     private boolean ending;
     private boolean inputOver;
-    /** The request since which this client gets changes. */
-    private @Nullable Request followed;
-
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
@@ -89,10 +81,10 @@ final class AcceptedConnection extends Connection {
         this.share = owner.unsentOutput().share(this);
         this.unfinished = owner.unfinishedInput().share(this);
         this.limits = limits;
-        this.login = new Login(owner.users());
+        this.admission = new Admission(owner.users());
         this.secretRequests = owner.secretRequests();
         this.protocol = new SpokenProtocol(
-                new LineCodec(login, limits, unfinished::tryHold),
+                new LineCodec(admission.login(), limits, unfinished::tryHold),
                 () -> respCodec(false),
                 owner.clientCounts());
         this.pipeline = new Pipeline(limits, owner.crowd(), this::write);
@@ -106,7 +98,7 @@ final class AcceptedConnection extends Connection {
 
     /** Admits only servers, because there is no room for one more client. */
     void admitServersAlone() {
-        serversAlone = true;
+        admission.admitServersAlone();
     }
 
     /** Speaks RESP from the first byte, so that a line of words is an inline command. */
@@ -117,7 +109,7 @@ final class AcceptedConnection extends Connection {
     private RespCodec respCodec(boolean ofClusterNode) {
         return new RespCodec(
                 new RespClient(id(), clientAddress),
-                login,
+                admission.login(),
                 limits,
                 unfinished::tryHold,
                 ofClusterNode);
@@ -128,9 +120,7 @@ final class AcceptedConnection extends Connection {
      * answered.
      */
     void admit(Users users) {
-        boolean isGone = !login.adopt(users);
-        boolean follows = followed != null && login.refusal(followed) == null;
-        if (!promoted && (isGone || followed != null && !follows)) {
+        if (!admission.adopt(users) && !promoted) {
             end();
         }
         goOn();
@@ -140,20 +130,9 @@ final class AcceptedConnection extends Connection {
     void opened(Actor actor) {
         actor.accepted(System.nanoTime(), id(), loopback);
         Channel current = channel();
-        if (serversAlone && current != null) {
-            Future<?> unused = current.eventLoop()
-                    .schedule(this::endUnlessServer, INTRODUCTION_SECONDS, TimeUnit.SECONDS);
+        if (current != null) {
+            admission.opened(current, this::endUnlessServer, this::goOn);
         }
-        if (!login.users().areKnown() && current != null) {
-            login.waitForUsers(true);
-            Future<?> unused = current.eventLoop()
-                    .schedule(this::stopWaitingForUsers, USERS_SECONDS, TimeUnit.SECONDS);
-        }
-    }
-
-    private void stopWaitingForUsers() {
-        login.waitForUsers(false);
-        goOn();
     }
 
     private void endUnlessServer() {
@@ -259,9 +238,7 @@ final class AcceptedConnection extends Connection {
 
     private void serve(long now, Actor actor, Request request) {
         long sequence = pipeline.arrived(request);
-        if (serversAlone
-                && !promoted
-                && !(request.verb() == Verb.HELLO && ClusterSecret.isOfServer(request))) {
+        if (!promoted && admission.hasNoRoomFor(request)) {
             answer(sequence, Connections.tooMany());
             end();
             return;
@@ -278,12 +255,12 @@ final class AcceptedConnection extends Connection {
             }
             return;
         }
-        if (request.verb() == Verb.HELLO && ClusterSecret.isOfServer(request)) {
+        if (Admission.introducesServer(request)) {
             nodeHello = sequence;
         }
         if (request.verb() == Verb.FOLLOW) {
             // It waits for changes, which is no slowness.
-            followed = request;
+            admission.follows(request);
         } else if (request.verb().role() != Verb.Role.NODE) {
             times.began(sequence, now, request);
         }
@@ -301,7 +278,7 @@ final class AcceptedConnection extends Connection {
     private void serveSecret(long sequence, Request request) {
         holds++;
         String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
-        secretRequests.take(login, request, host, next -> {
+        secretRequests.take(admission.login(), request, host, next -> {
             holds--;
             if (next instanceof Request goesOn && !closing()) {
                 turns().input(actor -> actor.request(System.nanoTime(), id(), sequence, goesOn));
@@ -418,7 +395,7 @@ final class AcceptedConnection extends Connection {
 
     /** Whether the client has taken all its answers, and so may be waiting for those to earlier requests. */
     boolean waitsForAnswers() {
-        return (paused || !pipeline.isEmpty() && followed == null) && unsentBytes() == 0;
+        return (paused || !pipeline.isEmpty() && !admission.follows()) && unsentBytes() == 0;
     }
 
     /** Closes the connection, because others need the memory of its incomplete request. */
@@ -458,7 +435,7 @@ final class AcceptedConnection extends Connection {
             protocol.refuse();
         }
         if (event instanceof CertifiedUser user) {
-            login.asCertified(user.name());
+            admission.login().asCertified(user.name());
         }
         super.userEventTriggered(context, event);
     }

@@ -124,8 +124,7 @@ final class SpokenProtocol {
     /** Whether another server says hello. */
     private boolean isServer(ByteBuf bytes) {
         return codec.next(bytes) instanceof Request request
-                && request.verb() == Verb.HELLO
-                && ClusterSecret.isOfServer(request);
+                && Admission.introducesServer(request);
     }
 
     private static Refusal tlsRequired(String text, boolean isResp) {

@@ -27,20 +27,6 @@ public final class RespCodec implements ClientCodec {
     private static final String POST = "post";
     private static final String HOST = "host:";
 
-    /** An answer that is due, in the version that the client had chosen when it sent the command. */
-    private static final class Due {
-        final Answer answer;
-        final boolean resp3;
-
-        /** The memory that the command holds until it is answered, if that is much. */
-        long bytes;
-
-        Due(Answer answer, boolean resp3) {
-            this.answer = answer;
-            this.resp3 = resp3;
-        }
-    }
-
     /** The limits of a pipeline bound what smaller commands hold. */
     private static final int LARGE_BYTES = 16 << 10;
 
@@ -61,15 +47,13 @@ public final class RespCodec implements ClientCodec {
     private final RespClient client;
     private final Login login;
     private final boolean ofClusterNode;
-    private final RespWriter writer = new RespWriter();
     private final Deque<Inbound> found = new ArrayDeque<>();
-    private final Deque<Due> due = new ArrayDeque<>();
+    private final PendingAnswers due;
     private final Transaction transaction = new Transaction();
     /** The parts of a transaction, while its commands become requests; null otherwise. */
     private @Nullable List<Execution.Part> gathered;
 
     private final LongPredicate mayHold;
-    private long unansweredBytes;
     private boolean closed;
 
     /**
@@ -88,8 +72,9 @@ public final class RespCodec implements ClientCodec {
         this.client = client;
         this.login = login;
         this.mayHold = mayHold;
+        this.due = new PendingAnswers(client);
         reader = new CommandReader(
-                limits, bytes -> mayHold.test(bytes + transaction.heldBytes() + unansweredBytes));
+                limits, bytes -> mayHold.test(bytes + transaction.heldBytes() + due.heldBytes()));
     }
 
     /** Whether the first byte of a connection begins a command of RESP. */
@@ -128,7 +113,7 @@ public final class RespCodec implements ClientCodec {
         return found.isEmpty()
                 && (transaction.waits()
                         || login.waitsForUsers()
-                        || unansweredBytes > UNANSWERED_BYTES_MAX);
+                        || due.heldBytes() > UNANSWERED_BYTES_MAX);
     }
 
     @Override
@@ -202,18 +187,16 @@ public final class RespCodec implements ClientCodec {
         boolean isOneRequest = isFew && found.size() == 1 && found.peek() instanceof Request;
         long held = isOneRequest ? 0 : bytes + queued - transaction.heldBytes();
         if (held > 0) {
-            due.getLast().bytes = held;
-            unansweredBytes += held;
+            due.newestHolds(held);
         }
     }
 
     /** Whether the command that is being answered may keep so many more bytes of replies. */
     boolean mayKeep(long bytes) {
-        if (unansweredBytes + bytes >= LARGE_BYTES && !mayHold.test(heldBytes() + bytes)) {
+        if (due.heldBytes() + bytes >= LARGE_BYTES && !mayHold.test(heldBytes() + bytes)) {
             return false;
         }
-        due.getFirst().bytes += bytes;
-        unansweredBytes += bytes;
+        due.oldestHolds(bytes);
         return true;
     }
 
@@ -243,7 +226,7 @@ public final class RespCodec implements ClientCodec {
             return;
         }
         requireKeys(request);
-        due.add(new Due(answer, client.resp3()));
+        due.add(answer);
         send(KeyRouting.routed(request, ofClusterNode, client.readOnly()));
     }
 
@@ -256,7 +239,7 @@ public final class RespCodec implements ClientCodec {
             return;
         }
         List<Request> routed = KeyRouting.routed(requests, ofClusterNode, client.readOnly());
-        due.add(new Due(answer, client.resp3()));
+        due.add(answer);
         routed.forEach(this::send);
     }
 
@@ -292,23 +275,16 @@ public final class RespCodec implements ClientCodec {
             gathered.add(new Execution.Part(List.of(), answer));
             return;
         }
-        due.add(new Due(answer, client.resp3()));
+        due.add(answer);
         found.add(Refusal.of(PLACE, closes));
     }
 
     @Override
     public void write(Reply reply, ByteBuf out) {
         client.answered(reply);
-        Due next = due.peek();
-        if (next == null) {
-            // The server ends the connection for a reason of its own, such as its connection limit.
-            writer.to(out, client.resp3()).error(Answers.error(reply));
-        } else if (next.answer.write(reply, writer.to(out, next.resp3))) {
-            due.remove();
-            if (next.bytes > 0) {
-                unansweredBytes -= next.bytes;
-                boolean unused = mayHold.test(heldBytes());
-            }
+        if (due.write(reply, out)) {
+            // Holding less is always allowed.
+            boolean unused = mayHold.test(heldBytes());
         }
     }
 
@@ -320,17 +296,14 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public long heldBytes() {
-        return reader.heldBytes() + transaction.heldBytes() + unansweredBytes;
+        return reader.heldBytes() + transaction.heldBytes() + due.heldBytes();
     }
 
     @Override
     public Refusal closeForWantOfRoom() {
         close();
-        due.add(new Due(
-                Answers.immediate(
-                        to -> to.error(
-                                "ERR too many incomplete requests and open transactions on this server; nothing was applied")),
-                client.resp3()));
+        due.add(Answers.immediate(to -> to.error(
+                "ERR too many incomplete requests and open transactions on this server; nothing was applied")));
         return Refusal.of(Reply.error(ErrorCode.OVERLOADED, ""), true);
     }
 

@@ -83,7 +83,8 @@ public final class SimScanner implements Asker.Outcome {
     private void count() {
         counts = true;
         open = true;
-        asker.ask(Request.builder(Verb.COUNT).option(Option.TIMEOUT, "2s").build(), false, this);
+        Request.Builder count = Request.builder(Verb.COUNT).option(Option.TIMEOUT, "2s");
+        asker.ask((backwards ? count.option(Option.SAMPLE) : count).build(), false, this);
     }
 
     private void counted(long found) {

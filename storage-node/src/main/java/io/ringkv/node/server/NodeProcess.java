@@ -180,13 +180,11 @@ public final class NodeProcess implements ServerCommand.Running {
     private static Throwable explained(
             Throwable failure, OpenStore opened, DirectoryInUse directory) {
         if (failure instanceof StoreException ofTheDisk) {
-            try {
-                directory.requireSame();
-                opened.doubtAfter(ofTheDisk);
-            } catch (ServerMain.Explained gone) {
-                gone.addSuppressed(failure);
-                return gone;
+            Throwable explained = directory.explain(failure);
+            if (explained instanceof ServerMain.Explained) {
+                return explained;
             }
+            opened.doubtAfter(ofTheDisk);
         }
         return failure instanceof StoreException || failure instanceof RefusedByCluster
                 ? new ServerMain.Explained(String.valueOf(failure.getMessage()), failure)
