@@ -1,5 +1,7 @@
 package io.ringkv.transport;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import io.netty.channel.EventLoop;
 import io.ringkv.protocol.actor.Actor;
 
@@ -21,10 +23,12 @@ final class Turns {
     private final AnswerClock clock = new AnswerClock();
     private final Slice slice = new Slice();
     private final Runnable end = this::end;
+    private final Runnable resume = this::resume;
     private List<Connection> written = new ArrayList<>();
     private List<Connection> flushing = new ArrayList<>();
     private @Nullable Actor actor;
     private boolean open;
+    private boolean resumes;
     private boolean stopped;
     /** 0 before the actor begins. */
     private volatile long endedAt;
@@ -116,9 +120,16 @@ final class Turns {
             all.get(i).flush();
         }
         all.clear();
-        if (current.unfinished()) {
-            openTurn();
+        if (current.unfinished() && !resumes) {
+            // Netty runs tasks that add tasks for up to a second before it reads its sockets again. Scheduled ones wait for that.
+            resumes = true;
+            Future<?> unused = loop.schedule(resume, 0, TimeUnit.NANOSECONDS);
         }
+    }
+
+    private void resume() {
+        resumes = false;
+        openTurn();
     }
 
     private void fail(Throwable failure) {

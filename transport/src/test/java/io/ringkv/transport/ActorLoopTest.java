@@ -1,5 +1,7 @@
 package io.ringkv.transport;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -371,5 +373,23 @@ class ActorLoopTest {
         send(socket, longLine);
         assertThat(read(socket, 7)).isEqualTo("@x PONG");
         assertThat(netcat(longLine)).contains("TOO_LARGE");
+    }
+
+    @Test
+    void unfinishedWorkDoesNotKeepTheLoopFromItsSockets() throws IOException {
+        start(0);
+        Socket socket = connect();
+        send(socket, "@1 PING\n");
+        assertThat(read(socket, 8)).isEqualTo("@1 PONG\n");
+        AtomicLong turnsWaited = new AtomicLong();
+        actor.eachTurn(() -> {
+            actor.isBusy = actor.requests.get() == 1;
+            // The loop itself sends, so that the count starts with the request in the socket.
+            if (actor.isBusy && turnsWaited.getAndIncrement() == 0) {
+                assertThatCode(() -> send(socket, "@1 PING\n")).doesNotThrowAnyException();
+            }
+        });
+        assertThat(read(socket, 8)).isEqualTo("@1 PONG\n");
+        assertThat(turnsWaited).hasValueLessThan(1_000);
     }
 }

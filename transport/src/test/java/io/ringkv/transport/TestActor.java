@@ -24,6 +24,9 @@ final class TestActor implements Actor {
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
     final AtomicLong mostHeld = new AtomicLong();
+    /** Whether it has work for another turn. */
+    volatile boolean isBusy;
+
     /** Why a connection could not be opened; empty if all could. */
     volatile String problem = "";
     /** What a new connection asks at once; null for nothing. */
@@ -120,6 +123,11 @@ final class TestActor implements Actor {
     @Override
     public void disconnected(long now, long connection) {
         disconnects.incrementAndGet();
+    }
+
+    @Override
+    public boolean unfinished() {
+        return isBusy;
     }
 
     @Override

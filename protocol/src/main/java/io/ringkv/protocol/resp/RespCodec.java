@@ -36,6 +36,9 @@ public final class RespCodec implements ClientCodec {
     /** Reading pauses while the unanswered commands hold more. */
     private static final int UNANSWERED_BYTES_MAX = 2 << 20;
 
+    private static final String TOO_MANY_KEYS = "ERR a command has up to " + RespCommand.KEYS_MAX
+            + " keys; nothing was applied. Split it";
+
     static final String NO_MEMORY =
             "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
                     + " Try again, with fewer keys at a time";
@@ -176,9 +179,10 @@ public final class RespCodec implements ClientCodec {
     /** Asks for the memory before the command takes it, and holds it until the command is answered. */
     private void runLarge(Call call, long bytes) {
         boolean isFew = bytes - call.size() < LARGE_BYTES;
-        if (!isFew && !mayHold.test(heldBytes() + bytes)) {
+        boolean isTooMany = RespCommand.hasTooManyKeys(call);
+        if (isTooMany || !isFew && !mayHold.test(heldBytes() + bytes)) {
             transaction.abort(call);
-            answer(to -> to.error(NO_MEMORY), false);
+            answer(to -> to.error(isTooMany ? TOO_MANY_KEYS : NO_MEMORY), false);
             return;
         }
         long queued = transaction.heldBytes();

@@ -105,7 +105,7 @@ enum RespCommand {
     private static final int NAME_BYTES_MAX = 128;
 
     /** Other clients wait while a command becomes requests, about a microsecond for each key. */
-    private static final int KEYS_MAX = 100_000;
+    static final int KEYS_MAX = 100_000;
 
     private final String lower = name().toLowerCase(Locale.ROOT);
     private final byte[] ascii = lower.getBytes(StandardCharsets.US_ASCII);
@@ -158,11 +158,6 @@ enum RespCommand {
             }
             throw refusal;
         }
-        if (command.lastKey < 0 && (call.count() - 1) / command.keyStep > KEYS_MAX) {
-            call.transaction().spoil();
-            throw new RespException(
-                    "ERR a command has up to " + KEYS_MAX + " keys; nothing was applied. Split it");
-        }
         if (!call.login().isFree()) {
             CommandRights.require(call, command);
         }
@@ -180,6 +175,13 @@ enum RespCommand {
         } else {
             command.handler.run(call);
         }
+    }
+
+    static boolean hasTooManyKeys(Call call) {
+        RespCommand command = find(call.bytes(0));
+        return command != null
+                && command.lastKey < 0
+                && (call.count() - 1) / command.keyStep > KEYS_MAX;
     }
 
     /** Whether the command is carried out at once, also between MULTI and EXEC. */
