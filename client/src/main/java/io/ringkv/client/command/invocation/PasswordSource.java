@@ -1,5 +1,7 @@
 package io.ringkv.client.command.invocation;
 
+import io.ringkv.transport.text.TextLines;
+import io.ringkv.transport.text.NoTextException;
 import io.ringkv.transport.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,9 @@ public final class PasswordSource {
 
     private static String read(String option, Path file) {
         try {
-            return Files.readString(file).strip();
+            return String.join("\n", TextLines.of(file)).strip();
+        } catch (NoTextException e) {
+            throw new CommandException(ExitCode.USAGE, option + "=" + file + ": " + e.getMessage());
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.redis;
 
+import java.util.regex.Pattern;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -11,11 +13,15 @@ import java.util.Arrays;
  */
 record Entry(byte[] value, long expiryMs) {
     static final String ONLY_HERE = "only in RingKV";
+    static final String TIME_TO_LIVE = "time to live";
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long NEAR_MS = 1_000;
     /** About three centuries, the most that a key of RingKV has to live. */
     private static final long LIVES_MS_MAX = Duration.ofDays(106_751).toMillis();
+
+    private static final int HYPERLOGLOG_HEADER_BYTES = 16;
+    private static final Pattern HYPERLOGLOG = Pattern.compile("HYLL[\\x00\\x01]\\x00{3}");
 
     private static final long START = System.nanoTime();
 
@@ -26,6 +32,12 @@ record Entry(byte[] value, long expiryMs) {
 
     private static long now() {
         return (System.nanoTime() - START) / 1_000_000;
+    }
+
+    /** Redis keeps a HyperLogLog in a string, whose header has one of two encodings and three zeros. */
+    boolean isHyperLogLog() {
+        return value.length >= HYPERLOGLOG_HEADER_BYTES
+                && HYPERLOGLOG.matcher(new String(value, 0, HYPERLOGLOG_HEADER_BYTES, ISO_8859_1)).lookingAt();
     }
 
     boolean expires() {
@@ -53,6 +65,6 @@ record Entry(byte[] value, long expiryMs) {
         if (!Arrays.equals(there.value, here.value)) {
             return "value";
         }
-        return Math.abs(there.expiryMs - here.expiryMs) > NEAR_MS ? "time to live" : "";
+        return Math.abs(there.expiryMs - here.expiryMs) > NEAR_MS ? TIME_TO_LIVE : "";
     }
 }

@@ -1,5 +1,10 @@
 package io.ringkv.client.command.redis;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.client.command.invocation.Transfer;
 import io.ringkv.protocol.record.Version;
 
@@ -13,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 /** Goes through the keys of Redis once, and writes those that differ in RingKV. */
 final class Pass {
     /** What a pass did with one key: what differed, and the version that the key got. */
-    private record Copied(byte[] key, String difference, Version version) {}
+    private record Copied(byte[] key, String difference, Version version, boolean hyperLogLog) {}
 
     private final RedisSource redis;
     private final Target target;
@@ -22,6 +27,9 @@ final class Pass {
     private final Transfer transfer;
 
     private final List<Difference> differences = new ArrayList<>();
+    private final Map<String, Long> writtenByDifference = new TreeMap<>();
+    private String firstHyperLogLog = "";
+    private long hyperLogLogs;
     private long keys;
     private long leftOut;
     private long written;
@@ -54,6 +62,27 @@ final class Pass {
     /** Returns what the first keys that differed had different. */
     List<Difference> differences() {
         return differences;
+    }
+
+    /** Returns how many keys were written, and why. */
+    String summary() {
+        return "wrote " + written + " keys"
+                + (written == 0
+                        ? ""
+                        : writtenByDifference.entrySet().stream()
+                                .map(one -> one.getKey() + ": " + one.getValue())
+                                .collect(Collectors.joining(", ", " that differed (", ")")));
+    }
+
+    boolean onlyTimesToLiveDiffered() {
+        return writtenByDifference.keySet().equals(Set.of(Entry.TIME_TO_LIVE));
+    }
+
+    Optional<String> warning() {
+        return hyperLogLogs == 0
+                ? Optional.empty()
+                : Optional.of(hyperLogLogs + " keys are HyperLogLogs, such as " + firstHyperLogLog
+                        + "; their bytes are copied, but RingKV has no PFADD or PFCOUNT");
     }
 
     void run() {
@@ -96,16 +125,21 @@ final class Pass {
     private CompletableFuture<Copied> copy(
             byte[] key, @Nullable Entry there, @Nullable Entry here) {
         String difference = Entry.difference(there, here);
+        boolean hyperLogLog = there != null && there.isHyperLogLog();
         // Keys that are gone in Redis are for the end: another pass may find them again.
         return there == null || difference.isEmpty()
-                ? CompletableFuture.completedFuture(new Copied(key, "", Version.NONE))
-                : target.put(key, there).thenApply(version -> new Copied(key, difference, version));
+                ? CompletableFuture.completedFuture(new Copied(key, "", Version.NONE, hyperLogLog))
+                : target.put(key, there).thenApply(version -> new Copied(key, difference, version, hyperLogLog));
     }
 
     private void take(Copied one) {
         keys++;
+        if (one.hyperLogLog && hyperLogLogs++ == 0) {
+            firstHyperLogLog = KeyText.of(one.key);
+        }
         if (!one.version.isNone()) {
             written++;
+            writtenByDifference.merge(one.difference, 1L, Long::sum);
             copied.add(one.key, one.version);
             Difference.add(differences, one.key, one.difference);
         }

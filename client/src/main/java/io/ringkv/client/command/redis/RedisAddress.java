@@ -17,15 +17,17 @@ import java.util.regex.Pattern;
 record RedisAddress(
         HostAndPort server, boolean secure, int database, String user, String password) {
     /** With TLS, there is an {@code s} more. */
-    private static final Pattern SCHEME = Pattern.compile("redis(s?)://");
+    private static final Pattern SCHEME = Pattern.compile("(?i)(?:redis|valkey)(s?)://");
 
+    private static final Pattern DATABASE_SETTING = Pattern.compile("/?\\?db=([0-9]+)$");
     private static final Pattern SETTINGS = Pattern.compile("[,;?]");
     private static final Pattern PASSWORD_SETTING = Pattern.compile("(?i)[,;?&]password=");
 
     private static final String PORT = ":6379";
 
     /**
-     * Parses {@code HOST:PORT} or {@code redis[s]://[[user]:password@]host[:port][/database]}.
+     * Parses {@code HOST:PORT} or {@code redis[s]://[[user]:password@]host[:port][/database]}. The scheme may be
+     * {@code valkey[s]}, and the database may be {@code ?db=N}.
      *
      * @throws IllegalArgumentException if the text is malformed; the message has no password
      */
@@ -33,6 +35,7 @@ record RedisAddress(
         Matcher scheme = SCHEME.matcher(text);
         boolean url = scheme.lookingAt();
         String given = url ? text.substring(scheme.end()) : text;
+        given = DATABASE_SETTING.matcher(given).replaceFirst("/$1");
         int at = given.lastIndexOf('@');
         // Settings may have a password, of which no message may repeat a part.
         if (SETTINGS.matcher(given.substring(at + 1)).find()

@@ -87,9 +87,10 @@ final class RedisCalls extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
+            RedisReply reply = RedisReply.of((RedisMessage) message);
             Call call = open.poll();
             if (call != null) {
-                call.reply.complete(RedisReply.of((RedisMessage) message));
+                call.reply.complete(reply);
             }
         } finally {
             ReferenceCountUtil.release(message);

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import java.util.Optional;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.invocation.CommandException;
@@ -95,7 +96,11 @@ final class RedisLoad {
 
     /** A Redis may have up to 16 databases in use, and each is copied by itself. */
     private void tellDatabases() {
-        List<String> others = redis.otherDatabases();
+        Optional<List<String>> known = redis.otherDatabases();
+        if (known.isEmpty()) {
+            options.say(redis + " refuses INFO, so check yourself whether other databases have keys");
+        }
+        List<String> others = known.orElse(List.of());
         if (options.database() != 0 || !others.isEmpty()) {
             options.say("copying " + redis + " into database " + options.database());
         }
@@ -147,10 +152,10 @@ final class RedisLoad {
             copied.flush();
         }
         transfer.end(pass.keys());
-        options.say(name + "wrote " + pass.written() + " keys, which "
-                + (passes == 1
-                        ? "were not the same in RingKV"
-                        : "had changed since the pass before"));
+        options.say(name + pass.summary());
+        if (passes == 1) {
+            pass.warning().ifPresent(options::say);
+        }
         return pass;
     }
 

@@ -39,7 +39,10 @@ final class RedisLoadReport {
             add(report, leftovers.others());
         }
         write(report);
-        if (pass.written() > 0) {
+        if (pass.onlyTimesToLiveDiffered()) {
+            options.say("only times to live differ, by more than a second: a program renews them,"
+                    + " or replies take that long on a busy machine; repeat the command");
+        } else if (pass.written() > 0) {
             options.say("keys change while they are compared; stop every program that writes to"
                     + " Redis, and repeat the command");
         }

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import io.netty.handler.codec.redis.AbstractStringRedisMessage;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.redis.ArrayRedisMessage;
 import io.netty.handler.codec.redis.ErrorRedisMessage;
@@ -15,41 +16,56 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An answer of Redis, which has one of these.
+ * A reply of Redis.
  *
- * @param error empty for none
+ * @param bytes a string, or the text of an error; empty for other types
  */
-record RedisReply(String error, byte @Nullable [] bytes, long number, List<RedisReply> list) {
+record RedisReply(Type type, byte[] bytes, long number, List<RedisReply> list) {
+    enum Type {
+        ERROR,
+        NIL,
+        STRING,
+        NUMBER,
+        ARRAY
+    }
+
+    private static final byte[] NONE = {};
+
     /** Copies the message, whose buffers belong to the connection. */
     static RedisReply of(RedisMessage message) {
-        if (message instanceof ErrorRedisMessage refused) {
-            return new RedisReply(refused.content(), null, 0, List.of());
-        }
         if (message instanceof IntegerRedisMessage whole) {
-            return new RedisReply("", null, whole.value(), List.of());
+            return new RedisReply(Type.NUMBER, NONE, whole.value(), List.of());
         }
         if (message instanceof ArrayRedisMessage many) {
             return new RedisReply(
-                    "", null, 0, many.children().stream().map(RedisReply::of).toList());
+                    Type.ARRAY, NONE, 0, many.children().stream().map(RedisReply::of).toList());
         }
         if (message instanceof FullBulkStringRedisMessage bulk) {
-            byte[] bytes = bulk.isNull() ? null : ByteBufUtil.getBytes(bulk.content());
-            return new RedisReply("", bytes, 0, List.of());
+            return of(bulk.isNull() ? Type.NIL : Type.STRING, ByteBufUtil.getBytes(bulk.content()));
         }
-        String line = ((SimpleStringRedisMessage) message).content();
-        return new RedisReply("", line.getBytes(StandardCharsets.UTF_8), 0, List.of());
+        return of(
+                message instanceof ErrorRedisMessage ? Type.ERROR : Type.STRING,
+                ((AbstractStringRedisMessage) message).content().getBytes(StandardCharsets.UTF_8));
     }
 
-    boolean isError() {
-        return !error.isEmpty();
+    private static RedisReply of(Type type, byte[] bytes) {
+        return new RedisReply(type, bytes, 0, List.of());
     }
 
-    /** Returns the bytes of an answer that always has some. */
-    byte[] key() {
-        return Objects.requireNonNull(bytes);
+    /** Whether this is an error that starts with these words. */
+    boolean isError(String start) {
+        return type == Type.ERROR && text().startsWith(start);
+    }
+
+    /** Whether this is a cursor and a list of keys. */
+    boolean isPage() {
+        return list.size() == 2
+                && list.get(0).text().matches("[0-9]+")
+                && list.get(1).type == Type.ARRAY
+                && list.get(1).list.stream().allMatch(key -> key.type == Type.STRING);
     }
 
     String text() {
-        return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 }

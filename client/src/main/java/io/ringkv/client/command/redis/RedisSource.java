@@ -1,5 +1,7 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.client.command.redis.RedisReply.Type;
+import java.util.regex.Pattern;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -15,14 +17,10 @@ import java.util.function.Consumer;
 
 /** The Redis that is copied. Nothing in it is changed. */
 final class RedisSource implements AutoCloseable {
-    private static final byte[] PAGE_KEYS = ascii("500");
-    private static final byte[] FIRST = ascii("0");
-    private static final byte[] SCAN = ascii("SCAN");
-    private static final byte[] COUNT = ascii("COUNT");
-    private static final byte[] TYPE = ascii("TYPE");
-    private static final byte[] STRLEN = ascii("STRLEN");
-    private static final byte[] GET = ascii("GET");
-    private static final byte[] PTTL = ascii("PTTL");
+    private static final String PAGE_KEYS = "500";
+    private static final String FIRST = "0";
+    private static final String WRONG_TYPE = "WRONGTYPE";
+    private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]+):");
 
     /** The answer of PTTL for a key that does not exist. */
     private static final int GONE = -2;
@@ -44,20 +42,16 @@ final class RedisSource implements AutoCloseable {
 
     private void greet() {
         if (!address.password().isEmpty()) {
-            byte[] password = address.password().getBytes(StandardCharsets.UTF_8);
-            demand(
+            byte[] password = bytes(address.password());
+            Window.await(
                     address.user().isEmpty()
-                            ? ask(ascii("AUTH"), password)
-                            : ask(
-                                    ascii("AUTH"),
-                                    address.user().getBytes(StandardCharsets.UTF_8),
-                                    password));
+                            ? ask(Type.STRING, "AUTH", password)
+                            : ask(Type.STRING, "AUTH", bytes(address.user()), password));
         }
         if (address.database() > 0) {
-            demand(ask(ascii("SELECT"), ascii(Integer.toString(address.database()))));
+            Window.await(ask(Type.STRING, "SELECT", bytes(Integer.toString(address.database()))));
         }
-        String cluster = demand(ask(ascii("INFO"), ascii("cluster"))).text();
-        if (cluster.contains("cluster_enabled:1")) {
+        if (isClusterNode()) {
             throw new CommandException(
                     ExitCode.REJECTED,
                     address + " is a node of a Redis Cluster, and has only some of its keys; write"
@@ -65,85 +59,128 @@ final class RedisSource implements AutoCloseable {
         }
     }
 
-    /** Returns the numbers of the other databases that have keys. */
-    List<String> otherDatabases() {
-        String own = "db" + address.database() + ":";
-        return demand(ask(ascii("INFO"), ascii("keyspace")))
-                .text()
-                .lines()
-                .filter(line -> line.startsWith("db") && !line.startsWith(own))
-                .map(line -> line.substring(2, line.indexOf(':')))
-                .toList();
+    /** HELLO needs no permission, but servers before Redis 6 lack it. */
+    private boolean isClusterNode() {
+        return info("cluster")
+                .map(text -> text.contains("cluster_enabled:1"))
+                .orElseGet(() -> Window.await(ask(Type.ARRAY, "HELLO", bytes("2"))).list().stream()
+                        .anyMatch(field -> field.text().equals("cluster")));
     }
 
-    /** Passes the keys on page by page. The next page is under way meanwhile. */
+    /** Returns a section of INFO; empty if the command is forbidden or disabled. */
+    private Optional<String> info(String section) {
+        RedisReply reply = Window.await(send("INFO", bytes(section)));
+        return reply.isError("NOPERM") || reply.isError("ERR unknown command")
+                ? Optional.empty()
+                : Optional.of(require(Type.STRING, "INFO", reply).text());
+    }
+
+    /** Returns the numbers of the other databases that have keys; empty if Redis does not tell. */
+    Optional<List<String>> otherDatabases() {
+        return info("keyspace")
+                .map(text -> DATABASE.matcher(text)
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(number -> !number.equals(Integer.toString(address.database())))
+                        .toList());
+    }
+
+    /** Passes the keys on page by page. The next page is in flight meanwhile. */
     void forEachPage(Consumer<List<byte[]>> page) {
         CompletableFuture<RedisReply> next = scan(FIRST);
         boolean more = true;
         while (more) {
-            RedisReply reply = demand(next);
-            RedisReply cursor = reply.list().get(0);
-            more = !cursor.text().equals("0");
-            if (more) {
-                next = scan(ascii(cursor.text()));
+            RedisReply reply = Window.await(next);
+            if (!reply.isPage()) {
+                throw unexpected("SCAN");
             }
-            page.accept(reply.list().get(1).list().stream().map(RedisReply::key).toList());
+            String cursor = reply.list().get(0).text();
+            more = !cursor.equals(FIRST);
+            if (more) {
+                next = scan(cursor);
+            }
+            page.accept(reply.list().get(1).list().stream().map(RedisReply::bytes).toList());
         }
     }
 
-    private CompletableFuture<RedisReply> scan(byte[] cursor) {
-        return ask(SCAN, cursor, COUNT, PAGE_KEYS);
+    private CompletableFuture<RedisReply> scan(String cursor) {
+        return ask(Type.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
     }
 
     /** Completes with the key's type and length; a key that is gone looks like an empty string. */
     CompletableFuture<Kind> kind(byte[] key) {
-        return connection
-                .ask(STRLEN, key)
-                .thenCompose(length -> length.isError()
-                        ? ask(TYPE, key).thenApply(type -> new Kind(type.text(), 0))
-                        : CompletableFuture.completedFuture(
-                                new Kind(Kind.STRING, length.number())));
+        return send("STRLEN", key)
+                .thenCompose(length -> length.isError(WRONG_TYPE)
+                        ? type(key).thenApply(type -> new Kind(type, 0))
+                        : CompletableFuture.completedFuture(new Kind(
+                                Kind.STRING, require(Type.NUMBER, "STRLEN", length).number())));
     }
 
     CompletableFuture<Boolean> hasString(byte[] key) {
-        return ask(TYPE, key).thenApply(type -> type.text().equals(Kind.STRING));
+        return type(key).thenApply(Kind.STRING::equals);
+    }
+
+    private CompletableFuture<String> type(byte[] key) {
+        return ask(Type.STRING, "TYPE", key).thenApply(RedisReply::text);
     }
 
     /** Completes with the string under a key; empty if there is none any more. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
-        CompletableFuture<RedisReply> value = connection.ask(GET, key);
-        return ask(PTTL, key).thenCombine(value, (lives, found) -> {
-            byte[] bytes = found.bytes();
-            return bytes == null || lives.number() == GONE
+        CompletableFuture<RedisReply> value = send("GET", key);
+        return ask(Type.NUMBER, "PTTL", key).thenCombine(value, (lives, found) -> {
+            if (found.type() == Type.NIL || found.isError(WRONG_TYPE)) {
+                return Optional.empty();
+            }
+            byte[] bytes = require(Type.STRING, "GET", found).bytes();
+            return lives.number() == GONE
                     ? Optional.empty()
                     : Optional.of(Entry.of(bytes, lives.number()));
         });
     }
 
-    private CompletableFuture<RedisReply> ask(byte[]... words) {
-        return connection.ask(words).thenApply(this::good);
+    private CompletableFuture<RedisReply> ask(Type expected, String command, byte[]... arguments) {
+        return send(command, arguments).thenApply(reply -> require(expected, command, reply));
     }
 
-    private static RedisReply demand(CompletableFuture<RedisReply> reply) {
-        return Window.await(reply);
+    private CompletableFuture<RedisReply> send(String command, byte[]... arguments) {
+        byte[][] words = new byte[arguments.length + 1][];
+        words[0] = bytes(command);
+        System.arraycopy(arguments, 0, words, 1, arguments.length);
+        return connection.ask(words);
     }
 
-    private RedisReply good(RedisReply reply) {
-        if (!reply.isError()) {
+    private RedisReply require(Type expected, String command, RedisReply reply) {
+        if (reply.type() == expected) {
             return reply;
         }
-        String said = address + " refuses: " + reply.error().replaceFirst("\\.$", "");
-        boolean who = reply.error().matches("(NOAUTH|WRONGPASS|NOPERM).*");
-        throw new CommandException(
-                who ? ExitCode.NOT_ALLOWED : ExitCode.REJECTED,
-                who
-                        ? said + "; give the password by --redis-password-file or $"
-                                + RedisOptions.PASSWORD
-                        : said);
+        throw reply.type() == Type.ERROR ? refused(reply) : unexpected(command);
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+    private CommandException refused(RedisReply error) {
+        String said = address + " refuses: " + error.text().replaceFirst("\\.$", "");
+        if (error.isError("NOPERM")) {
+            return new CommandException(
+                    ExitCode.NOT_ALLOWED,
+                    said + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
+                            + (address.database() > 0 ? " +select" : ""));
+        }
+        if (error.isError("NOAUTH") || error.isError("WRONGPASS")) {
+            return new CommandException(
+                    ExitCode.NOT_ALLOWED,
+                    said + "; give the password by --redis-password-file or $"
+                            + RedisOptions.PASSWORD);
+        }
+        return new CommandException(ExitCode.REJECTED, said);
+    }
+
+    private CommandException unexpected(String command) {
+        return new CommandException(
+                ExitCode.REJECTED,
+                address + " sent an unexpected reply to " + command + "; check that it is a Redis");
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

@@ -20,6 +20,14 @@ class RedisAddressTest {
         assertThat(RedisAddress.parse("redis://:pw@h").password()).isEqualTo("pw");
     }
 
+    @Test
+    void theFormsOfOtherClientsAreAccepted() {
+        assertThat(RedisAddress.parse("valkey://h")).hasToString("h:6379");
+        assertThat(RedisAddress.parse("valkeys://h:7").secure()).isTrue();
+        assertThat(RedisAddress.parse("redis://:pw@h:7?db=1")).hasToString("h:7/1");
+        assertThat(RedisAddress.parse("redis://h/?db=2")).hasToString("h:6379/2");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -27,6 +35,8 @@ class RedisAddressTest {
                 "redis://:hidden@h:0",
                 "redis://:hidden@h/x",
                 ":hidden%@h:1",
+                "redis://:hidden@h/1?db=2",
+                "redis://h?password=hidden&db=2",
                 "h:1,password=hidden",
                 "redis://h/0?password=hidden",
                 "h:1,password=hi@hidden:x"

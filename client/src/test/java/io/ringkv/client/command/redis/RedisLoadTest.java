@@ -1,5 +1,9 @@
 package io.ringkv.client.command.redis;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -115,7 +119,7 @@ class RedisLoadTest {
         assertThat(value("key3")).isEqualTo("changed");
         assertThat(err)
                 .contains("pass 1: wrote 10 keys")
-                .contains("pass 2: wrote 1 keys, which had changed since the pass before")
+                .contains("pass 2: wrote 1 keys that differed (value: 1)")
                 .contains("pass 3: wrote 0 keys");
     }
 
@@ -290,5 +294,75 @@ class RedisLoadTest {
         assertThat(load(redis.address(), "y\n", true)).as(err).isZero();
         assertThat(err).contains("Stop every program that writes to " + redis.address());
         assertThat(out).contains("result=equal");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET", "STRLEN", "PTTL", "SCAN"})
+    void aMissingPermissionIsNotAMissingKey(String command) {
+        redis.strings.put("key", "1");
+        redis.replies.put(command, "-NOPERM no permission to run " + command + "\r\n");
+        assertThat(load("--final")).isEqualTo(6);
+        assertThat(out).isEmpty();
+        assertThat(err)
+                .contains("no permission to run " + command, "+scan +type +strlen +get +pttl")
+                .doesNotContain("password");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, -LOADING the dataset, refuses: LOADING the dataset",
+        "GET, -, refuses",
+        "GET, :1, unexpected reply to GET",
+        "PTTL, +OK, unexpected reply to PTTL",
+        "SCAN, *0, unexpected reply to SCAN"
+    })
+    void noOtherReplyIsTakenForAMissingKey(String command, String reply, String message) {
+        redis.strings.put("key", "1");
+        redis.replies.put(command, reply + "\r\n");
+        assertThat(load("--final")).isEqualTo(4);
+        assertThat(err).contains(message, "nothing is written");
+    }
+
+    @Test
+    void aUserWithoutInfoCopiesButNotFromACluster() {
+        redis.strings.put("key", "1");
+        redis.replies.put("INFO", "-NOPERM no permission to run info\r\n");
+        redis.replies.put("HELLO", "*2\r\n+mode\r\n+cluster\r\n");
+        assertThat(load("--final")).isEqualTo(4);
+        assertThat(err).contains("is a node of a Redis Cluster");
+        redis.replies.put("HELLO", "*2\r\n+mode\r\n+standalone\r\n");
+        assertThat(load("--final")).as(err).isZero();
+        assertThat(err).contains("refuses INFO", "other databases");
+        assertThat(value("key")).isEqualTo("1");
+    }
+
+    @Test
+    void hyperLogLogsAreCopiedWithAWarning() {
+        redis.strings.put("visitors", "HYLL\u0001" + "\u0000".repeat(11) + "\u007f\u00ff");
+        redis.strings.put("word", "HYLL is only the start of this text");
+        assertThat(load("--final")).as(err).isZero();
+        assertThat(err).containsOnlyOnce("1 keys are HyperLogLogs, such as visitors");
+        assertThat(cluster.rows).containsOnlyKeys("visitors", "word");
+    }
+
+    @Test
+    void aTimeToLiveThatDiffersIsNotCalledAWrite() {
+        redis.strings.put("key", "1");
+        AtomicInteger hours = new AtomicInteger();
+        redis.before = words -> redis.expiries.put(
+                "key", System.currentTimeMillis() + hours.incrementAndGet() * 3_600_000L);
+        assertThat(load("--final", "--passes=2")).isEqualTo(9);
+        assertThat(err)
+                .contains("pass 2: wrote 1 keys that differed (time to live: 1)")
+                .contains("only times to live differ");
+    }
+
+    @Test
+    void aPasswordFileMayHaveAByteOrderMark() throws IOException {
+        redis.password = "secret";
+        Path file = Files.writeString(dir.resolve("password"), "\ufeffsecret\r\n");
+        assertThat(load("--redis-password-file=" + file)).as(err).isZero();
+        Files.writeString(file, "secret\r\n", UTF_16);
+        assertThat(load("--redis-password-file=" + file)).as(err).isZero();
     }
 }

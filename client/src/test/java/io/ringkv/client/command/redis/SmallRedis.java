@@ -27,6 +27,9 @@ final class SmallRedis implements AutoCloseable {
     final Map<String, Long> expiries = new ConcurrentHashMap<>();
     final Map<String, String> otherTypes = new ConcurrentSkipListMap<>();
     final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    /** Replies that replace the right ones, by command. */
+    final Map<String, String> replies = new ConcurrentHashMap<>();
+
     String password = "";
     String info = "cluster_enabled:0";
     /** Runs before each request is answered, and may change what the answer is. */
@@ -100,6 +103,10 @@ final class SmallRedis implements AutoCloseable {
     }
 
     private String reply(List<String> words) {
+        String replaced = replies.get(words.get(0));
+        if (replaced != null) {
+            return replaced;
+        }
         String key = words.size() < 2 ? "" : words.get(1);
         String value = strings.get(key);
         boolean other = otherTypes.containsKey(key);
