@@ -53,6 +53,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean lacksTls;
     private String certifiedUser = "";
     private boolean isEndless;
+    /** Whether the rest of a refused body is being dropped. Closing instead would reset a client before it reads the 413. */
+    private boolean drains;
 
     HttpConnection(HttpPort port) {
         this.port = port;
@@ -104,6 +106,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             // Nothing can be answered behind an answer without an end.
             return;
         }
+        if (drains) {
+            if (part instanceof LastHttpContent) {
+                close(context);
+            }
+            return;
+        }
         if (part instanceof HttpRequest request) {
             head = request;
             port.busy(context.channel());
@@ -112,8 +120,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 answer(context, request, done(malformed(request.decoderResult().cause())), false);
                 return;
             }
-            if (HttpUtil.is100ContinueExpected(request) && !goesOn(context, request)) {
+            boolean waits = HttpUtil.is100ContinueExpected(request);
+            if (HttpUtil.getContentLength(request, 0L) > port.bodyBytesMax()) {
+                refuseAsTooLong(context, request, !waits);
                 return;
+            }
+            if (waits) {
+                var unused = context.writeAndFlush(new DefaultFullHttpResponse(
+                        HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
             }
         }
         HttpRequest request = head;
@@ -130,19 +144,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             body.add(content.content());
             if (part instanceof LastHttpContent) {
                 answer(context, request, answerTo(context, request), HttpUtil.isKeepAlive(request));
+            } else if (body.isTooLong()) {
+                refuseAsTooLong(context, request, true);
             }
         }
     }
 
-    /** Asks for the body that the client holds back, unless it would be too long. */
-    private boolean goesOn(ChannelHandlerContext context, HttpRequest request) {
-        if (HttpUtil.getContentLength(request, 0L) > port.bodyBytesMax()) {
-            answer(context, request, done(RequestBody.tooLong(port.bodyBytesMax())), false);
-            return false;
-        }
-        var unused = context.writeAndFlush(new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
-        return true;
+    private void refuseAsTooLong(ChannelHandlerContext context, HttpRequest request, boolean clientSends) {
+        drains = clientSends;
+        answer(context, request, done(RequestBody.tooLong(port.bodyBytesMax())), false);
     }
 
     private CompletionStage<Answer> answerTo(ChannelHandlerContext context, HttpRequest request) {
@@ -251,6 +261,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             if (keepsAlive && written.isSuccess()) {
                 restartLimit(context);
                 port.idle(context.channel());
+                context.channel().config().setAutoRead(true);
+            } else if (drains && written.isSuccess()) {
                 context.channel().config().setAutoRead(true);
             } else {
                 close(context);

@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 
-/**
- * The body of one request, as it comes in. What is too long is read to its end and dropped, because a client that still
- * sends does not see the answer.
- */
+/** The body of one request, as it comes in. After a refusal, the rest is dropped. */
 final class RequestBody {
+    private static final int TOO_LONG = 413;
+
     private final BodyRoom room;
     private final int bytesMax;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -46,10 +45,14 @@ final class RequestBody {
 
     static Answer tooLong(int bytesMax) {
         return Problem.of(
-                413,
+                TOO_LONG,
                 ErrorClass.FATAL,
                 ErrorCode.TOO_LARGE.name(),
                 "a body has up to " + bytesMax + " bytes here; nothing was applied");
+    }
+
+    boolean isTooLong() {
+        return refusal != null && refusal.status() == TOO_LONG;
     }
 
     private void refuse(Answer why) {

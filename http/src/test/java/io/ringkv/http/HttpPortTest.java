@@ -435,4 +435,30 @@ class HttpPortTest {
                 .startsWith("HTTP/1.1 400");
         assertThat(get("/v1/keys/part").statusCode()).isEqualTo(404);
     }
+
+    @Test
+    void a_body_that_is_too_long_is_refused_before_its_end() throws IOException {
+        String put = "PUT /v1/keys/big HTTP/1.1\r\nHost: n\r\n";
+        String chunk = "x".repeat(VALUE_BYTES_MAX + 1);
+        for (String start : List.of(
+                put + "Content-Length: 5000000000\r\n\r\n",
+                put + "Transfer-Encoding: chunked\r\n\r\nfffffff\r\n" + chunk)) {
+            try (Socket socket = new Socket("127.0.0.1", port)) {
+                socket.setSoTimeout(20_000);
+                socket.getOutputStream().write(start.getBytes(StandardCharsets.ISO_8859_1));
+                assertThat(socket.getInputStream().readNBytes(12)).asString(StandardCharsets.ISO_8859_1).isEqualTo("HTTP/1.1 413");
+            }
+        }
+    }
+
+    @Test
+    void a_client_that_sends_all_before_it_reads_gets_its_413() throws IOException {
+        byte[] body = new byte[8 * VALUE_BYTES_MAX];
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.getOutputStream().write(("PUT /v1/keys/big HTTP/1.1\r\nHost: n\r\nConnection: close\r\nContent-Length: "
+                    + body.length + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
+            socket.getOutputStream().write(body);
+            assertThat(socket.getInputStream().readAllBytes()).asString(StandardCharsets.ISO_8859_1).startsWith("HTTP/1.1 413");
+        }
+    }
 }
