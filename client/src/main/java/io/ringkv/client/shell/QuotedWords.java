@@ -54,6 +54,9 @@ public final class QuotedWords {
             while (at < to && line[at] != '=' && line[at] != ' ') {
                 at++;
             }
+            if (at == to || line[at] != '=') {
+                return -1;
+            }
             at++;
         }
         return at < to && line[at] == QUOTE ? at : -1;

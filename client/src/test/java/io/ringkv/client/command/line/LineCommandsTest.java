@@ -71,6 +71,7 @@ class LineCommandsTest extends InProcessKv {
                 "put \"a\\tb\" v; a\tb; v",
                 "put user:alice '{\"age\": 30}'; user:alice; {\"age\": 30}",
                 "put 'a \\t \"b\"' v; a \\t \"b\"; v",
+                "put --ttl '30s' k v; k; v",
                 "put k ''; k; ``",
                 "put k --if='3.1' 'two  words'; k; two  words",
                 "put k say 'hello' twice; k; say 'hello' twice",
