@@ -97,9 +97,9 @@ class LauncherTest {
     @ParameterizedTest
     @CsvSource({
         "JAVA_TOOL_OPTIONS, -XX:+UseG1GC",
-        "JAVA_TOOL_OPTIONS, -Xms1g",
-        "JDK_JAVA_OPTIONS, -XX:+UseParallelGC -Xms512m",
-        "_JAVA_OPTIONS, -Xms1g",
+        "JAVA_TOOL_OPTIONS, -Xms2g",
+        "JDK_JAVA_OPTIONS, -XX:+UseParallelGC -Xms2g",
+        "_JAVA_OPTIONS, -Xms2g",
     })
     void whatIsMeantForEveryJvmDoesNotChangeACommand(String name, String options) {
         Tool.Result result = kvWith(name + "=" + options, "ring", "--simulate", "3");
@@ -117,7 +117,7 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-Xms1g", "-XX:+UseG1GC -XX:+UseSerialGC", "-XX:NoSuchOption"})
+    @ValueSource(strings = {"-Xms2g", "-XX:+UseG1GC -XX:+UseSerialGC", "-XX:NoSuchOption"})
     void aJvmThatDoesNotStartIsNoMissingKey(String options) {
         Tool.Result result = kvWith("KV_JAVA_OPTS=" + options, "get", "k");
         assertThat(result.exitCode()).isEqualTo(2);

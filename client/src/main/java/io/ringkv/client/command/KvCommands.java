@@ -105,7 +105,7 @@ public final class KvCommands implements Commands {
             streams.err()
                     .print("kv: the value needs more memory than this command has. A write may "
                             + "have been applied: check with kv get. For more memory, set "
-                            + "KV_JAVA_OPTS=-Xmx512m\n");
+                            + "KV_JAVA_OPTS=-Xmx2g\n");
             streams.err().flush();
             return ExitCode.REJECTED;
         }

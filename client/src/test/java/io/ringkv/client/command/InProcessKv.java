@@ -23,6 +23,7 @@ public abstract class InProcessKv {
     public final ByteArrayOutputStream err = new ByteArrayOutputStream();
     public byte[] input = {};
     public String server = "127.0.0.1:1";
+    public boolean terminal;
     /** Beside the server. */
     final Map<String, String> environment = new HashMap<>();
 
@@ -32,7 +33,7 @@ public abstract class InProcessKv {
                 new ByteArrayInputStream(input),
                 new PrintStream(out, false, UTF_8),
                 new PrintStream(err, false, UTF_8),
-                false,
+                terminal,
                 environment);
         return Kv.run(streams, args);
     }

@@ -1,5 +1,6 @@
 package io.ringkv.transport.text;
 
+import java.nio.charset.CharacterCodingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -56,7 +57,7 @@ public final class TextInput {
         private int at;
 
         Recoded(InputStream in, Charset written) {
-            text = new InputStreamReader(in, written);
+            text = new InputStreamReader(in, written.newDecoder());
         }
 
         @Override
@@ -86,15 +87,26 @@ public final class TextInput {
         /** Makes sure that bytes are ready. Returns false at the end. */
         private boolean fill() throws IOException {
             if (at == bytes.length) {
-                int count = Math.max(0, text.read(chars, 0, CHUNK_CHARS));
+                int count = decode(0, CHUNK_CHARS);
                 if (count > 0 && Character.isHighSurrogate(chars[count - 1])) {
                     // Half of a surrogate pair has no bytes in UTF-8.
-                    count += Math.max(0, text.read(chars, count, 1));
+                    count += decode(count, 1);
                 }
                 bytes = new String(chars, 0, count).getBytes(StandardCharsets.UTF_8);
                 at = 0;
             }
             return at < bytes.length;
+        }
+
+        private int decode(int from, int count) throws IOException {
+            try {
+                return Math.max(0, text.read(chars, from, count));
+            } catch (CharacterCodingException e) {
+                throw new IOException(
+                        "the text starts with the byte-order mark of UTF-16, but is not valid UTF-16;"
+                                + " save it as UTF-8",
+                        e);
+            }
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.ringkv.transport.text;
 
+import io.ringkv.protocol.Limits;
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedInputStream;
@@ -15,11 +16,20 @@ import java.util.List;
 
 /** Reads the lines of a text, which end with LF, CR LF or CR. The first line has number 1. */
 public final class TextLines implements Closeable {
+    /** Enough for the largest value with its key. */
+    private static final int LINE_BYTES_MAX = Limits.VALUE_BYTES_CEILING + Limits.DEFAULT.lineBytesMax();
+
     private final InputStream in;
+    private final int lineBytesMax;
     private int number;
     private boolean endedByCr;
 
     public TextLines(InputStream in) throws IOException {
+        this(in, LINE_BYTES_MAX);
+    }
+
+    TextLines(InputStream in, int lineBytesMax) throws IOException {
+        this.lineBytesMax = lineBytesMax;
         this.in = new BufferedInputStream(TextInput.behindMark(new BufferedInputStream(in)));
     }
 
@@ -45,6 +55,12 @@ public final class TextLines implements Closeable {
      * @throws NoTextException if the line holds bytes that are no text; the lines after it can still be read
      */
     public @Nullable String next() throws IOException {
+        byte[] line = nextBytes();
+        return line == null ? null : new String(line, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the same as {@link #next}, in UTF-8. */
+    public byte @Nullable [] nextBytes() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int next = in.read();
         if (endedByCr && next == '\n') {
@@ -54,16 +70,21 @@ public final class TextLines implements Closeable {
             return null;
         }
         while (next >= 0 && next != '\n' && next != '\r') {
+            if (line.size() == lineBytesMax) {
+                throw new IOException("line " + (number + 1) + " is too long: it has more than "
+                        + lineBytesMax + " bytes");
+            }
             line.write(next);
             next = in.read();
         }
         endedByCr = next == '\r';
         number++;
-        String wrong = Utf8.problem(line.toByteArray());
+        byte[] bytes = line.toByteArray();
+        String wrong = Utf8.problem(bytes);
         if (wrong != null) {
             throw new NoTextException(number, wrong);
         }
-        return line.toString(StandardCharsets.UTF_8);
+        return bytes;
     }
 
     /** Returns the number of the line that was read last. */

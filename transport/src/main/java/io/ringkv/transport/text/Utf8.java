@@ -45,6 +45,16 @@ public final class Utf8 {
                 + "; save it as UTF-8";
     }
 
+    /** Whether the bytes are valid UTF-8, which may include zero bytes. */
+    public static boolean isValid(byte[] bytes) {
+        for (byte next : bytes) {
+            if (next < 0) {
+                return textBytes(bytes) == bytes.length;
+            }
+        }
+        return true;
+    }
+
     /** Returns how many bytes from the start are text. */
     private static int textBytes(byte[] bytes) {
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();

@@ -1,5 +1,9 @@
 package io.ringkv.transport.text;
 
+import java.util.Random;
+import java.util.Arrays;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -92,5 +96,42 @@ class TextLinesTest {
     void what_looks_like_a_space_goes_from_the_ends_alone() {
         assertThat(WhiteSpace.strip("\u00A0\t a\u00A0b \u202F\r\n\uFEFF")).isEqualTo("a\u00A0b");
         assertThat(WhiteSpace.strip(" \t")).isEmpty();
+    }
+
+    @Test
+    void an_endless_line_is_refused() {
+        InputStream endless = new InputStream() {
+            @Override
+            public int read() {
+                return 'x';
+            }
+
+            @Override
+            public int read(byte[] to, int from, int count) {
+                Arrays.fill(to, from, from + count, (byte) 'x');
+                return count;
+            }
+        };
+        assertThatThrownBy(() -> new TextLines(endless, 10_000).next()).hasMessageStartingWith("line 1 is too long");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void damaged_text_is_refused_or_read_without_a_replaced_character() throws IOException {
+        Random random = new Random(7);
+        List<Charset> charsets = List.of(UTF_8, UTF_16LE, UTF_16BE);
+        for (int round = 0; round < 2_000; round++) {
+            Charset charset = charsets.get(round % charsets.size());
+            int mark = MARK.getBytes(charset).length;
+            byte[] whole = (MARK + TEXT).getBytes(charset);
+            whole[random.nextInt(mark, whole.length)] = (byte) random.nextInt(256);
+            byte[] bytes = Arrays.copyOf(whole, whole.length - random.nextInt(8));
+            String text = new String(bytes, charset).substring(1);
+            if (!Arrays.equals((MARK + text).getBytes(charset), bytes)) {
+                assertThatThrownBy(() -> lines(bytes)).as("round %d", round).isInstanceOf(IOException.class);
+            } else if (!text.contains("\0")) {
+                assertThat(lines(bytes)).as("round %d", round).isEqualTo(text.lines().toList());
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import java.util.List;
 import io.ringkv.client.command.bulk.EntryWriter;
 import io.ringkv.client.command.bulk.FileFormat;
 import io.ringkv.protocol.keys.ListedKey;
@@ -37,7 +38,7 @@ final class DataFileWriter implements AutoCloseable {
                 new BufferedOutputStream(new GZIPOutputStream(disk, BUFFER_BYTES), BUFFER_BYTES),
                 false,
                 StandardCharsets.UTF_8);
-        this.entries = new EntryWriter(FileFormat.jsonl, out, true);
+        this.entries = new EntryWriter(FileFormat.jsonl, out, true, false);
     }
 
     /** Counts what reaches the file, and remembers why nothing does: a PrintStream tells no reasons. */
@@ -80,9 +81,9 @@ final class DataFileWriter implements AutoCloseable {
         }
     }
 
-    void write(ListedKey entry) {
-        entries.write(entry);
-        keys++;
+    void write(List<ListedKey> page) {
+        entries.write(page);
+        keys += page.size();
     }
 
     /** Returns the size that the file has so far. */

@@ -88,7 +88,10 @@ record Manifest(
 
     /** Throws an IOException that says what is wrong with the file. */
     static Manifest read(Path folder) throws IOException {
-        String text = Files.readString(folder.resolve(NAME));
+        return decode(Files.readString(folder.resolve(NAME)));
+    }
+
+    static Manifest decode(String text) throws IOException {
         int end = text.lastIndexOf(CHECKSUM);
         String open = text.substring(0, Math.max(0, end));
         String sum = Sha256.of(open.getBytes(StandardCharsets.UTF_8));

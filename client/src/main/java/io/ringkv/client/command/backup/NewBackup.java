@@ -83,10 +83,8 @@ final class NewBackup implements AutoCloseable {
                 open.put(database, file);
             }
             ContentDigest digest = digests.computeIfAbsent(database, any -> new ContentDigest());
-            for (ListedKey entry : page) {
-                file.write(entry);
-                digest.add(entry);
-            }
+            file.write(page);
+            page.forEach(digest::add);
             keys += page.size();
             file.check();
             if (file.bytes() > FILE_BYTES_MAX) {

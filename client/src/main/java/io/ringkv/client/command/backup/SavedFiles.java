@@ -41,11 +41,10 @@ final class SavedFiles {
     /** Reads the entries of a file, as the requests that write them again. */
     void forEach(Manifest.DataFile file, Consumer<Request> taker) throws IOException {
         try (InputStream in = Files.newInputStream(folder.resolve(file.name()))) {
-            EntryReader entries = EntryReader.of(
-                    FileFormat.jsonl,
+            EntryReader entries = EntryReader.ofBackup(
                     new BufferedInputStream(new GZIPInputStream(in, BUFFER_BYTES), BUFFER_BYTES));
-            for (Inbound next = entries.next(); next != null; next = entries.next()) {
-                taker.accept((Request) next);
+            for (Request next = entries.next(); next != null; next = entries.next()) {
+                taker.accept(next);
             }
         }
     }

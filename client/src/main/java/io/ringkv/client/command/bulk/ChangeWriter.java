@@ -26,8 +26,10 @@ final class ChangeWriter {
 
     private final OutputFormat format;
     private final PrintStream out;
+    private final boolean screen;
 
-    ChangeWriter(OutputFormat format, PrintStream out) {
+    ChangeWriter(OutputFormat format, PrintStream out, boolean screen) {
+        this.screen = screen;
         this.format = format;
         this.out = out;
         if (format == OutputFormat.csv) {
@@ -62,16 +64,15 @@ final class ChangeWriter {
                 out.print(push.event() + " " + shown(key)
                         + (value == null ? "" : " " + shown(value)) + "\n");
             case raw -> {
-                out.writeBytes(key);
+                out.writeBytes(Visible.on(screen, key));
                 out.print("\n");
             }
             case csv -> {
-                ListedKey entry = new ListedKey(
-                        key,
-                        Version.NONE,
-                        push.longField(EntryWriter.UNTIL, Row.NEVER),
-                        value == null ? new byte[0] : value);
-                out.print(event + "," + EntryWriter.csv(entry) + "\n");
+                List<String> cells = EntryWriter.csvCells(
+                        Visible.on(screen, key),
+                        Visible.on(screen, value == null ? new byte[0] : value),
+                        push.longField(EntryWriter.UNTIL, Row.NEVER));
+                out.print(event + "," + Csv.line(cells) + "\n");
             }
             case json, jsonl -> out.print(json(event, key, value, push) + "\n");
         }

@@ -1,86 +1,91 @@
 package io.ringkv.client.command.bulk;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.NamedCsvRecord;
-
-import io.ringkv.protocol.Inbound;
-import io.ringkv.transport.text.TextInput;
-
-import org.jspecify.annotations.Nullable;
-
-import java.io.BufferedReader;
+import io.ringkv.protocol.Request;
+import io.ringkv.transport.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Rows with the columns key and value, in any order and among others. */
 final class CsvEntries implements EntryReader {
-    private static final int HEADER_CHARS_MAX = 8_192;
+    private final CsvRows rows;
+    private final EntryFields fields;
+    private final List<String> header = new ArrayList<>();
+    private int keyColumn;
+    private int valueColumn;
+    private int firstRowCells;
 
-    private final Iterator<NamedCsvRecord> rows;
-
-    CsvEntries(InputStream in) throws IOException {
-        BufferedReader text = new BufferedReader(
-                new InputStreamReader(TextInput.behindMark(in), StandardCharsets.UTF_8));
-        rows = CsvReader.builder()
-                .fieldSeparator(separator(text))
-                .ofNamedCsvRecord(text)
-                .iterator();
-    }
-
-    /** Spreadsheets separate columns by semicolons where commas stand in numbers. */
-    private static char separator(BufferedReader text) throws IOException {
-        text.mark(HEADER_CHARS_MAX);
-        char found = ',';
-        for (int i = 0; i < HEADER_CHARS_MAX; i++) {
-            int c = text.read();
-            if (c < 0 || c == '\n' || c == ',') {
-                break;
-            }
-            if (c == ';' || c == '\t') {
-                found = (char) c;
-                break;
-            }
+    CsvEntries(InputStream in, EntryFields fields, Consumer<String> warn) throws IOException {
+        this.rows = new CsvRows(in);
+        this.fields = fields;
+        if (rows.padded()) {
+            warn.accept("the header has spaces between its names, so spaces around unquoted cells are removed");
         }
-        text.reset();
-        return found;
     }
 
     @Override
-    public @Nullable Inbound next() throws IOException {
+    public @Nullable Request next() throws IOException {
         try {
-            if (!rows.hasNext()) {
-                return null;
+            List<byte[]> row = rows.next();
+            if (row != null && header.isEmpty()) {
+                readHeader(row);
+                row = rows.next();
             }
-            NamedCsvRecord row = rows.next();
-            String key = row.findField(EntryWriter.KEY).orElse("");
-            String value = row.findField(EntryWriter.VALUE).orElse(null);
-            if (key.isEmpty() || value == null) {
-                throw new IOException("a row has no key, or the header lacks key or value");
-            }
-            boolean encoded =
-                    row.findField(EntryWriter.ENCODING).orElse("").equals(EntryWriter.BASE64);
-            return EntryReader.put(
-                    bytes(key, encoded),
-                    bytes(value, encoded),
-                    row.findField(EntryWriter.UNTIL).orElse(""));
-        } catch (CsvParseException e) {
-            throw new IOException(String.valueOf(e.getMessage()), e);
+            return row == null ? null : entry(row);
+        } catch (IOException e) {
+            throw new IOException("line " + rows.line() + ": " + e.getMessage(), e);
         }
     }
 
-    private static byte[] bytes(String text, boolean encoded) throws IOException {
-        if (!encoded) {
-            return text.getBytes(StandardCharsets.UTF_8);
+    private void readHeader(List<byte[]> row) throws IOException {
+        for (byte[] cell : row) {
+            String problem = Utf8.problem(cell);
+            if (problem != null) {
+                throw new IOException("the header " + problem);
+            }
+            header.add(EntryFields.normalized(new String(cell, StandardCharsets.UTF_8)));
         }
-        try {
-            return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException e) {
-            throw new IOException("a cell is not in base 64", e);
+        keyColumn = column(EntryWriter.KEY);
+        valueColumn = column(EntryWriter.VALUE);
+    }
+
+    private int column(String name) throws IOException {
+        int column = header.indexOf(name);
+        if (column < 0 || column != header.lastIndexOf(name)) {
+            throw new IOException("the first row must be a header with one column key and one column"
+                    + " value, but it has: " + EntryFields.shown(String.join(", ", header)));
+        }
+        return column;
+    }
+
+    private Request entry(List<byte[]> row) throws IOException {
+        requireCells(row);
+        for (int i = 0; i < Math.min(row.size(), header.size()); i++) {
+            if (i != keyColumn && i != valueColumn) {
+                String name = header.get(i);
+                fields.add(
+                        name.isEmpty() ? "in column " + (i + 1) : name,
+                        new String(row.get(i), StandardCharsets.UTF_8));
+            }
+        }
+        return fields.put(row.get(keyColumn), row.get(valueColumn));
+    }
+
+    /** Some programs end every row with a separator, or leave the last columns out of every row. */
+    private void requireCells(List<byte[]> row) throws IOException {
+        firstRowCells = firstRowCells == 0 ? row.size() : firstRowCells;
+        boolean fits = row.size() == header.size()
+                || row.size() == firstRowCells
+                        && row.size() > Math.max(keyColumn, valueColumn)
+                        && row.stream().skip(header.size()).allMatch(cell -> cell.length == 0);
+        if (!fits) {
+            throw new IOException("the row has " + row.size() + " cells, but the header has "
+                    + header.size()
+                    + (row.size() > header.size() ? "; put a cell with a separator into quotes" : ""));
         }
     }
 }

@@ -7,14 +7,20 @@ import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.Visible;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
-
+import io.ringkv.transport.text.Utf8;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Writes keys with their values in one format. */
 public final class EntryWriter {
@@ -33,96 +39,116 @@ public final class EntryWriter {
 
     private final FileFormat format;
     private final PrintStream out;
+    private final Writer text;
+    private final boolean screen;
+    private long formulas;
+    private long lostExpiries;
 
-    /** @param begins whether this is the start of a file, and not its continuation */
-    public EntryWriter(FileFormat format, PrintStream out, boolean begins) {
+    /**
+     * @param starts whether this is the start of a file, and not its continuation
+     * @param screen whether a terminal shows the output
+     */
+    public EntryWriter(FileFormat format, PrintStream out, boolean starts, boolean screen) {
         this.format = format;
         this.out = out;
-        if (begins && format == FileFormat.csv) {
+        this.text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        this.screen = screen;
+        if (starts && format == FileFormat.csv) {
             out.print(CSV_HEAD + "\n");
         }
     }
 
-    public void write(ListedKey entry) {
-        byte[] found = entry.value();
-        byte[] value = found == null ? NO_VALUE : found;
-        switch (format) {
-            case jsonl -> out.print(json(entry, value) + "\n");
-            case csv -> out.print(csv(entry) + "\n");
-            case lines -> line(entry.key(), value);
-            case resp -> command(entry, value);
+    /** Writes the entries, and flushes the output. */
+    public void write(List<ListedKey> page) {
+        try {
+            for (ListedKey entry : page) {
+                byte[] value = Objects.requireNonNullElse(entry.value(), NO_VALUE);
+                switch (format) {
+                    case jsonl -> json(entry.key(), value, entry.expiryMs());
+                    case csv -> csv(shown(entry.key()), shown(value), entry.expiryMs());
+                    case lines -> line(entry.key(), value, entry.expiryMs());
+                    case resp -> command(shown(entry.key()), shown(value), entry.expiryMs());
+                }
+            }
+            text.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static String json(ListedKey entry, byte[] value) {
+    /** Returns what the user must know about the entries written so far. */
+    Optional<String> warning() {
+        if (formulas > 0) {
+            return Optional.of(formulas + " rows have a cell that starts with =, +, - or @, which a"
+                    + " spreadsheet executes as a formula; import their columns as text");
+        }
+        return lostExpiries == 0
+                ? Optional.empty()
+                : Optional.of(lostExpiries + " keys have an expiry, which this format leaves out; use --format=jsonl to keep it");
+    }
+
+    private byte[] shown(byte[] bytes) {
+        return Visible.on(screen, bytes);
+    }
+
+    private void json(byte[] key, byte[] value, long expiryMs) throws IOException {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put(KEY, Json.bytes(entry.key()));
+        document.put(KEY, Json.bytes(key));
         document.put(VALUE, Json.bytes(value));
-        if (entry.expiryMs() != Row.NEVER) {
-            document.put(UNTIL, entry.expiryMs());
+        if (expiryMs != Row.NEVER) {
+            document.put(UNTIL, expiryMs);
         }
-        return Json.write(document);
+        Json.write(document, text);
+        text.write('\n');
     }
 
-    static String csv(ListedKey entry) {
-        byte[] found = entry.value();
-        byte[] value = found == null ? NO_VALUE : found;
-        boolean text = isText(entry.key()) && isText(value);
-        return Csv.line(List.of(
-                text ? utf8(entry.key()) : base64(entry.key()),
-                text ? utf8(value) : base64(value),
-                entry.expiryMs() == Row.NEVER ? "" : entry.expiryMs(),
-                text ? "" : BASE64));
+    private void csv(byte[] key, byte[] value, long expiryMs) throws IOException {
+        List<String> cells = csvCells(key, value, expiryMs);
+        if (Csv.isFormula(cells.get(0)) || Csv.isFormula(cells.get(1))) {
+            formulas++;
+        }
+        Csv.write(cells, text);
+        text.write('\n');
     }
 
-    private static boolean isText(byte[] bytes) {
-        return Arrays.equals(bytes, utf8(bytes).getBytes(StandardCharsets.UTF_8));
+    static List<String> csvCells(byte[] key, byte[] value, long expiryMs) {
+        String until = expiryMs == Row.NEVER ? "" : Long.toString(expiryMs);
+        Base64.Encoder base64 = Base64.getEncoder();
+        return Utf8.isValid(key) && Utf8.isValid(value)
+                ? List.of(utf8(key), utf8(value), until, "")
+                : List.of(base64.encodeToString(key), base64.encodeToString(value), until, BASE64);
     }
 
     private static String utf8(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static String base64(byte[] bytes) {
-        return Base64.getEncoder().encodeToString(bytes);
-    }
-
-    private void line(byte[] key, byte[] value) {
-        boolean fits = indexOf(key, ' ') < 0
-                && indexOf(key, '\n') < 0
-                && indexOf(value, '\n') < 0
-                && (value.length == 0 || value[value.length - 1] != '\r');
-        if (!fits) {
+    private void line(byte[] key, byte[] value, long expiryMs) {
+        if (!LineEntries.canHold(key, value)) {
             throw new CommandException(
                     ExitCode.REJECTED,
                     Visible.key(utf8(key))
-                            + " has a space in the key or a line end in the value, and cannot stand on a line;"
-                            + " use --format=jsonl");
+                            + " has a space in the key, a line end, or bytes that are not text, and cannot be"
+                            + " loaded from a line; the export is incomplete. Use --format=jsonl");
         }
-        out.writeBytes(key);
+        if (expiryMs != Row.NEVER) {
+            lostExpiries++;
+        }
+        out.writeBytes(shown(key));
         out.write(' ');
-        out.writeBytes(value);
+        out.writeBytes(shown(value));
         out.write('\n');
     }
 
-    private static int indexOf(byte[] bytes, char wanted) {
-        for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] == wanted) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
-    private void command(ListedKey entry, byte[] value) {
-        boolean expires = entry.expiryMs() != Row.NEVER;
+    private void command(byte[] key, byte[] value, long expiryMs) {
+        boolean expires = expiryMs != Row.NEVER;
         out.print(expires ? "*5\r\n" : "*3\r\n");
         bulk("SET".getBytes(StandardCharsets.US_ASCII));
-        bulk(entry.key());
+        bulk(key);
         bulk(value);
         if (expires) {
             bulk("PXAT".getBytes(StandardCharsets.US_ASCII));
-            bulk(Long.toString(entry.expiryMs()).getBytes(StandardCharsets.US_ASCII));
+            bulk(Long.toString(expiryMs).getBytes(StandardCharsets.US_ASCII));
         }
     }
 

@@ -41,7 +41,7 @@ public final class ExportCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         PrintStream out = options().streams().out();
-        EntryWriter writer = new EntryWriter(fileFormat, out, choice.cursor().isEmpty());
+        EntryWriter writer = new EntryWriter(fileFormat, out, choice.cursor().isEmpty(), options().setting().screen());
         KeyPages pages = new KeyPages(
                 cluster, choice.scan().option(Option.VALUES), choice.cursor(), "--after ");
         Transfer transfer = new Transfer(options(), "exported");
@@ -49,12 +49,12 @@ public final class ExportCommand extends InspectCommand {
                 new Interruption(() -> options().say("interrupted; " + pages.interrupted()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
-                page.forEach(writer::write);
-                out.flush();
+                writer.write(page);
                 transfer.show(pages.count());
             });
         }
         transfer.end(pages.count());
+        writer.warning().ifPresent(options()::say);
         return ExitCode.OK;
     }
 }

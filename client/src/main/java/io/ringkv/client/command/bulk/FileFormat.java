@@ -1,5 +1,10 @@
 package io.ringkv.client.command.bulk;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 
@@ -16,28 +21,67 @@ public enum FileFormat {
     /** Commands as Redis clients send them. */
     resp;
 
+    private static final int SIGNATURE_BYTES = 10;
+    /** Of gzip, zstd, xz and zip. None of them is text. */
+    private static final Pattern COMPRESSED = Pattern.compile(
+            "\\x1f\\x8b|\\x28\\xb5\\x2f\\xfd|\\xfd7zXZ|PK\\x03\\x04.\\x00", Pattern.DOTALL);
+
+    private static final Pattern RDB = Pattern.compile("(REDIS[0-9]{4}|VALKEY[0-9]{3})[\\xf0-\\xff]");
+    private static final String RDB_ADVICE = "the file is an RDB snapshot of Redis; start redis-server on it,"
+            + " and copy that: kv load --from-redis HOST:PORT";
+
     /** Returns the format that the end of a file's name tells. */
     static FileFormat ofName(String file) {
-        String name = file.toLowerCase(Locale.ROOT);
-        if (name.endsWith(".csv")) {
-            return csv;
-        }
-        if (name.endsWith(".json") || name.endsWith(".jsonl") || name.endsWith(".ndjson")) {
-            return jsonl;
-        }
-        if (name.endsWith(".resp")) {
-            return resp;
-        }
-        if (name.endsWith(".txt")) {
-            return lines;
-        }
-        if (name.endsWith(".gz") || name.endsWith(".zst") || name.endsWith(".zip")) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "the file is compressed; write: zcat " + file + " | kv load - --format=jsonl");
+        int dot = file.lastIndexOf('.');
+        String extension = extension(file);
+        FileFormat format = ofExtension(extension);
+        if (format != null) {
+            return format;
         }
         throw new CommandException(
                 ExitCode.USAGE,
-                "the name does not tell the format; add --format=jsonl, csv, lines or resp");
+                switch (extension) {
+                    case ".gz" -> compressed("zcat", file, dot);
+                    case ".zst" -> compressed("zstdcat", file, dot);
+                    case ".xz" -> compressed("xzcat", file, dot);
+                    case ".zip" -> compressed("unzip -p", file, dot);
+                    case ".rdb" -> RDB_ADVICE;
+                    default -> "the name does not tell the format; add --format=jsonl, csv, lines or resp";
+                });
+    }
+
+    private static String extension(String file) {
+        int dot = file.lastIndexOf('.');
+        return dot < 0 ? "" : file.substring(dot).toLowerCase(Locale.ROOT);
+    }
+
+    private static @Nullable FileFormat ofExtension(String extension) {
+        return switch (extension) {
+            case ".csv", ".tsv" -> csv;
+            case ".json", ".jsonl", ".ndjson" -> jsonl;
+            case ".resp", ".aof" -> resp;
+            case ".txt" -> lines;
+            default -> null;
+        };
+    }
+
+    private static String compressed(String program, String file, int dot) {
+        FileFormat inner = ofExtension(extension(file.substring(0, dot)));
+        return "the file is compressed; write: " + program + " " + file + " | kv load - --format="
+                + (inner == null ? "FORMAT, which is jsonl, csv, lines or resp" : inner);
+    }
+
+    /** Refuses a binary file that is known by its first bytes. The stream must support marks. */
+    void refuseOtherContent(InputStream in) throws IOException {
+        in.mark(SIGNATURE_BYTES);
+        String start = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
+        in.reset();
+        if (RDB.matcher(start).lookingAt()) {
+            throw new IOException(RDB_ADVICE);
+        }
+        if (COMPRESSED.matcher(start).lookingAt()) {
+            throw new IOException("the file is compressed, or is a spreadsheet; unpack it or save it as "
+                    + this + " first");
+        }
     }
 }

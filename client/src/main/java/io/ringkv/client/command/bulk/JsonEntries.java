@@ -3,32 +3,64 @@ package io.ringkv.client.command.bulk;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-
-import io.ringkv.protocol.Inbound;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Request;
 import io.ringkv.transport.text.TextInput;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** JSON documents with a key and a value, one after the other or in one array. */
 final class JsonEntries implements EntryReader {
-    private static final byte[] MISSING = {};
+    /** The largest value in Base64. */
+    private static final int STRING_CHARS_MAX = (Limits.VALUE_BYTES_CEILING / 3 + 1) * 4;
 
-    private final JsonFactory json = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(STRING_CHARS_MAX)
+                    .build())
+            .build();
+
+    private final CharsetEncoder utf8 = StandardCharsets.UTF_8.newEncoder();
     private final JsonParser in;
+    private final EntryFields fields;
 
-    JsonEntries(InputStream in) throws IOException {
-        this.in = json.createParser(TextInput.behindMark(in));
+    JsonEntries(InputStream in, EntryFields fields) throws IOException {
+        this.in = JSON.createParser(TextInput.behindMark(in));
+        this.fields = fields;
     }
 
     @Override
-    public @Nullable Inbound next() throws IOException {
+    public @Nullable Request next() throws IOException {
+        try {
+            return read();
+        } catch (IOException e) {
+            throw new IOException("line " + in.currentLocation().getLineNr() + ": " + reason(e), e);
+        }
+    }
+
+    private static String reason(IOException failure) {
+        if (failure instanceof StreamConstraintsException limit) {
+            return "the entry is too long or too deeply nested: "
+                    + limit.getOriginalMessage().replaceFirst(", from `.*`", "");
+        }
+        return failure instanceof JsonProcessingException json
+                ? "this is not JSON: " + json.getOriginalMessage()
+                : String.valueOf(failure.getMessage());
+    }
+
+    private @Nullable Request read() throws IOException {
         JsonToken token = in.nextToken();
         while (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) {
             token = in.nextToken();
@@ -39,44 +71,83 @@ final class JsonEntries implements EntryReader {
         if (token != JsonToken.START_OBJECT) {
             throw new IOException("a document such as {\"key\":\"a\",\"value\":\"b\"} is missing");
         }
-        byte[] key = MISSING;
+        byte[] key = null;
         byte[] value = null;
-        String until = "";
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = in.currentName();
             in.nextToken();
             switch (name) {
-                case EntryWriter.KEY -> key = bytes();
-                case EntryWriter.VALUE -> value = bytes();
-                case EntryWriter.UNTIL -> until = in.getValueAsString("");
-                default -> in.skipChildren();
+                case EntryWriter.KEY -> key = once(name, key);
+                case EntryWriter.VALUE -> value = once(name, value);
+                default -> {
+                    fields.add(name, in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getText());
+                    in.skipChildren();
+                }
             }
         }
-        if (key.length == 0 || value == null) {
+        if (key == null || value == null) {
             throw new IOException("a document has no \"key\" or no \"value\"");
         }
-        return EntryReader.put(key, value, until);
+        return fields.put(key, value);
     }
 
-    /** Returns the bytes of a text, or of {@code {"b64": ...}}. Any other value stays JSON. */
-    private byte[] bytes() throws IOException {
-        if (in.currentToken() == JsonToken.VALUE_STRING) {
-            return in.getText().getBytes(StandardCharsets.UTF_8);
+    private byte[] once(String name, byte @Nullable [] earlier) throws IOException {
+        if (earlier != null) {
+            throw new IOException("a document has \"" + name + "\" twice");
         }
+        if (in.currentToken() == JsonToken.VALUE_NULL) {
+            throw new IOException("\"" + name + "\" is null; write a string, or remove the entry");
+        }
+        return in.currentToken() == JsonToken.VALUE_STRING
+                ? encode(CharBuffer.wrap(in.getTextCharacters(), in.getTextOffset(), in.getTextLength()))
+                : structure();
+    }
+
+    /** Returns the bytes of {@code {"b64": ...}}. Any other value stays JSON. */
+    private byte[] structure() throws IOException {
         StringWriter text = new StringWriter();
-        try (JsonGenerator copy = json.createGenerator(text)) {
-            copy.copyCurrentStructure(in);
+        try (JsonGenerator copy = JSON.createGenerator(text)) {
+            if (in.isExpectedStartObjectToken()) {
+                copy.writeStartObject();
+                if (EntryWriter.BASE64.equals(in.nextFieldName())) {
+                    copy.writeFieldName(EntryWriter.BASE64);
+                    String encoded = in.nextTextValue();
+                    if (encoded != null) {
+                        if (in.nextToken() == JsonToken.END_OBJECT) {
+                            return EntryFields.fromBase64(encoded.getBytes(StandardCharsets.ISO_8859_1));
+                        }
+                        copy.writeString(encoded);
+                    }
+                }
+            }
+            copyRest(copy, text.getBuffer());
         }
-        String document = text.toString();
-        String start = "{\"" + EntryWriter.BASE64 + "\":\"";
-        if (!document.startsWith(start) || !document.endsWith("\"}")) {
-            return document.getBytes(StandardCharsets.UTF_8);
-        }
+        return encode(CharBuffer.wrap(text.getBuffer()));
+    }
+
+    private void copyRest(JsonGenerator copy, CharSequence written) throws IOException {
+        do {
+            if (in.currentToken().isNumeric()) {
+                // Parsing a number would round it, or drop its trailing zeros.
+                copy.writeNumber(in.getText());
+            } else {
+                copy.copyCurrentEvent(in);
+            }
+            if (written.length() > Limits.VALUE_BYTES_CEILING) {
+                throw EntryFields.tooLong();
+            }
+        } while (!copy.getOutputContext().inRoot() && in.nextToken() != null);
+    }
+
+    private byte[] encode(CharBuffer text) throws IOException {
         try {
-            return Base64.getDecoder()
-                    .decode(document.substring(start.length(), document.length() - 2));
-        } catch (IllegalArgumentException e) {
-            throw new IOException("a value is not in base 64", e);
+            ByteBuffer bytes = utf8.encode(text);
+            return Arrays.copyOf(bytes.array(), bytes.limit());
+        } catch (CharacterCodingException e) {
+            throw new IOException(
+                    "a string has half of a surrogate pair (\\ud800 to \\udfff), which UTF-8 cannot"
+                            + " store; write bytes as {\"b64\":\"...\"}",
+                    e);
         }
     }
 }

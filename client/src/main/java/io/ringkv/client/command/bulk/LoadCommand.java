@@ -1,5 +1,7 @@
 package io.ringkv.client.command.bulk;
 
+import java.util.List;
+import java.util.ArrayList;
 import com.fasterxml.jackson.core.JsonProcessingException;
 
 import io.ringkv.client.KvException;
@@ -35,7 +37,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** {@code kv load}: writes the keys of a file. Many requests are under way at a time. */
+/** {@code kv load}: writes the keys of a file. Many requests are in flight at a time. */
 @Command(
         name = "load",
         mixinStandardHelpOptions = true,
@@ -83,13 +85,15 @@ public final class LoadCommand implements Callable<Integer> {
             description = "Passes over the first N keys, which an earlier command has written.")
     private int skip;
 
+    @Option(
+            names = EntryFields.IGNORE,
+            paramLabel = "NAME",
+            split = ",",
+            description = "Fields of jsonl or csv to ignore, such as a ttl that would be refused.")
+    private List<String> ignored = new ArrayList<>();
+
     @Mixin
     private RedisOptions redis = new RedisOptions();
-
-    /** Entries that are written or passed over; the thread that reports an interruption reads it too. */
-    private final AtomicLong done = new AtomicLong();
-
-    private final AtomicLong sent = new AtomicLong();
 
     private CommonOptions options() {
         return Objects.requireNonNull(options);
@@ -107,35 +111,41 @@ public final class LoadCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--skip counts keys, and a file of Redis commands has none to count; leave it out");
         }
-        Transfer transfer = new Transfer(options(), "loaded");
-        try (InputStream in = input();
-                RingKvClient client = options().connect("kv-load");
-                Interruption interruption =
-                        new Interruption(() -> options().say("interrupted; " + whatNext()))) {
-            Objects.requireNonNull(interruption);
-            load(EntryReader.of(format, in), client.database(options().database()), transfer);
-        } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    "entry " + (done.get() + 1) + ": " + reason(e) + "; " + whatNext()
-                            + (sent.get() == 0 || format == FileFormat.resp
-                                    ? ""
-                                    : ", once the entry is corrected"));
-        }
-        if (done.get() < skip) {
+        if (!ignored.isEmpty() && (format == FileFormat.resp || format == FileFormat.lines)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "there are only " + done.get() + " entries, so --skip " + skip
+                    EntryFields.IGNORE + " is about jsonl and csv, and " + format + " has no fields; leave it out");
+        }
+        LoadProgress progress = new LoadProgress(options(), format == FileFormat.resp, skip);
+        try (InputStream in = new BufferedInputStream(input());
+                RingKvClient client = options().connect("kv-load");
+                Interruption interruption =
+                        new Interruption(() -> options().say("interrupted; " + progress.whatNext()))) {
+            Objects.requireNonNull(interruption);
+            format.refuseOtherContent(in);
+            load(in, client.database(options().database()), progress);
+        } catch (IOException e) {
+            throw progress.failure(progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
+        }
+        if (progress.done() < skip) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "there are only " + progress.done() + " entries, so --skip " + skip
                             + " leaves none; nothing was written");
         }
-        transfer.end(done.get() - skip);
+        progress.end();
         return ExitCode.OK;
     }
 
-    private static String reason(IOException broken) {
-        return broken instanceof JsonProcessingException json
-                ? "this is not JSON: " + json.getOriginalMessage()
-                : String.valueOf(broken.getMessage());
+    private void load(InputStream in, RingKvClient client, LoadProgress progress) throws IOException {
+        EntryLoad entries = new EntryLoad(client, options().time(), progress);
+        EntryFields fields = new EntryFields(options().database(), ignored, progress::warnOnce);
+        switch (format()) {
+            case jsonl -> entries.load(new JsonEntries(in, fields), skip);
+            case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
+            case lines -> entries.load(new LineEntries(in, given == null), skip);
+            case resp -> new RedisCommands(client, options().time(), progress).load(in);
+        }
     }
 
     private FileFormat format() {
@@ -145,7 +155,7 @@ public final class LoadCommand implements Callable<Integer> {
 
     /** A Redis comes without a file, and so without what describes one. */
     private boolean fromRedis() {
-        boolean chosen = redis.chosen(!file.isEmpty() || given != null || skip != 0);
+        boolean chosen = redis.chosen(!file.isEmpty() || given != null || skip != 0 || !ignored.isEmpty());
         if (!chosen && file.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -164,87 +174,11 @@ public final class LoadCommand implements Callable<Integer> {
                     ExitCode.USAGE, file + " cannot be read: it is a directory; name a file");
         }
         try {
-            return new BufferedInputStream(Files.newInputStream(Path.of(file)));
+            return Files.newInputStream(Path.of(file));
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.USAGE,
                     file + " cannot be read: " + FileProblem.why(e) + "; check the path");
         }
-    }
-
-    private void load(EntryReader reader, RingKvClient client, Transfer transfer)
-            throws IOException {
-        RequestsUnderWay underWay =
-                new RequestsUnderWay(options().time(), new Outcomes(reader, transfer));
-        Inbound next = reader.next();
-        while (next != null) {
-            if (done.get() < skip) {
-                done.incrementAndGet();
-            } else if (next instanceof Request request) {
-                sent.incrementAndGet();
-                underWay.send(client, request);
-            } else if (next instanceof Refusal refusal) {
-                underWay.add(Objects.requireNonNull(refusal.reply()));
-            }
-            next = readOrFinish(reader, underWay);
-        }
-        underWay.finish();
-    }
-
-    /** A broken entry ends the command, but what was sent before it has an outcome that the user wants to know. */
-    private static @Nullable Inbound readOrFinish(EntryReader reader, RequestsUnderWay underWay)
-            throws IOException {
-        try {
-            return reader.next();
-        } catch (IOException broken) {
-            underWay.finish();
-            throw broken;
-        }
-    }
-
-    private final class Outcomes implements RequestsUnderWay.Taker {
-        private final EntryReader reader;
-        private final Transfer transfer;
-
-        Outcomes(EntryReader reader, Transfer transfer) {
-            this.reader = reader;
-            this.transfer = transfer;
-        }
-
-        @Override
-        public void answered(Reply reply) {
-            String problem = reader.problem(reply);
-            if (problem != null) {
-                end(reply.isError() ? ExitCode.of(reply) : ExitCode.REJECTED, problem);
-            }
-            done.incrementAndGet();
-            transfer.show(done.get() - skip);
-        }
-
-        @Override
-        public void failed(KvException why) {
-            end(ExitCode.of(why), Problem.text(why));
-        }
-
-        private void end(int code, String problem) {
-            transfer.interrupted();
-            throw new CommandException(
-                    code, "entry " + (done.get() + 1) + ": " + problem + "; " + whatNext());
-        }
-    }
-
-    /** Requests are under way at the same time, so entries after the first unfinished one may be written too. */
-    private String whatNext() {
-        long finished = done.get();
-        if (sent.get() == 0) {
-            return "nothing is written";
-        }
-        String written = "some entries may be written";
-        if (finished > 0) {
-            boolean maybeMore = sent.get() > finished - skip;
-            written = "entries up to number " + finished + " are written"
-                    + (maybeMore ? ", and maybe later ones" : "");
-        }
-        return format() == FileFormat.resp ? written : written + "; go on with --skip " + finished;
     }
 }

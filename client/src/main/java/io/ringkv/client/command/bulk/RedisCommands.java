@@ -2,65 +2,172 @@ package io.ringkv.client.command.bulk;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.client.KvException;
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.invocation.Problem;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.resp.RespClient;
 import io.ringkv.protocol.resp.RespCodec;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Commands of Redis, as {@code redis-cli --pipe} sends them. */
-final class RedisCommands implements EntryReader {
-    private static final int CHUNK_BYTES = 64 << 10;
+/** Executes a file of Redis commands, as {@code redis-cli --pipe} does. The codec of the server translates them. */
+final class RedisCommands implements RequestsUnderWay.Taker {
+    private static final byte[] DISCARD = "DISCARD\n".getBytes(StandardCharsets.US_ASCII);
+    private static final String QUEUED = "+QUEUED\r\n";
+    /** How the codec refuses a transaction that it cannot execute atomically. */
+    private static final Pattern NOT_ATOMIC =
+            Pattern.compile("-CROSSSLOT |-EXECABORT Transaction discarded: FLUSH");
 
-    private final InputStream in;
     private final RespCodec codec = new RespCodec(
             new RespClient(1, ""),
             Login.ofServer(),
             Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
             held -> true,
             false);
-    private final ByteBuf bytes = Unpooled.buffer(CHUNK_BYTES);
-    private final ByteBuf answers = Unpooled.buffer();
+    private final RingKvClient client;
+    private final LoadProgress progress;
+    private final RequestsUnderWay inFlight;
+    /** For each request in flight, the number of its command. */
+    private final Deque<Long> numbers = new ArrayDeque<>();
+    /** The commands since MULTI. The codec limits their number and size. */
+    private final List<byte[]> queued = new ArrayList<>();
 
-    RedisCommands(InputStream in) {
-        this.in = in;
+    RedisCommands(RingKvClient client, Duration timeout, LoadProgress progress) {
+        this.client = client;
+        this.progress = progress;
+        this.inFlight = new RequestsUnderWay(timeout, this);
+    }
+
+    void load(InputStream in) throws IOException {
+        RespFile file = new RespFile(in);
+        long number = 0;
+        try {
+            for (byte[] command = file.next(); command != null; command = file.next()) {
+                execute(command, ++number);
+            }
+        } catch (IOException malformed) {
+            inFlight.finish();
+            throw progress.failure(number + 1, ExitCode.REJECTED, String.valueOf(malformed.getMessage()));
+        }
+        inFlight.finish();
+        if (isInTransaction()) {
+            throw progress.failure(
+                    number - queued.size(),
+                    ExitCode.REJECTED,
+                    "this MULTI has no EXEC, so the " + queued.size() + " commands after it are not executed");
+        }
+    }
+
+    private boolean isInTransaction() {
+        return codec.next(Unpooled.wrappedBuffer(DISCARD)) != null && firstError(translate(Reply.ok())) == null;
+    }
+
+    private void execute(byte[] command, long number) {
+        ByteBuf bytes = Unpooled.wrappedBuffer(command);
+        for (Inbound next = codec.next(bytes); next != null; next = codec.next(bytes)) {
+            if (next instanceof Request request) {
+                queued.clear();
+                numbers.add(number);
+                progress.sending(request);
+                inFlight.send(client, request);
+            } else if (next instanceof Refusal local) {
+                // The codec translates replies in the order of the commands.
+                inFlight.finish();
+                answerLocally(command, number, local);
+            }
+            if (codec.waits()) {
+                inFlight.finish();
+            }
+        }
+    }
+
+    private void answerLocally(byte[] command, long number, Refusal local) {
+        Reply placeholder = local.reply();
+        if (placeholder == null) {
+            throw progress.failure(number, ExitCode.REJECTED, "this is not a file of Redis commands");
+        }
+        String reply = translate(placeholder);
+        if (reply.equals(QUEUED)) {
+            queued.add(command);
+            return;
+        }
+        List<byte[]> transaction = List.copyOf(queued);
+        queued.clear();
+        if (!transaction.isEmpty() && NOT_ATOMIC.matcher(reply).lookingAt()) {
+            // An append-only file has such transactions, and must give the same data as in Redis.
+            progress.warnOnce("transactions with keys of several slots, or with a flush, are executed"
+                    + " command by command, not atomically");
+            for (int i = 0; i < transaction.size(); i++) {
+                execute(transaction.get(i), number - transaction.size() + i);
+            }
+            inFlight.finish();
+            progress.done(number);
+        } else {
+            complete(number, reply, ExitCode.REJECTED);
+        }
     }
 
     @Override
-    public @Nullable Inbound next() throws IOException {
-        Inbound found = codec.next(bytes);
-        while (found == null && fill()) {
-            found = codec.next(bytes);
+    public void answered(Reply reply) {
+        long number = numbers.remove();
+        String translated = translate(reply);
+        // A command that became several requests has its reply after the last one.
+        if (!translated.isEmpty()) {
+            complete(number, translated, reply.isError() ? ExitCode.of(reply) : ExitCode.REJECTED);
         }
-        if (found instanceof Refusal refusal && refusal.reply() == null) {
-            throw new IOException("this is no file of Redis commands");
-        }
-        return found;
     }
 
-    private boolean fill() throws IOException {
-        bytes.discardReadBytes();
-        int read = bytes.writeBytes(in, CHUNK_BYTES);
-        if (read < 0 && bytes.isReadable()) {
-            throw new IOException("the file ends in the middle of a command");
-        }
-        return read >= 0;
-    }
-
-    /** The codec words the answer as Redis would, and so says whether the command failed. */
     @Override
-    public @Nullable String problem(Reply reply) {
-        answers.clear();
-        codec.write(reply, answers);
-        String answer = answers.toString(StandardCharsets.UTF_8);
-        return answer.startsWith("-") ? answer.substring(1).strip() : null;
+    public void failed(KvException why) {
+        throw progress.failure(numbers.remove(), ExitCode.of(why), Problem.text(why));
+    }
+
+    private void complete(long number, String reply, int exitCode) {
+        String error = firstError(reply);
+        if (error != null) {
+            throw progress.failure(
+                    number,
+                    exitCode,
+                    reply.startsWith("-") ? error : "a command of this transaction failed, and the others were executed: " + error);
+        }
+        progress.done(number);
+    }
+
+    /** Returns the reply in RESP, with a character for each byte. */
+    private String translate(Reply reply) {
+        ByteBuf out = Unpooled.buffer();
+        codec.write(reply, out);
+        return out.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns the first error of a reply, also from the array that EXEC returns; null if there is none. */
+    private static @Nullable String firstError(String reply) {
+        int at = 0;
+        while (at < reply.length()) {
+            int end = reply.indexOf("\r\n", at);
+            char type = reply.charAt(at);
+            String rest = reply.substring(at + 1, end);
+            if (type == '-') {
+                return new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).strip();
+            }
+            int length = type == '$' || type == '=' ? Integer.parseInt(rest) : -1;
+            at = end + 2 + (length < 0 ? 0 : length + 2);
+        }
+        return null;
     }
 }

@@ -1,5 +1,12 @@
 package io.ringkv.client.command.bulk;
 
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Collections;
+import io.ringkv.protocol.Verb;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.protocol.Reply;
@@ -16,7 +23,7 @@ public final class RequestsUnderWay {
     private static final int OPEN_MAX = 1_000;
     private static final long OPEN_BYTES_MAX = 16 << 20;
 
-    private record Sent(CompletableFuture<Reply> reply, long bytes) {}
+    private record Sent(CompletableFuture<Reply> reply, long bytes, List<ByteBuffer> keys) {}
 
     /** Receives the outcomes. Either method may end the command. */
     public interface Taker {
@@ -30,6 +37,7 @@ public final class RequestsUnderWay {
     private final Duration timeout;
     private final Taker taker;
     private final Deque<Sent> open = new ArrayDeque<>();
+    private final Set<ByteBuffer> openKeys = new HashSet<>();
     private long openBytes;
 
     public RequestsUnderWay(Duration timeout, Taker taker) {
@@ -37,22 +45,28 @@ public final class RequestsUnderWay {
         this.taker = taker;
     }
 
-    /** Sends a request. If many are under way, this waits for the oldest. */
+    /**
+     * Sends a request. If many are in flight, this waits for the oldest. Requests about the same key take effect in
+     * their order: they are never in flight together, because the client may repeat the earlier one.
+     */
     public void send(RingKvClient client, Request request) {
-        add(client.request(request, timeout), request.valueBytes());
-    }
-
-    /** Adds a reply that needs no request. */
-    void add(Reply reply) {
-        add(CompletableFuture.completedFuture(reply), 0);
-    }
-
-    private void add(CompletableFuture<Reply> reply, long bytes) {
-        open.add(new Sent(reply, bytes));
-        openBytes += bytes;
-        while (open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
+        boolean aboutAnyKey = !request.hasKey() || request.verb() == Verb.EVAL;
+        List<ByteBuffer> keys = new ArrayList<>();
+        addKeys(request, keys);
+        while (aboutAnyKey ? !open.isEmpty() : !Collections.disjoint(openKeys, keys)) {
             takeOldest();
         }
+        open.add(new Sent(client.request(request, timeout), request.valueBytes(), keys));
+        openKeys.addAll(keys);
+        openBytes += request.valueBytes();
+        while (aboutAnyKey ? !open.isEmpty() : open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
+            takeOldest();
+        }
+    }
+
+    private static void addKeys(Request request, List<ByteBuffer> keys) {
+        request.arguments().forEach(key -> keys.add(ByteBuffer.wrap(key)));
+        request.parts().forEach(part -> addKeys(part, keys));
     }
 
     /** Waits for all replies. */
@@ -65,6 +79,7 @@ public final class RequestsUnderWay {
     private void takeOldest() {
         Sent oldest = open.remove();
         openBytes -= oldest.bytes;
+        oldest.keys.forEach(openKeys::remove);
         Reply reply;
         try {
             reply = oldest.reply.join();

@@ -72,15 +72,16 @@ public final class ScanCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    private static void write(ListedKey one, OutputFormat format, PrintStream out) {
+    private void write(ListedKey one, OutputFormat format, PrintStream out) {
         String text = new String(one.key(), StandardCharsets.UTF_8);
+        byte[] shown = Visible.on(options().setting().screen(), one.key());
         switch (format) {
             case table -> out.print(Visible.key(text) + "\n");
             case raw -> {
-                out.writeBytes(one.key());
+                out.writeBytes(shown);
                 out.print("\n");
             }
-            case csv -> out.print(Csv.line(List.of(text)) + "\n");
+            case csv -> out.print(Csv.line(List.of(new String(shown, StandardCharsets.UTF_8))) + "\n");
             case json -> out.print(Json.write(Json.bytes(one.key())));
             case jsonl ->
                 out.print(Json.write(Map.of(EntryWriter.KEY, Json.bytes(one.key()))) + "\n");

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.invocation;
 
+import io.ringkv.client.command.output.Visible;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
@@ -83,9 +84,9 @@ public abstract class CommonOptions {
         return all;
     }
 
-    /** Writes a message to stderr, apart from the data. */
+    /** Writes a message to stderr, apart from the data. It may quote files and replies, so control characters are escaped. */
     public final void say(String text) {
-        streams.err().print("kv: " + setting.place().get() + text + "\n");
+        streams.err().print("kv: " + setting.place().get() + Visible.of(text) + "\n");
         streams.err().flush();
     }
 

@@ -10,12 +10,19 @@ public final class Transfer {
 
     private final CommonOptions options;
     private final String doing;
+    private final String unit;
     private final ProgressLine line;
     private final long began = System.nanoTime();
     private long shownAt = began;
 
     /** @param doing such as {@code loaded} */
     public Transfer(CommonOptions options, String doing) {
+        this(options, doing, "keys");
+    }
+
+    /** @param unit what is counted */
+    public Transfer(CommonOptions options, String doing, String unit) {
+        this.unit = unit;
         this.options = options;
         this.doing = doing;
         this.line = new ProgressLine(options.streams().err(), true);
@@ -43,9 +50,10 @@ public final class Transfer {
         double seconds = Math.max(0.001, (now - began) / 1e9);
         return String.format(
                 Locale.ROOT,
-                "%s %,d keys in %.1f s, %,.0f a second",
+                "%s %,d %s in %.1f s, %,.0f a second",
                 doing,
                 keys,
+                unit,
                 seconds,
                 keys / seconds);
     }

@@ -1,12 +1,13 @@
 package io.ringkv.client.command.output;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import io.ringkv.transport.text.Utf8;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Writes maps, lists, numbers, booleans and text as JSON (RFC 8259), on one line. */
@@ -14,74 +15,76 @@ public final class Json {
     private Json() {}
 
     public static String write(Object value) {
-        StringBuilder out = new StringBuilder();
-        append(out, value);
+        StringWriter out = new StringWriter();
+        try {
+            write(value, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return out.toString();
     }
 
     /** Returns bytes as text if they are valid UTF-8, else as {@code {"b64": ...}}. */
     public static Object bytes(byte[] bytes) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            Map<String, Object> binary = new LinkedHashMap<>();
-            binary.put("b64", Base64.getEncoder().encodeToString(bytes));
-            return binary;
-        }
+        return Utf8.isValid(bytes)
+                ? new String(bytes, StandardCharsets.UTF_8)
+                : Map.of("b64", Base64.getEncoder().encodeToString(bytes));
     }
 
-    private static void append(StringBuilder out, Object value) {
+    /** Writes piece by piece, because escapes can make a value six times as long. */
+    public static void write(Object value, Writer out) throws IOException {
         if (value instanceof Map<?, ?> map) {
-            appendMap(out, map);
+            writeMap(map, out);
         } else if (value instanceof List<?> list) {
             String separator = "[";
             for (Object element : list) {
-                out.append(separator);
-                append(out, element);
+                out.write(separator);
+                write(element, out);
                 separator = ",";
             }
-            out.append(list.isEmpty() ? "[]" : "]");
+            out.write(list.isEmpty() ? "[]" : "]");
         } else if (value instanceof Number || value instanceof Boolean) {
-            out.append(value);
+            out.write(value.toString());
         } else {
-            appendText(out, value.toString());
+            writeText(value.toString(), out);
         }
     }
 
-    private static void appendMap(StringBuilder out, Map<?, ?> map) {
+    private static void writeMap(Map<?, ?> map, Writer out) throws IOException {
         String separator = "{";
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            out.append(separator);
-            appendText(out, String.valueOf(entry.getKey()));
-            out.append(':');
-            append(out, entry.getValue());
+            out.write(separator);
+            writeText(String.valueOf(entry.getKey()), out);
+            out.write(':');
+            write(entry.getValue(), out);
             separator = ",";
         }
-        out.append(map.isEmpty() ? "{}" : "}");
+        out.write(map.isEmpty() ? "{}" : "}");
     }
 
-    private static void appendText(StringBuilder out, String text) {
-        out.append('"');
+    private static void writeText(String text, Writer out) throws IOException {
+        out.write('"');
+        int from = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (c < ' ' || c >= 0x7F && c < 0xA0) {
-                        out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
+            if (c == '"' || c == '\\' || Character.isISOControl(c)) {
+                out.write(text, from, i - from);
+                out.write(escape(c));
+                from = i + 1;
             }
         }
-        out.append('"');
+        out.write(text, from, text.length() - from);
+        out.write('"');
+    }
+
+    private static String escape(char c) {
+        return switch (c) {
+            case '"' -> "\\\"";
+            case '\\' -> "\\\\";
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            default -> "\\u00" + Character.forDigit(c >> 4, 16) + Character.forDigit(c & 15, 16);
+        };
     }
 }

@@ -17,7 +17,7 @@ public final class Visible {
     private Visible() {}
 
     /** Returns bytes as text. Bytes that are not text are shown one by one. */
-    static String of(byte[] bytes) {
+    public static String of(byte[] bytes) {
         try {
             return of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException e) {
@@ -28,7 +28,12 @@ public final class Visible {
         }
     }
 
-    static String of(String text) {
+    /** Returns the bytes to write: escaped for a terminal, and unchanged for a file or a pipe. */
+    public static byte[] on(boolean screen, byte[] bytes) {
+        return screen ? of(bytes).getBytes(UTF_8) : bytes;
+    }
+
+    public static String of(String text) {
         StringBuilder shown = new StringBuilder();
         text.codePoints().forEach(c -> append(shown, c, c == 0x7F || c >= 0x80 && c < 0xA0));
         return shown.toString();

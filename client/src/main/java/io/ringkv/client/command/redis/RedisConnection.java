@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import io.netty.channel.ChannelHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -61,14 +62,7 @@ final class RedisConnection implements AutoCloseable {
                             secure.setHandshakeTimeoutMillis(patience.toMillis());
                             opened.pipeline().addLast(secure);
                         }
-                        opened.pipeline()
-                                .addLast(
-                                        new FlushConsolidationHandler(FLUSH_AFTER, true),
-                                        new RedisEncoder(),
-                                        new RedisDecoder(),
-                                        new RedisBulkStringAggregator(),
-                                        new RedisArrayAggregator(ELEMENTS_MAX, DEPTH_MAX),
-                                        calls);
+                        opened.pipeline().addLast(handlers(calls));
                     }
                 })
                 .connect(server.host(), server.port())
@@ -84,6 +78,17 @@ final class RedisConnection implements AutoCloseable {
                     server,
                     HandshakeProblem.why(cause, server.host(), RedisOptions.AUTHORITIES + "=FILE"));
         }
+    }
+
+    static ChannelHandler[] handlers(RedisCalls calls) {
+        return new ChannelHandler[] {
+            new FlushConsolidationHandler(FLUSH_AFTER, true),
+            new RedisEncoder(),
+            new RedisDecoder(),
+            new RedisBulkStringAggregator(),
+            new RedisArrayAggregator(ELEMENTS_MAX, DEPTH_MAX),
+            calls
+        };
     }
 
     private CommandException unreachable(HostAndPort server, String why) {

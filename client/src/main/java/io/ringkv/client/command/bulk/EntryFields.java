@@ -1,0 +1,179 @@
+package io.ringkv.client.command.bulk;
+
+import io.ringkv.client.command.output.Visible;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.transport.text.WhiteSpace;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Interprets the fields that an entry has beside its key and value. Exports of other tools have fields that change what
+ * an entry means. Those are applied or refused, and all others are named once.
+ */
+final class EntryFields {
+    static final String IGNORE = "--ignore-fields";
+
+    private static final int NAMED_MAX = 20;
+    private static final int SHOWN_CHARS_MAX = 60;
+
+    private static final Pattern EXPIRY = anyCase("p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
+    private static final Pattern NO_EXPIRY = anyCase("-1|0|null");
+    private static final Pattern DATABASE = anyCase("db|database");
+    private static final Pattern NUMBER = anyCase("[0-9]{1,9}");
+    private static final Pattern OTHER_TYPE = anyCase("hash|list|z?set|sortedset|stream|ReJSON-RL");
+    /** The last four are how Redis stores a string, which says nothing about the file. */
+    private static final Pattern PLAIN = anyCase("utf-?8|text|string|raw|embstr|int");
+    /** As kv follow writes them. */
+    private static final Pattern NO_WRITE = anyCase("deleted|gap");
+
+    private final int database;
+    private final List<String> ignored;
+    private final Consumer<String> warn;
+    private final Set<String> named = new HashSet<>();
+
+    private String untilMs = "";
+    private boolean keyEncoded;
+    private boolean valueEncoded;
+
+    /**
+     * @param database the database that gets the keys
+     * @param ignored names of fields that the user wants left out
+     */
+    EntryFields(int database, List<String> ignored, Consumer<String> warn) {
+        this.database = database;
+        this.ignored = ignored.stream().map(EntryFields::normalized).toList();
+        this.warn = warn;
+    }
+
+    private static Pattern anyCase(String regex) {
+        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
+    }
+
+    static String normalized(String name) {
+        return WhiteSpace.strip(name).toLowerCase(Locale.ROOT);
+    }
+
+    /** Adds a field of the entry that is being read. An empty field counts as absent. */
+    void add(String name, String text) throws IOException {
+        if (text.isBlank()) {
+            return;
+        }
+        String field = name.toLowerCase(Locale.ROOT);
+        if (!ignored.contains(field)
+                && !apply(field, text.strip())
+                && named.size() < NAMED_MAX
+                && named.add(field)) {
+            warn.accept("the field " + shown(name) + " is ignored");
+        }
+    }
+
+    /** Returns whether the field is understood. */
+    private boolean apply(String field, String text) throws IOException {
+        switch (field) {
+            case EntryWriter.UNTIL -> {
+                require(Option.UNTIL.kind().accepts(text), field, text, "not milliseconds since 1970; correct it");
+                untilMs = text;
+            }
+            case EntryWriter.ENCODING -> {
+                keyEncoded = text.equalsIgnoreCase(EntryWriter.BASE64);
+                valueEncoded |= keyEncoded;
+                require(
+                        keyEncoded || PLAIN.matcher(text).matches(),
+                        field,
+                        text,
+                        "which is unknown; write b64 if key and value are both in Base64");
+            }
+            case "base64" -> {
+                require(text.matches("(?i)true|false"), field, text, "neither true nor false; correct it");
+                valueEncoded |= text.equalsIgnoreCase("true");
+            }
+            default -> {
+                refuseOtherMeaning(field, text);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void refuseOtherMeaning(String field, String text) throws IOException {
+        if (field.equals("type")) {
+            require(!OTHER_TYPE.matcher(text).matches(), field, text, "but RingKV has only strings; remove such entries");
+        } else if (field.equals("event")) {
+            require(!NO_WRITE.matcher(text).matches(), field, text, "but kv load only writes keys; remove such entries");
+        } else if (DATABASE.matcher(field).matches() && NUMBER.matcher(text).matches()) {
+            require(
+                    Integer.parseInt(text) == database,
+                    field,
+                    text,
+                    "but the keys go to database " + database
+                            + "; load each database from a file of its own with --database");
+        } else if (EXPIRY.matcher(field).matches()) {
+            // Tools disagree on the unit, and on the time from which it counts.
+            require(
+                    NO_EXPIRY.matcher(text).matches(),
+                    field,
+                    text,
+                    "but the key would never expire; write the expiry as " + EntryWriter.UNTIL
+                            + " in milliseconds since 1970");
+        }
+    }
+
+    private static void require(boolean holds, String field, String text, String problem)
+            throws IOException {
+        if (!holds) {
+            throw new IOException(shown(field) + " is " + shown(text) + ", " + problem + ", or add "
+                    + IGNORE + "=" + shown(field));
+        }
+    }
+
+    /** Returns the start of a text from the file, for a message. */
+    static String shown(String text) {
+        return Visible.key(
+                text.length() > SHOWN_CHARS_MAX ? text.substring(0, SHOWN_CHARS_MAX) + "..." : text);
+    }
+
+    /** Completes the entry, and returns the request that writes it. */
+    Request put(byte[] key, byte[] value) throws IOException {
+        Request.Builder put = putOf(
+                keyEncoded ? fromBase64(key) : key, valueEncoded ? fromBase64(value) : value);
+        if (!untilMs.isEmpty()) {
+            put.option(Option.UNTIL, untilMs);
+        }
+        untilMs = "";
+        keyEncoded = false;
+        valueEncoded = false;
+        return put.build();
+    }
+
+    static Request.Builder putOf(byte[] key, byte[] value) throws IOException {
+        if (key.length == 0) {
+            throw new IOException("the key is empty");
+        }
+        if (value.length > Limits.VALUE_BYTES_CEILING) {
+            throw tooLong();
+        }
+        return Request.builder(Verb.PUT).argument(key).value(value);
+    }
+
+    static IOException tooLong() {
+        return new IOException("the entry is too long: a value has at most "
+                + (Limits.VALUE_BYTES_CEILING >> 20) + " MiB");
+    }
+
+    static byte[] fromBase64(byte[] text) throws IOException {
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("a key or value that is marked as Base64 is not in Base64", e);
+        }
+    }
+}

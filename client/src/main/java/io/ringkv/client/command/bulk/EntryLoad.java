@@ -1,0 +1,70 @@
+package io.ringkv.client.command.bulk;
+
+import io.ringkv.client.KvException;
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Writes the entries of a file. */
+final class EntryLoad implements RequestsUnderWay.Taker {
+    /** In 1973. Every present time in seconds is less, and would make its key vanish. */
+    private static final long UNTIL_MS_MIN = 100_000_000_000L;
+
+    private final RingKvClient client;
+    private final LoadProgress progress;
+    private final RequestsUnderWay inFlight;
+
+    EntryLoad(RingKvClient client, Duration timeout, LoadProgress progress) {
+        this.client = client;
+        this.progress = progress;
+        this.inFlight = new RequestsUnderWay(timeout, this);
+    }
+
+    void load(EntryReader reader, long skip) throws IOException {
+        try {
+            for (Request put = reader.next(); put != null; put = reader.next()) {
+                if (progress.done() < skip) {
+                    progress.done(progress.done() + 1);
+                } else {
+                    send(put);
+                }
+            }
+        } catch (IOException malformed) {
+            // The message must say what became of the entries before it.
+            inFlight.finish();
+            throw malformed;
+        }
+        inFlight.finish();
+    }
+
+    private void send(Request put) throws IOException {
+        long untilMs = put.longOption(Option.UNTIL, UNTIL_MS_MIN);
+        if (untilMs < UNTIL_MS_MIN) {
+            throw new IOException(EntryWriter.UNTIL + " is " + untilMs + ", which is "
+                    + Instant.ofEpochMilli(untilMs)
+                    + "; write milliseconds since 1970, not seconds, or leave it out for no expiry");
+        }
+        progress.sending(put);
+        inFlight.send(client, put);
+    }
+
+    @Override
+    public void answered(Reply reply) {
+        long number = progress.done() + 1;
+        if (reply.isError()) {
+            throw progress.failure(number, ExitCode.of(reply), reply.text());
+        }
+        progress.done(number);
+    }
+
+    @Override
+    public void failed(KvException why) {
+        throw progress.failure(progress.done() + 1, ExitCode.of(why), Problem.text(why));
+    }
+}

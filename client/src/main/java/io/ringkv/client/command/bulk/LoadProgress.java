@@ -1,0 +1,88 @@
+package io.ringkv.client.command.bulk;
+
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.CommonOptions;
+import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Counts what a load has written, and tells the user. The thread that reports an interruption reads it too. */
+final class LoadProgress {
+    private final CommonOptions options;
+    private final boolean commands;
+    private final long skipped;
+    private final Transfer transfer;
+    private final Set<String> warned = new HashSet<>();
+    private final AtomicLong done = new AtomicLong();
+    private final AtomicLong sent = new AtomicLong();
+    private long expired;
+
+    /**
+     * @param commands whether the file has commands, and not entries
+     * @param skipped entries at the start that are not written
+     */
+    LoadProgress(CommonOptions options, boolean commands, long skipped) {
+        this.options = options;
+        this.commands = commands;
+        this.skipped = skipped;
+        this.transfer = new Transfer(options, "loaded", commands ? "commands" : "keys");
+    }
+
+    /** Returns the number of entries or commands that are written or skipped. */
+    long done() {
+        return done.get();
+    }
+
+    /** Notes that everything up to this entry or command is written or skipped. */
+    void done(long number) {
+        done.set(number);
+        transfer.show(Math.max(0, number - skipped));
+    }
+
+    void sending(Request request) {
+        sent.incrementAndGet();
+        if (request.longOption(Option.UNTIL, Long.MAX_VALUE) <= System.currentTimeMillis()) {
+            expired++;
+        }
+    }
+
+    void warnOnce(String warning) {
+        if (warned.add(warning)) {
+            transfer.interrupted();
+            options.say(warning);
+        }
+    }
+
+    void end() {
+        transfer.end(done() - skipped - (commands ? 0 : expired));
+        if (expired > 0) {
+            options.say(expired + " keys had already expired, and are not stored");
+        }
+    }
+
+    /** Returns the exception that ends the load at an entry or command. */
+    CommandException failure(long number, int exitCode, String problem) {
+        transfer.interrupted();
+        return new CommandException(
+                exitCode, (commands ? "command " : "entry ") + number + ": " + problem + "; " + whatNext());
+    }
+
+    /** Requests are in flight at the same time, so those after the first unfinished one may be written too. */
+    String whatNext() {
+        long finished = done();
+        if (sent.get() == 0) {
+            return "nothing is written";
+        }
+        if (commands) {
+            return "the first " + finished + " commands are executed, and maybe later ones";
+        }
+        String written = finished == 0
+                ? "some entries may be written"
+                : "entries up to number " + finished + " are written"
+                        + (sent.get() > finished - skipped ? ", and maybe later ones" : "");
+        return written + "; go on with --skip " + finished;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.client.command.backup;
+
+import org.jspecify.annotations.NullMarked;

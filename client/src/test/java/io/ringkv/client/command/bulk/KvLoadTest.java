@@ -1,0 +1,137 @@
+package io.ringkv.client.command.bulk;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+import io.ringkv.client.command.InProcessKv;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code kv load} and {@code kv export}, with a node whose replies are given. */
+class KvLoadTest extends InProcessKv {
+    private static final String LOUD = "\u001b]0;title\u0007";
+
+    @TempDir
+    private Path dir;
+
+    /** What the node applied, in order. */
+    private final List<String> applied = Collections.synchronizedList(new ArrayList<>());
+
+    private final AtomicBoolean refusesNext = new AtomicBoolean();
+
+    private Reply reply(Request request) {
+        if (refusesNext.getAndSet(false)) {
+            return Reply.error(ErrorCode.OVERLOADED, "nothing was applied");
+        }
+        applied.add(request.verb()
+                + (request.hasKey() ? " " + new String(request.key(), UTF_8) : "")
+                + (request.value() == null ? "" : "=" + new String(request.requiredValue(), UTF_8)));
+        Reply reply = Reply.ok();
+        for (Request part : request.parts()) {
+            Reply own = part.verb() == Verb.PUT ? Reply.ok() : Reply.error(ErrorCode.NOT_A_NUMBER, "no");
+            reply = reply.withItem(new Item(own.line()));
+        }
+        return reply;
+    }
+
+    private int load(String name, String bytes, String... options) throws IOException {
+        Path file = Files.writeString(dir.resolve(name), bytes, ISO_8859_1);
+        err.reset();
+        return kvAgainst(
+                this::reply,
+                Stream.concat(Stream.of("load", file.toString()), Stream.of(options)).toArray(String[]::new));
+    }
+
+    @Test
+    void commandsKeepTheirOrderWhenOneIsRepeated() throws IOException {
+        refusesNext.set(true);
+        assertThat(load("a.resp", "SET old 1\nFLUSHDB\nSET new 1\nPING")).as(err()).isZero();
+        assertThat(applied).containsExactly("PUT old=1", "DELETE_ALL", "PUT new=1");
+        assertThat(err()).contains("loaded 4 commands");
+    }
+
+    @Test
+    void theLastEntryOfAKeyWinsWhenOneIsRepeated() throws IOException {
+        refusesNext.set(true);
+        assertThat(load("a.txt", "k first\nk last\n")).as(err()).isZero();
+        assertThat(applied).containsExactly("PUT k=first", "PUT k=last");
+    }
+
+    @Test
+    void aTransactionIsAtomicUnlessItHasSeveralSlots() throws IOException {
+        String file = "#TS:1700000000\r\nMULTI\nSET a 1\nSET b 2\nEXEC\nMULTI\nSET {t}a 1\nSET {t}b 2\nEXEC\n";
+        assertThat(load("a.aof", file)).as(err()).isZero();
+        assertThat(applied).containsExactly("PUT a=1", "PUT b=2", "BATCH {t}a");
+        assertThat(err()).contains("not atomically", "loaded 8 commands");
+    }
+
+    static Stream<Arguments> refusedFiles() {
+        return Stream.of(
+                arguments("a.resp", "SET c 3\nMULTI\nSET a 1\n", "command 2: this MULTI has no EXEC", 1),
+                arguments("a.resp", "MULTI\nSET a x\nINCR a\nEXEC\n", "command 4: a command of this transaction failed", 1),
+                arguments("a.resp", "HSET k" + LOUD + " f 1\nSET a 1\n", "k\\x1b]0;title\\x07", 0),
+                arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),
+                arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),
+                arguments("a.csv", "key,value,until-ms\na,1,1800000000", "milliseconds since 1970, not seconds", 0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusedFiles")
+    void aFileThatCannotBeLoadedNamesTheCause(String name, String file, String message, int writes) throws IOException {
+        assertThat(load(name, file)).as(err()).isEqualTo(4);
+        assertThat(err()).contains(message);
+        assertThat(applied).hasSize(writes);
+        assertThat(err().contains("nothing is written")).as(err()).isEqualTo(writes == 0);
+    }
+
+    @Test
+    void expiredKeysAreCountedApart() throws IOException {
+        String file = "key,value,until-ms,ttl\na,1,1500000000000,5\nb,2,,5\n";
+        assertThat(load("a.csv", file, "--ignore-fields=TTL")).as(err()).isZero();
+        assertThat(err()).contains("loaded 1 keys", "1 keys had already expired");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "x.csv.gz, zcat x.csv.gz | kv load - --format=csv",
+        "x.txt.zst, zstdcat x.txt.zst | kv load - --format=lines",
+        "dump.rdb, kv load --from-redis"
+    })
+    void theNameOfAFileGivesTheAdvice(String name, String advice) {
+        assertThat(kv("load", name)).isEqualTo(2);
+        assertThat(err()).contains(advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"export --format=csv", "export --format=lines", "export --format=resp", "scan --output=csv", "scan --output=raw"})
+    void aTerminalGetsNoEscapeSequence(String command) throws IOException {
+        byte[] loud = LOUD.getBytes(UTF_8);
+        Reply page = Reply.value(ListedKeys.encode(List.of(new ListedKey(loud, Version.NONE, Row.NEVER, loud))));
+        terminal = true;
+        assertThat(kvAgainst(request -> page, command.split(" "))).as(err()).isZero();
+        assertThat(out()).contains("\\x1b]0;title\\x07").doesNotContain("\u001b");
+    }
+}

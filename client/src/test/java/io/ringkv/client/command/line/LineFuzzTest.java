@@ -1,0 +1,55 @@
+package io.ringkv.client.command.line;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.ringkv.client.Fuzz;
+import io.ringkv.client.shell.QuotedWords;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class LineFuzzTest {
+    private static final List<String> LINES = List.of(
+            "scan --match 'a*' --limit=3", "bin/kv put \"a\\x41\" --if='3.1' 'two  words'\r\n", "exit 3\n", "# remark", "PUT --length=1 -- k");
+
+    @Test
+    void everyWordIsRefusedOrMovesOn() {
+        Fuzz.run(5_000, IllegalArgumentException.class, LINES, line -> {
+            QuotedWords words = new QuotedWords(line, 0, line.length);
+            while (words.more()) {
+                int before = words.at();
+                words.next();
+                assertThat(words.at()).isBetween(before + 1, line.length);
+            }
+        });
+    }
+
+    @Test
+    void aWordInSingleQuotesComesBackAfterAnOption() {
+        Fuzz.run(2_000, LINES, input -> {
+            String word = new String(input, UTF_8).replace("'", "");
+            byte[] line = ("--match '" + word + "'").getBytes(UTF_8);
+            QuotedWords words = new QuotedWords(line, 0, line.length);
+            assertThat(words.next().text()).isEqualTo("--match");
+            assertThat(words.next().text()).isEqualTo(word);
+        });
+    }
+
+    @Test
+    void anyLineOfAScriptIsClassified() {
+        Fuzz.run(5_000, LINES, line -> {
+            String text = new String(line, UTF_8);
+            assertThat(ScriptLine.programLength(line)).isBetween(0, line.length);
+            assertThat(text).endsWith(ScriptLine.withoutProgram(text));
+            assertThat(ScriptLine.isIgnored(line) && ScriptLine.isExit(line)).isFalse();
+            if (ScriptLine.isExit(line)) {
+                assertThat(new String(line, ISO_8859_1)).contains(ScriptLine.exitStatus(line));
+            }
+            if (ScriptLine.foreignLetters(line) == null) {
+                assertThat(text.getBytes(UTF_8)).isEqualTo(line);
+            }
+        });
+    }
+}
