@@ -1,5 +1,8 @@
 package io.ringkv.process;
 
+import io.ringkv.client.ReadOptions;
+import io.ringkv.protocol.Limits;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.client.RingKvClient;
@@ -118,6 +121,35 @@ class BackupTest {
                     "--timeout=60s");
             assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
             assertThat(again.err()).contains("restored 2 users", "differ");
+        }
+    }
+
+    /** Through the launcher, whose heap limit must be enough. Bytes that are not text take the most memory to read. */
+    @Test
+    void theLargestValueComesBackFromABackupAndFromAnExport() throws Exception {
+        byte[] value = new byte[Limits.VALUE_BYTES_CEILING];
+        byte[] key = {'k'};
+        Arrays.fill(value, (byte) 0xFF);
+        RealCluster.Options large = new RealCluster.Options(
+                Map.of(), List.of(), List.of("--max-value-bytes=" + value.length, "--store=memory"));
+        try (RealCluster cluster = RealCluster.embedded(1, large);
+                RingKvClient client = RingKvClient.connect(address(cluster))) {
+            client.put(key, value, PATIENT).join();
+            // A restore first verifies the backup, and then compares it with the cluster.
+            String script = """
+                    set -e
+                    kv() { "$0" "$@" --server="$server" --timeout=60s; }
+                    server=$1
+                    backup=$(kv backup create backups)
+                    kv export --format=csv > all.csv
+                    kv delete-all --yes
+                    kv load all.csv
+                    kv backup restore "$backup" --replace
+                    """;
+            Tool.Result result = Tool.run(dir, "", "sh", "-c", script, Tool.KV, address(cluster));
+            assertThat(result.exitCode()).as(result.err()).isZero();
+            assertThat(result.err()).contains("exported 1 keys", "loaded 1 keys", "restored 1 keys");
+            assertThat(Arrays.equals(client.get(key, ReadOptions.DEFAULT.withTimeout(Tool.PATIENCE)).join().orElseThrow().bytes(), value)).isTrue();
         }
     }
 }

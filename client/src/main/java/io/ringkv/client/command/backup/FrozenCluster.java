@@ -1,5 +1,7 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.client.command.cluster.LargeValues;
+import java.util.function.Supplier;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
@@ -35,13 +37,21 @@ final class FrozenCluster implements AutoCloseable {
     private record Part(
             String node, HostAndPort address, CompletableFuture<Reply> page, long number) {}
 
+    /** A page may have a value of 64 MiB, and the memory for pages must not grow with the number of nodes. */
+    private static final int PAGES_IN_FLIGHT_MAX = 3;
+
     private final RingKvClient client;
     private final Duration timeout;
+    private final Duration pageTimeout;
     private final Reply begun;
     private final Deque<Part> left = new ArrayDeque<>();
+    private final Deque<Supplier<Part>> unsent = new ArrayDeque<>();
 
     /** Freezes the cluster. Writers wait for some milliseconds. */
     FrozenCluster(CommonOptions options) {
+        try (Cluster cluster = Cluster.of(options)) {
+            pageTimeout = LargeValues.timeout(options.time(), cluster);
+        }
         client = options.connect("kv-backup");
         timeout = options.time();
         try {
@@ -76,7 +86,14 @@ final class FrozenCluster implements AutoCloseable {
                 .argument("READ")
                 .argument(String.valueOf(begun.field("backup")))
                 .build();
-        left.add(new Part(node, address, client.request(read, address, timeout), page));
+        unsent.add(() -> new Part(node, address, client.request(read, address, pageTimeout), page));
+        sendUnsent();
+    }
+
+    private void sendUnsent() {
+        while (!unsent.isEmpty() && left.size() < PAGES_IN_FLIGHT_MAX) {
+            left.add(unsent.remove().get());
+        }
     }
 
     /** Reads a page of each node in turn, so that no node waits for long. */
@@ -93,6 +110,7 @@ final class FrozenCluster implements AutoCloseable {
                                 + ". Try again once kv status says HEALTHY");
             }
             left.remove();
+            sendUnsent();
             if (page.field("last") == null) {
                 ask(part.node, part.address, part.number + 1);
             }

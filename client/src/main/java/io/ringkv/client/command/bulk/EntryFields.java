@@ -80,8 +80,9 @@ final class EntryFields {
     private boolean apply(String field, String text) throws IOException {
         switch (field) {
             case EntryWriter.UNTIL -> {
-                require(Option.UNTIL.kind().accepts(text), field, text, "not milliseconds since 1970; correct it");
-                untilMs = text;
+                // pandas writes a column with empty cells as decimals.
+                untilMs = text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
+                require(!untilMs.isEmpty() && Option.UNTIL.kind().accepts(untilMs), field, text, "not milliseconds since 1970; correct it");
             }
             case EntryWriter.ENCODING -> {
                 keyEncoded = text.equalsIgnoreCase(EntryWriter.BASE64);

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.protocol.Request;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -42,8 +44,9 @@ public final class ExportCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         PrintStream out = options().streams().out();
         EntryWriter writer = new EntryWriter(fileFormat, out, choice.cursor().isEmpty(), options().setting().screen());
-        KeyPages pages = new KeyPages(
-                cluster, choice.scan().option(Option.VALUES), choice.cursor(), "--after ");
+        Request.Builder scan = choice.scan().option(Option.VALUES);
+        scan.option(Option.TIMEOUT, LargeValues.timeout(options().time(), cluster).toMillis() + "ms");
+        KeyPages pages = new KeyPages(cluster, scan, choice.cursor(), "--after ");
         Transfer transfer = new Transfer(options(), "exported");
         try (Interruption interruption =
                 new Interruption(() -> options().say("interrupted; " + pages.interrupted()))) {

@@ -26,6 +26,9 @@ final class JsonEntries implements EntryReader {
     /** The largest value in Base64. */
     private static final int STRING_CHARS_MAX = (Limits.VALUE_BYTES_CEILING / 3 + 1) * 4;
 
+    /** The parser's messages end with advice for programmers. */
+    private static final String PARSER_ADVICE = ": enable `.*| \\(not recognized as one since.*";
+
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(STRING_CHARS_MAX)
@@ -56,7 +59,7 @@ final class JsonEntries implements EntryReader {
                     + limit.getOriginalMessage().replaceFirst(", from `.*`", "");
         }
         return failure instanceof JsonProcessingException json
-                ? "this is not JSON: " + json.getOriginalMessage()
+                ? "this is not JSON: " + json.getOriginalMessage().replaceFirst(PARSER_ADVICE, "")
                 : String.valueOf(failure.getMessage());
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.client.command.cluster.LargeValues;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.HashSet;
@@ -56,9 +57,10 @@ public final class RequestsUnderWay {
         while (aboutAnyKey ? !open.isEmpty() : !Collections.disjoint(openKeys, keys)) {
             takeOldest();
         }
-        open.add(new Sent(client.request(request, timeout), request.valueBytes(), keys));
-        openKeys.addAll(keys);
         openBytes += request.valueBytes();
+        Duration allowed = LargeValues.timeout(timeout, openBytes);
+        open.add(new Sent(client.request(request, allowed), request.valueBytes(), keys));
+        openKeys.addAll(keys);
         while (aboutAnyKey ? !open.isEmpty() : open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
             takeOldest();
         }

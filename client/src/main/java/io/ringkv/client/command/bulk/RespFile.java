@@ -36,6 +36,9 @@ final class RespFile {
         if (line.isEmpty()) {
             return null;
         }
+        if (line.strip().indexOf('\r') >= 0) {
+            throw new IOException("a line ends with CR alone; lines end with CR LF");
+        }
         if (!line.startsWith("*")) {
             return bytes(line.endsWith("\n") ? line : line + "\n");
         }

@@ -102,7 +102,8 @@ public final class Cluster implements AutoCloseable {
 
     private static CallerLoop loop(@Nullable Tls tls) {
         return CallerLoop.create(
-                Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
+                // A page of a scan may have the largest value and other entries in one block.
+                Limits.DEFAULT.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING),
                 tls == null ? null : tls.protection());
     }
 

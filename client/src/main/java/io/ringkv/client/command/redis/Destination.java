@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -25,23 +26,13 @@ record Destination(String cluster, int database, long valueBytesMax) {
     static Destination of(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
             View view = cluster.view();
+            // A node that does not reply may be reached through others, which then refuse a long value.
             long least = view.members().stream()
                     .filter(Member::isUp)
-                    .mapToLong(member -> valueBytesMax(cluster, member))
+                    .mapToLong(node -> LargeValues.limit(cluster, node, options.time()).orElse(Long.MAX_VALUE))
                     .min()
                     .orElse(Limits.DEFAULT.valueBytesMax());
             return new Destination(view.clusterId(), options.database(), least);
-        }
-    }
-
-    /** A node that does not answer may be reached through others, which then say how long a value may be. */
-    private static long valueBytesMax(Cluster cluster, Member member) {
-        Request hello = Request.builder(Verb.HELLO).argument("1").build();
-        try {
-            Reply reply = cluster.ask(hello, new HostAndPort(member.host(), member.port()));
-            return reply.longField("value", Limits.DEFAULT.valueBytesMax());
-        } catch (KvException e) {
-            return Long.MAX_VALUE;
         }
     }
 

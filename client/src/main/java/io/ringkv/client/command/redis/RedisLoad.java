@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.client.command.cluster.LargeValues;
 import java.util.Optional;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
@@ -54,7 +55,7 @@ final class RedisLoad {
                         options.say("interrupted; " + whatNext(copied));
                     })) {
                 Objects.requireNonNull(interruption);
-                Target target = new Target(client.database(options.database()), options.time());
+                Target target = new Target(client.database(options.database()), LargeValues.timeout(options.time(), destination.valueBytesMax()));
                 return new RedisLoad(
                                 options, chosen, redis, target, destination.valueBytesMax(), copied)
                         .run();

@@ -54,6 +54,7 @@ class EntryReaderTest {
         "\u00ef\u00bb\u00bf\n\"value\"\t\"key\"\r1\ta\r" + ZURICH + "\tb\r",
         "key,value\na,1\n   \nb," + ZURICH + "\n,\n",
         "key,value\na,1,\nb," + ZURICH + ",\n",
+        "key,value,until-ms\na,1,4000000000000.0\nb," + ZURICH + ",\n",
         "key,value,until-ms\na,1\nb," + ZURICH + "\n"
     })
     void csvIsReadAsSpreadsheetsSaveIt(String file) throws IOException {
@@ -132,7 +133,8 @@ class EntryReaderTest {
         "*2~$3~GET~| ends in the middle of a command",
         "*1~$9~GET~| ends in the middle of a command",
         "*1~GET~| expected $ and a number, but found GET",
-        "*1~$1000000000~| too long"
+        "*1~$1000000000~| too long",
+        "'DEL a\rDEL b'| ends with CR alone"
     })
     void aMalformedCommandIsRefused(String file, String message) {
         InputStream in = new ByteArrayInputStream(file.replace("~", "\r\n").getBytes(ISO_8859_1));

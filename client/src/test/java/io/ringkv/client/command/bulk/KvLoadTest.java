@@ -1,5 +1,7 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.client.command.cluster.LargeValues;
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -133,5 +135,12 @@ class KvLoadTest extends InProcessKv {
         terminal = true;
         assertThat(kvAgainst(request -> page, command.split(" "))).as(err()).isZero();
         assertThat(out()).contains("\\x1b]0;title\\x07").doesNotContain("\u001b");
+    }
+
+    @Test
+    void aLargeValueExtendsTheTimeout() {
+        Duration small = Duration.ofSeconds(5);
+        assertThat(LargeValues.timeout(small, 1 << 20)).isEqualTo(small);
+        assertThat(LargeValues.timeout(small, 64 << 20)).hasSeconds(37);
     }
 }

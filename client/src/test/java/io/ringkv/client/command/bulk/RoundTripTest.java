@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RoundTripTest extends InProcessKv {
     private static final long SEED = 20_260_101;
     private static final int KEYS = 150;
+    private static final int NODES = 5;
     private static final long FUTURE_MS = 4_000_000_000_000L;
     private static final List<String> PIECES = List.of(
             "a", "b", "key", "SET", " ", "\t", "\n", "\r", "\r\n", "\0", "\u001b", "\"", "\\", ",", ";", "#", "=", "*1",
@@ -45,6 +46,7 @@ class RoundTripTest extends InProcessKv {
     private final Random random = new Random(SEED);
     private final List<ListedKey> loaded = Collections.synchronizedList(new ArrayList<>());
     private List<ListedKey> stored = List.of();
+    private int pages;
 
     private byte[] bytes(int piecesMin) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -82,10 +84,16 @@ class RoundTripTest extends InProcessKv {
             }
             case SCAN -> Reply.value(ListedKeys.encode(stored));
             case BACKUP -> request.argument(0).equals("BEGIN")
-                    ? Reply.ok().withItem(Item.of("NODE", "n1", server)).with("backup", "b1").with("epoch", 3)
-                    : Reply.ok().with("last", 1).withBlock(ListedKeys.encode(stored));
+                    ? Reply.ok().withItems(Collections.nCopies(NODES, Item.of("NODE", "n1", server))).with("backup", "b1").with("epoch", 3)
+                    : Reply.ok().with("last", 1).withBlock(ListedKeys.encode(nextPage()));
             default -> Reply.ok().with("epoch", 3);
         };
+    }
+
+    /** Each node has one page. */
+    private List<ListedKey> nextPage() {
+        int from = pages++ % NODES * (KEYS / NODES);
+        return stored.subList(from, from + KEYS / NODES);
     }
 
     private void run(String... words) throws IOException {

@@ -1,0 +1,48 @@
+package io.ringkv.client.command.cluster;
+
+import io.ringkv.client.KvException;
+import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Member;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Extends {@code --timeout}, which is meant for small requests, by the time that large values take to transfer. */
+public final class LargeValues {
+    /** The default limit of a value adds nothing. */
+    private static final long BYTES_PER_SECOND_MIN = 2 << 20;
+
+    private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(1);
+
+    private LargeValues() {}
+
+    /** Returns the timeout for transferring so many bytes. */
+    public static Duration timeout(Duration small, long bytes) {
+        return small.plusSeconds(Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
+    }
+
+    /** Returns the timeout for a reply that may have the largest value that the cluster stores. */
+    public static Duration timeout(Duration small, Cluster cluster) {
+        return timeout(
+                small,
+                cluster.view().members().stream()
+                        .filter(Member::isUp)
+                        .flatMap(node -> limit(cluster, node, HELLO_TIMEOUT).stream())
+                        .findFirst()
+                        .orElse(0L));
+    }
+
+    /** Returns the node's {@code --max-value-bytes}; empty if it does not reply. */
+    public static Optional<Long> limit(Cluster cluster, Member node, Duration timeout) {
+        Request hello = Request.builder(Verb.HELLO).argument("1").build();
+        try {
+            Reply reply = cluster.ask(hello, new HostAndPort(node.host(), node.port()), timeout);
+            return Optional.of(reply.longField("value", Limits.DEFAULT.valueBytesMax()));
+        } catch (KvException e) {
+            return Optional.empty();
+        }
+    }
+}
