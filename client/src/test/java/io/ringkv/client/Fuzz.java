@@ -1,9 +1,12 @@
 package io.ringkv.client;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.ringkv.client.command.output.Json;
+
 import java.util.List;
 import java.util.Random;
 
@@ -24,7 +27,11 @@ public final class Fuzz {
      *
      * @param samples valid inputs, with a character for each byte
      */
-    public static void run(int rounds, Class<? extends Exception> documented, List<String> samples, Parser parser) {
+    public static void run(
+            int rounds,
+            Class<? extends Exception> documented,
+            List<String> samples,
+            Parser parser) {
         Random random = new Random(SEED);
         int accepted = 0;
         for (int round = 0; round < rounds; round++) {

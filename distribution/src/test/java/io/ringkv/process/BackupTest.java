@@ -1,12 +1,11 @@
 package io.ringkv.process;
 
-import io.ringkv.client.ReadOptions;
-import io.ringkv.protocol.Limits;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.client.ReadOptions;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.WriteOptions;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Tag;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -131,7 +131,9 @@ class BackupTest {
         byte[] key = {'k'};
         Arrays.fill(value, (byte) 0xFF);
         RealCluster.Options large = new RealCluster.Options(
-                Map.of(), List.of(), List.of("--max-value-bytes=" + value.length, "--store=memory"));
+                Map.of(),
+                List.of(),
+                List.of("--max-value-bytes=" + value.length, "--store=memory"));
         try (RealCluster cluster = RealCluster.embedded(1, large);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             client.put(key, value, PATIENT).join();
@@ -148,8 +150,15 @@ class BackupTest {
                     """;
             Tool.Result result = Tool.run(dir, "", "sh", "-c", script, Tool.KV, address(cluster));
             assertThat(result.exitCode()).as(result.err()).isZero();
-            assertThat(result.err()).contains("exported 1 keys", "loaded 1 keys", "restored 1 keys");
-            assertThat(Arrays.equals(client.get(key, ReadOptions.DEFAULT.withTimeout(Tool.PATIENCE)).join().orElseThrow().bytes(), value)).isTrue();
+            assertThat(result.err())
+                    .contains("exported 1 keys", "loaded 1 keys", "restored 1 keys");
+            assertThat(Arrays.equals(
+                            client.get(key, ReadOptions.DEFAULT.withTimeout(Tool.PATIENCE))
+                                    .join()
+                                    .orElseThrow()
+                                    .bytes(),
+                            value))
+                    .isTrue();
         }
     }
 }

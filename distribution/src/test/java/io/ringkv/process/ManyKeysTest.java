@@ -65,7 +65,8 @@ class ManyKeysTest extends AtOneNode {
         Path file = export(format, "all.");
         assertThat(kv("delete-all", "--yes").out()).contains("4");
         assertThat(kv("count").out()).isEqualTo("0\n");
-        assertThat(kv("load", file.toString()).err()).contains(format.equals("resp") ? "loaded 4 commands" : "loaded 4 keys");
+        assertThat(kv("load", file.toString()).err())
+                .contains(format.equals("resp") ? "loaded 4 commands" : "loaded 4 keys");
         assertThat(export(format, "again.")).hasSameBinaryContentAs(file);
         try (RingKvClient client = client()) {
             assertThat(client.get(bytes).join().orElseThrow().bytes()).isEqualTo(bytes);

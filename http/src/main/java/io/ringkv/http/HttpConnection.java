@@ -150,7 +150,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private void refuseAsTooLong(ChannelHandlerContext context, HttpRequest request, boolean clientSends) {
+    private void refuseAsTooLong(
+            ChannelHandlerContext context, HttpRequest request, boolean clientSends) {
         drains = clientSends;
         answer(context, request, done(RequestBody.tooLong(port.bodyBytesMax())), false);
     }

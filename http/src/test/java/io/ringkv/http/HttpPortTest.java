@@ -446,7 +446,9 @@ class HttpPortTest {
             try (Socket socket = new Socket("127.0.0.1", port)) {
                 socket.setSoTimeout(20_000);
                 socket.getOutputStream().write(start.getBytes(StandardCharsets.ISO_8859_1));
-                assertThat(socket.getInputStream().readNBytes(12)).asString(StandardCharsets.ISO_8859_1).isEqualTo("HTTP/1.1 413");
+                assertThat(socket.getInputStream().readNBytes(12))
+                        .asString(StandardCharsets.ISO_8859_1)
+                        .isEqualTo("HTTP/1.1 413");
             }
         }
     }
@@ -455,10 +457,15 @@ class HttpPortTest {
     void a_client_that_sends_all_before_it_reads_gets_its_413() throws IOException {
         byte[] body = new byte[8 * VALUE_BYTES_MAX];
         try (Socket socket = new Socket("127.0.0.1", port)) {
-            socket.getOutputStream().write(("PUT /v1/keys/big HTTP/1.1\r\nHost: n\r\nConnection: close\r\nContent-Length: "
-                    + body.length + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
+            socket.getOutputStream()
+                    .write(
+                            ("PUT /v1/keys/big HTTP/1.1\r\nHost: n\r\nConnection: close\r\nContent-Length: "
+                                            + body.length + "\r\n\r\n")
+                                    .getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().write(body);
-            assertThat(socket.getInputStream().readAllBytes()).asString(StandardCharsets.ISO_8859_1).startsWith("HTTP/1.1 413");
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(StandardCharsets.ISO_8859_1)
+                    .startsWith("HTTP/1.1 413");
         }
     }
 }

@@ -1,26 +1,37 @@
 package io.ringkv.client.core;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.ringkv.client.Fuzz;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AddressAndDurationFuzzTest {
     @Test
     void anAddressIsRefusedOrComesBackFromItsText() {
-        Fuzz.run(5_000, IllegalArgumentException.class, List.of("host:5000", "[::1]:65535", "http://a.b:1/"), input -> {
-            HostAndPort address = HostAndPort.parse(new String(input, ISO_8859_1));
-            assertThat(HostAndPort.orNull(address.toString())).isEqualTo(address);
-        });
+        Fuzz.run(
+                5_000,
+                IllegalArgumentException.class,
+                List.of("host:5000", "[::1]:65535", "http://a.b:1/"),
+                input -> {
+                    HostAndPort address = HostAndPort.parse(new String(input, ISO_8859_1));
+                    assertThat(HostAndPort.orNull(address.toString())).isEqualTo(address);
+                });
     }
 
     @Test
     void aDurationIsZeroOrWithinItsRange() {
         long largest = Durations.nanos(Durations.LARGEST);
-        Fuzz.run(5_000, List.of("50ms", "999999999s", "5m", "10000h"), input ->
-                assertThat(Durations.nanos(new String(input, ISO_8859_1))).isBetween(0L, largest));
+        Fuzz.run(
+                5_000,
+                List.of("50ms", "999999999s", "5m", "10000h"),
+                input -> assertThat(Durations.nanos(new String(input, ISO_8859_1)))
+                        .isBetween(0L, largest));
     }
 }

@@ -1,6 +1,7 @@
 package io.ringkv.transport.text;
 
 import io.ringkv.protocol.Limits;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedInputStream;
@@ -17,7 +18,8 @@ import java.util.List;
 /** Reads the lines of a text, which end with LF, CR LF or CR. The first line has number 1. */
 public final class TextLines implements Closeable {
     /** Enough for the largest value with its key. */
-    private static final int LINE_BYTES_MAX = Limits.VALUE_BYTES_CEILING + Limits.DEFAULT.lineBytesMax();
+    private static final int LINE_BYTES_MAX =
+            Limits.VALUE_BYTES_CEILING + Limits.DEFAULT.lineBytesMax();
 
     private final InputStream in;
     private final int lineBytesMax;

@@ -1,9 +1,5 @@
 package io.ringkv.transport.text;
 
-import java.util.Random;
-import java.util.Arrays;
-import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,7 +18,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 
 class TextLinesTest {
     private static final String TEXT = "Zürich\n\n北京 \uD83D\uDE00\nlast";
@@ -112,7 +111,8 @@ class TextLinesTest {
                 return count;
             }
         };
-        assertThatThrownBy(() -> new TextLines(endless, 10_000).next()).hasMessageStartingWith("line 1 is too long");
+        assertThatThrownBy(() -> new TextLines(endless, 10_000).next())
+                .hasMessageStartingWith("line 1 is too long");
     }
 
     @Test
@@ -128,9 +128,13 @@ class TextLinesTest {
             byte[] bytes = Arrays.copyOf(whole, whole.length - random.nextInt(8));
             String text = new String(bytes, charset).substring(1);
             if (!Arrays.equals((MARK + text).getBytes(charset), bytes)) {
-                assertThatThrownBy(() -> lines(bytes)).as("round %d", round).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> lines(bytes))
+                        .as("round %d", round)
+                        .isInstanceOf(IOException.class);
             } else if (!text.contains("\0")) {
-                assertThat(lines(bytes)).as("round %d", round).isEqualTo(text.lines().toList());
+                assertThat(lines(bytes))
+                        .as("round %d", round)
+                        .isEqualTo(text.lines().toList());
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.backup;
 
-import java.util.List;
 import io.ringkv.client.command.bulk.EntryWriter;
 import io.ringkv.client.command.bulk.FileFormat;
 import io.ringkv.protocol.keys.ListedKey;
@@ -17,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes one data file: compressed JSON lines, as {@code kv load} reads them. */

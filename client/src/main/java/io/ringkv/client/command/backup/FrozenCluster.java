@@ -1,10 +1,9 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.client.command.cluster.LargeValues;
-import java.util.function.Supplier;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** All keys of a cluster as they were at one moment. The nodes keep them until this is closed, or a minute without a question. */
 final class FrozenCluster implements AutoCloseable {

@@ -1,8 +1,6 @@
 package io.ringkv.client.command.backup;
 
 import io.ringkv.client.command.bulk.EntryReader;
-import io.ringkv.client.command.bulk.FileFormat;
-import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;

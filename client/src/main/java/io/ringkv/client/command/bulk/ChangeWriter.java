@@ -6,9 +6,7 @@ import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Visible;
 import io.ringkv.client.core.ChangeFollower;
 import io.ringkv.protocol.Push;
-import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 

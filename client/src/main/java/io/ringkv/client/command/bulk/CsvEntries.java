@@ -2,13 +2,15 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.protocol.Request;
 import io.ringkv.transport.text.Utf8;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Rows with the columns key and value, in any order and among others. */
 final class CsvEntries implements EntryReader {
@@ -23,7 +25,8 @@ final class CsvEntries implements EntryReader {
         this.rows = new CsvRows(in);
         this.fields = fields;
         if (rows.padded()) {
-            warn.accept("the header has spaces between its names, so spaces around unquoted cells are removed");
+            warn.accept(
+                    "the header has spaces between its names, so spaces around unquoted cells are removed");
         }
     }
 
@@ -56,8 +59,10 @@ final class CsvEntries implements EntryReader {
     private int column(String name) throws IOException {
         int column = header.indexOf(name);
         if (column < 0 || column != header.lastIndexOf(name)) {
-            throw new IOException("the first row must be a header with one column key and one column"
-                    + " value, but it has: " + EntryFields.shown(String.join(", ", header)));
+            throw new IOException(
+                    "the first row must be a header with one column key and one column"
+                            + " value, but it has: "
+                            + EntryFields.shown(String.join(", ", header)));
         }
         return column;
     }
@@ -85,7 +90,9 @@ final class CsvEntries implements EntryReader {
         if (!fits) {
             throw new IOException("the row has " + row.size() + " cells, but the header has "
                     + header.size()
-                    + (row.size() > header.size() ? "; put a cell with a separator into quotes" : ""));
+                    + (row.size() > header.size()
+                            ? "; put a cell with a separator into quotes"
+                            : ""));
         }
     }
 }

@@ -3,9 +3,13 @@ package io.ringkv.client.command.bulk;
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
+
 import io.ringkv.protocol.Limits;
 import io.ringkv.transport.text.TextInput;
 import io.ringkv.transport.text.Utf8;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,7 +23,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Splits CSV into rows of cells in UTF-8, and skips empty rows. */
 final class CsvRows {
@@ -53,7 +56,8 @@ final class CsvRows {
         text.reset();
         Matcher declaration = DECLARED.matcher(start);
         declared = declaration.lookingAt();
-        Matcher first = FIRST_SEPARATOR.matcher(start.substring(declared ? declaration.end() : 0).strip());
+        Matcher first = FIRST_SEPARATOR.matcher(
+                start.substring(declared ? declaration.end() : 0).strip());
         boolean found = first.lookingAt();
         padded = found && !first.group(2).isEmpty();
         String separator = declared ? declaration.group(1) : found ? first.group(1) : ",";
@@ -146,13 +150,15 @@ final class CsvRows {
         }
 
         @Override
-        protected void handleField(int index, char[] chars, int offset, int length, boolean quoted) {
+        protected void handleField(
+                int index, char[] chars, int offset, int length, boolean quoted) {
             bytes += length;
             if (index >= CELLS_MAX || bytes > ROW_BYTES_MAX) {
                 throw new CsvParseException("the row is too long");
             }
             String cell = new String(chars, offset, length);
-            row.add((padded && !quoted ? cell.strip() : cell).getBytes(StandardCharsets.ISO_8859_1));
+            row.add((padded && !quoted ? cell.strip() : cell)
+                    .getBytes(StandardCharsets.ISO_8859_1));
         }
 
         @Override

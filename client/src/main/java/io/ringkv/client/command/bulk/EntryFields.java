@@ -6,6 +6,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.transport.text.WhiteSpace;
+
 import java.io.IOException;
 import java.util.Base64;
 import java.util.HashSet;
@@ -25,7 +26,8 @@ final class EntryFields {
     private static final int NAMED_MAX = 20;
     private static final int SHOWN_CHARS_MAX = 60;
 
-    private static final Pattern EXPIRY = anyCase("p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
+    private static final Pattern EXPIRY =
+            anyCase("p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
     private static final Pattern NO_EXPIRY = anyCase("-1|0|null");
     private static final Pattern DATABASE = anyCase("db|database");
     private static final Pattern NUMBER = anyCase("[0-9]{1,9}");
@@ -82,7 +84,11 @@ final class EntryFields {
             case EntryWriter.UNTIL -> {
                 // pandas writes a column with empty cells as decimals.
                 untilMs = text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
-                require(!untilMs.isEmpty() && Option.UNTIL.kind().accepts(untilMs), field, text, "not milliseconds since 1970; correct it");
+                require(
+                        !untilMs.isEmpty() && Option.UNTIL.kind().accepts(untilMs),
+                        field,
+                        text,
+                        "not milliseconds since 1970; correct it");
             }
             case EntryWriter.ENCODING -> {
                 keyEncoded = text.equalsIgnoreCase(EntryWriter.BASE64);
@@ -94,7 +100,11 @@ final class EntryFields {
                         "which is unknown; write b64 if key and value are both in Base64");
             }
             case "base64" -> {
-                require(text.matches("(?i)true|false"), field, text, "neither true nor false; correct it");
+                require(
+                        text.matches("(?i)true|false"),
+                        field,
+                        text,
+                        "neither true nor false; correct it");
                 valueEncoded |= text.equalsIgnoreCase("true");
             }
             default -> {
@@ -107,9 +117,17 @@ final class EntryFields {
 
     private void refuseOtherMeaning(String field, String text) throws IOException {
         if (field.equals("type")) {
-            require(!OTHER_TYPE.matcher(text).matches(), field, text, "but RingKV has only strings; remove such entries");
+            require(
+                    !OTHER_TYPE.matcher(text).matches(),
+                    field,
+                    text,
+                    "but RingKV has only strings; remove such entries");
         } else if (field.equals("event")) {
-            require(!NO_WRITE.matcher(text).matches(), field, text, "but kv load only writes keys; remove such entries");
+            require(
+                    !NO_WRITE.matcher(text).matches(),
+                    field,
+                    text,
+                    "but kv load only writes keys; remove such entries");
         } else if (DATABASE.matcher(field).matches() && NUMBER.matcher(text).matches()) {
             require(
                     Integer.parseInt(text) == database,
@@ -139,13 +157,15 @@ final class EntryFields {
     /** Returns the start of a text from the file, for a message. */
     static String shown(String text) {
         return Visible.key(
-                text.length() > SHOWN_CHARS_MAX ? text.substring(0, SHOWN_CHARS_MAX) + "..." : text);
+                text.length() > SHOWN_CHARS_MAX
+                        ? text.substring(0, SHOWN_CHARS_MAX) + "..."
+                        : text);
     }
 
     /** Completes the entry, and returns the request that writes it. */
     Request put(byte[] key, byte[] value) throws IOException {
-        Request.Builder put = putOf(
-                keyEncoded ? fromBase64(key) : key, valueEncoded ? fromBase64(value) : value);
+        Request.Builder put =
+                putOf(keyEncoded ? fromBase64(key) : key, valueEncoded ? fromBase64(value) : value);
         if (!untilMs.isEmpty()) {
             put.option(Option.UNTIL, untilMs);
         }

@@ -7,6 +7,7 @@ import io.ringkv.client.command.invocation.Problem;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,9 +47,10 @@ final class EntryLoad implements RequestsUnderWay.Taker {
     private void send(Request put) throws IOException {
         long untilMs = put.longOption(Option.UNTIL, UNTIL_MS_MIN);
         if (untilMs < UNTIL_MS_MIN) {
-            throw new IOException(EntryWriter.UNTIL + " is " + untilMs + ", which is "
-                    + Instant.ofEpochMilli(untilMs)
-                    + "; write milliseconds since 1970, not seconds, or leave it out for no expiry");
+            throw new IOException(
+                    EntryWriter.UNTIL + " is " + untilMs + ", which is "
+                            + Instant.ofEpochMilli(untilMs)
+                            + "; write milliseconds since 1970, not seconds, or leave it out for no expiry");
         }
         progress.sending(put);
         inFlight.send(client, put);

@@ -1,10 +1,12 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a file of keys and values as the requests that write them. */
 public interface EntryReader {

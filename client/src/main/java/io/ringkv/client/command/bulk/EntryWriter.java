@@ -8,6 +8,7 @@ import io.ringkv.client.command.output.Visible;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.transport.text.Utf8;
+
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -84,7 +85,9 @@ public final class EntryWriter {
         }
         return lostExpiries == 0
                 ? Optional.empty()
-                : Optional.of(lostExpiries + " keys have an expiry, which this format leaves out; use --format=jsonl to keep it");
+                : Optional.of(
+                        lostExpiries
+                                + " keys have an expiry, which this format leaves out; use --format=jsonl to keep it");
     }
 
     private byte[] shown(byte[] bytes) {

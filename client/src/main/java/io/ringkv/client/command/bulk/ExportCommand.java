@@ -1,13 +1,13 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.command.cluster.LargeValues;
-import io.ringkv.protocol.Request;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.Interruption;
 import io.ringkv.client.command.invocation.Transfer;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,9 +43,11 @@ public final class ExportCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         PrintStream out = options().streams().out();
-        EntryWriter writer = new EntryWriter(fileFormat, out, choice.cursor().isEmpty(), options().setting().screen());
+        EntryWriter writer = new EntryWriter(
+                fileFormat, out, choice.cursor().isEmpty(), options().setting().screen());
         Request.Builder scan = choice.scan().option(Option.VALUES);
-        scan.option(Option.TIMEOUT, LargeValues.timeout(options().time(), cluster).toMillis() + "ms");
+        scan.option(
+                Option.TIMEOUT, LargeValues.timeout(options().time(), cluster).toMillis() + "ms");
         KeyPages pages = new KeyPages(cluster, scan, choice.cursor(), "--after ");
         Transfer transfer = new Transfer(options(), "exported");
         try (Interruption interruption =

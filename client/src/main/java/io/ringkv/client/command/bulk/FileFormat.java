@@ -1,14 +1,15 @@
 package io.ringkv.client.command.bulk;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The formats in which keys with their values leave the cluster, and come back. */
 public enum FileFormat {
@@ -26,9 +27,11 @@ public enum FileFormat {
     private static final Pattern COMPRESSED = Pattern.compile(
             "\\x1f\\x8b|\\x28\\xb5\\x2f\\xfd|\\xfd7zXZ|PK\\x03\\x04.\\x00", Pattern.DOTALL);
 
-    private static final Pattern RDB = Pattern.compile("(REDIS[0-9]{4}|VALKEY[0-9]{3})[\\xf0-\\xff]");
-    private static final String RDB_ADVICE = "the file is an RDB snapshot of Redis; start redis-server on it,"
-            + " and copy that: kv load --from-redis HOST:PORT";
+    private static final Pattern RDB =
+            Pattern.compile("(REDIS[0-9]{4}|VALKEY[0-9]{3})[\\xf0-\\xff]");
+    private static final String RDB_ADVICE =
+            "the file is an RDB snapshot of Redis; start redis-server on it,"
+                    + " and copy that: kv load --from-redis HOST:PORT";
 
     /** Returns the format that the end of a file's name tells. */
     static FileFormat ofName(String file) {
@@ -46,7 +49,8 @@ public enum FileFormat {
                     case ".xz" -> compressed("xzcat", file, dot);
                     case ".zip" -> compressed("unzip -p", file, dot);
                     case ".rdb" -> RDB_ADVICE;
-                    default -> "the name does not tell the format; add --format=jsonl, csv, lines or resp";
+                    default ->
+                        "the name does not tell the format; add --format=jsonl, csv, lines or resp";
                 });
     }
 
@@ -80,8 +84,9 @@ public enum FileFormat {
             throw new IOException(RDB_ADVICE);
         }
         if (COMPRESSED.matcher(start).lookingAt()) {
-            throw new IOException("the file is compressed, or is a spreadsheet; unpack it or save it as "
-                    + this + " first");
+            throw new IOException(
+                    "the file is compressed, or is a spreadsheet; unpack it or save it as " + this
+                            + " first");
         }
     }
 }

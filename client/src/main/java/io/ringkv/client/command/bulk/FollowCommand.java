@@ -91,7 +91,8 @@ public final class FollowCommand extends InspectCommand {
     /** Prints what comes, and says where it stopped and goes on. */
     private final class Printed implements ChangeFollower.Listener {
         private final PrintStream out = options().streams().out();
-        private final ChangeWriter writer = new ChangeWriter(format(), out, options().setting().screen());
+        private final ChangeWriter writer =
+                new ChangeWriter(format(), out, options().setting().screen());
         private final long patienceEnds = System.nanoTime() + options().time().toNanos();
         private boolean hasCursor;
         /** Whether a node has accepted. Without a cursor from it, the next one could not tell what was missed. */

@@ -7,9 +7,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.transport.text.TextInput;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
@@ -19,7 +23,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** JSON documents with a key and a value, one after the other or in one array. */
 final class JsonEntries implements EntryReader {
@@ -102,7 +105,8 @@ final class JsonEntries implements EntryReader {
             throw new IOException("\"" + name + "\" is null; write a string, or remove the entry");
         }
         return in.currentToken() == JsonToken.VALUE_STRING
-                ? encode(CharBuffer.wrap(in.getTextCharacters(), in.getTextOffset(), in.getTextLength()))
+                ? encode(CharBuffer.wrap(
+                        in.getTextCharacters(), in.getTextOffset(), in.getTextLength()))
                 : structure();
     }
 
@@ -117,7 +121,8 @@ final class JsonEntries implements EntryReader {
                     String encoded = in.nextTextValue();
                     if (encoded != null) {
                         if (in.nextToken() == JsonToken.END_OBJECT) {
-                            return EntryFields.fromBase64(encoded.getBytes(StandardCharsets.ISO_8859_1));
+                            return EntryFields.fromBase64(
+                                    encoded.getBytes(StandardCharsets.ISO_8859_1));
                         }
                         copy.writeString(encoded);
                     }

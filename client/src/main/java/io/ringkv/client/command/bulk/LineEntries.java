@@ -4,13 +4,15 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.transport.text.TextLines;
 import io.ringkv.transport.text.Utf8;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Lines with a key, a space and the value. Empty lines are skipped. */
 final class LineEntries implements EntryReader {
@@ -46,12 +48,15 @@ final class LineEntries implements EntryReader {
     }
 
     private Request entry(byte[] line) throws IOException {
-        String start = new String(line, 0, Math.min(line.length, INSPECTED_BYTES), StandardCharsets.ISO_8859_1);
+        String start = new String(
+                line, 0, Math.min(line.length, INSPECTED_BYTES), StandardCharsets.ISO_8859_1);
         int space = start.indexOf(' ');
         int tab = start.indexOf('\t');
         if (tab >= 0 && (space < 0 || guessed && tab < space)) {
-            throw new IOException("a tab follows the key, where a space belongs; for columns with tabs,"
-                    + " add a header with key and value, and --format=csv" + (space < 0 ? "" : OR_LINES));
+            throw new IOException(
+                    "a tab follows the key, where a space belongs; for columns with tabs,"
+                            + " add a header with key and value, and --format=csv"
+                            + (space < 0 ? "" : OR_LINES));
         }
         if (guessed && REDIS_COMMAND.matcher(start).lookingAt()) {
             throw new IOException("this looks like a Redis command; add --format=resp" + OR_LINES);
@@ -61,14 +66,18 @@ final class LineEntries implements EntryReader {
                     + " bytes, a space and the value");
         }
         return EntryFields.putOf(
-                        Arrays.copyOf(line, space), Arrays.copyOfRange(line, space + 1, line.length))
+                        Arrays.copyOf(line, space),
+                        Arrays.copyOfRange(line, space + 1, line.length))
                 .build();
     }
 
     /** Whether a line with this key and value is read as the same key and value. */
     static boolean canHold(byte[] key, byte[] value) {
         String name = new String(key, StandardCharsets.UTF_8);
-        return isOneLine(key) && isOneLine(value) && !name.contains(" ") && !name.startsWith("\uFEFF");
+        return isOneLine(key)
+                && isOneLine(value)
+                && !name.contains(" ")
+                && !name.startsWith("\uFEFF");
     }
 
     private static boolean isOneLine(byte[] text) {

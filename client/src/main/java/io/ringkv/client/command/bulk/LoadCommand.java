@@ -1,23 +1,12 @@
 package io.ringkv.client.command.bulk;
 
-import java.util.List;
-import java.util.ArrayList;
-import com.fasterxml.jackson.core.JsonProcessingException;
-
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.Interruption;
-import io.ringkv.client.command.invocation.Problem;
-import io.ringkv.client.command.invocation.Transfer;
 import io.ringkv.client.command.redis.RedisOptions;
-import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Refusal;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.transport.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
@@ -33,9 +22,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** {@code kv load}: writes the keys of a file. Many requests are in flight at a time. */
 @Command(
@@ -114,18 +104,20 @@ public final class LoadCommand implements Callable<Integer> {
         if (!ignored.isEmpty() && (format == FileFormat.resp || format == FileFormat.lines)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    EntryFields.IGNORE + " is about jsonl and csv, and " + format + " has no fields; leave it out");
+                    EntryFields.IGNORE + " is about jsonl and csv, and " + format
+                            + " has no fields; leave it out");
         }
         LoadProgress progress = new LoadProgress(options(), format == FileFormat.resp, skip);
         try (InputStream in = new BufferedInputStream(input());
                 RingKvClient client = options().connect("kv-load");
-                Interruption interruption =
-                        new Interruption(() -> options().say("interrupted; " + progress.whatNext()))) {
+                Interruption interruption = new Interruption(
+                        () -> options().say("interrupted; " + progress.whatNext()))) {
             Objects.requireNonNull(interruption);
             format.refuseOtherContent(in);
             load(in, client.database(options().database()), progress);
         } catch (IOException e) {
-            throw progress.failure(progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
+            throw progress.failure(
+                    progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
         }
         if (progress.done() < skip) {
             throw new CommandException(
@@ -137,7 +129,8 @@ public final class LoadCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void load(InputStream in, RingKvClient client, LoadProgress progress) throws IOException {
+    private void load(InputStream in, RingKvClient client, LoadProgress progress)
+            throws IOException {
         EntryLoad entries = new EntryLoad(client, options().time(), progress);
         EntryFields fields = new EntryFields(options().database(), ignored, progress::warnOnce);
         switch (format()) {
@@ -155,7 +148,8 @@ public final class LoadCommand implements Callable<Integer> {
 
     /** A Redis comes without a file, and so without what describes one. */
     private boolean fromRedis() {
-        boolean chosen = redis.chosen(!file.isEmpty() || given != null || skip != 0 || !ignored.isEmpty());
+        boolean chosen =
+                redis.chosen(!file.isEmpty() || given != null || skip != 0 || !ignored.isEmpty());
         if (!chosen && file.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,

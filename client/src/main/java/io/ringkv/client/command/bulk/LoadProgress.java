@@ -5,6 +5,7 @@ import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.Transfer;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,7 +68,8 @@ final class LoadProgress {
     CommandException failure(long number, int exitCode, String problem) {
         transfer.interrupted();
         return new CommandException(
-                exitCode, (commands ? "command " : "entry ") + number + ": " + problem + "; " + whatNext());
+                exitCode,
+                (commands ? "command " : "entry ") + number + ": " + problem + "; " + whatNext());
     }
 
     /** Requests are in flight at the same time, so those after the first unfinished one may be written too. */

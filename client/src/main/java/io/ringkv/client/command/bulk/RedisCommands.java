@@ -14,6 +14,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.resp.RespClient;
 import io.ringkv.protocol.resp.RespCodec;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Executes a file of Redis commands, as {@code redis-cli --pipe} does. The codec of the server translates them. */
 final class RedisCommands implements RequestsUnderWay.Taker {
@@ -62,19 +64,22 @@ final class RedisCommands implements RequestsUnderWay.Taker {
             }
         } catch (IOException malformed) {
             inFlight.finish();
-            throw progress.failure(number + 1, ExitCode.REJECTED, String.valueOf(malformed.getMessage()));
+            throw progress.failure(
+                    number + 1, ExitCode.REJECTED, String.valueOf(malformed.getMessage()));
         }
         inFlight.finish();
         if (isInTransaction()) {
             throw progress.failure(
                     number - queued.size(),
                     ExitCode.REJECTED,
-                    "this MULTI has no EXEC, so the " + queued.size() + " commands after it are not executed");
+                    "this MULTI has no EXEC, so the " + queued.size()
+                            + " commands after it are not executed");
         }
     }
 
     private boolean isInTransaction() {
-        return codec.next(Unpooled.wrappedBuffer(DISCARD)) != null && firstError(translate(Reply.ok())) == null;
+        return codec.next(Unpooled.wrappedBuffer(DISCARD)) != null
+                && firstError(translate(Reply.ok())) == null;
     }
 
     private void execute(byte[] command, long number) {
@@ -99,7 +104,8 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     private void answerLocally(byte[] command, long number, Refusal local) {
         Reply placeholder = local.reply();
         if (placeholder == null) {
-            throw progress.failure(number, ExitCode.REJECTED, "this is not a file of Redis commands");
+            throw progress.failure(
+                    number, ExitCode.REJECTED, "this is not a file of Redis commands");
         }
         String reply = translate(placeholder);
         if (reply.equals(QUEUED)) {
@@ -110,8 +116,9 @@ final class RedisCommands implements RequestsUnderWay.Taker {
         queued.clear();
         if (!transaction.isEmpty() && NOT_ATOMIC.matcher(reply).lookingAt()) {
             // An append-only file has such transactions, and must give the same data as in Redis.
-            progress.warnOnce("transactions with keys of several slots, or with a flush, are executed"
-                    + " command by command, not atomically");
+            progress.warnOnce(
+                    "transactions with keys of several slots, or with a flush, are executed"
+                            + " command by command, not atomically");
             for (int i = 0; i < transaction.size(); i++) {
                 execute(transaction.get(i), number - transaction.size() + i);
             }
@@ -143,7 +150,10 @@ final class RedisCommands implements RequestsUnderWay.Taker {
             throw progress.failure(
                     number,
                     exitCode,
-                    reply.startsWith("-") ? error : "a command of this transaction failed, and the others were executed: " + error);
+                    reply.startsWith("-")
+                            ? error
+                            : "a command of this transaction failed, and the others were executed: "
+                                    + error);
         }
         progress.done(number);
     }
@@ -163,7 +173,9 @@ final class RedisCommands implements RequestsUnderWay.Taker {
             char type = reply.charAt(at);
             String rest = reply.substring(at + 1, end);
             if (type == '-') {
-                return new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).strip();
+                return new String(
+                                rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
+                        .strip();
             }
             int length = type == '$' || type == '=' ? Integer.parseInt(rest) : -1;
             at = end + 2 + (length < 0 ? 0 : length + 2);

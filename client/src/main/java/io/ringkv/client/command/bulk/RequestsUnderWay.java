@@ -1,21 +1,21 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.command.cluster.LargeValues;
-import java.nio.ByteBuffer;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Collections;
-import io.ringkv.protocol.Verb;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -61,7 +61,9 @@ public final class RequestsUnderWay {
         Duration allowed = LargeValues.timeout(timeout, openBytes);
         open.add(new Sent(client.request(request, allowed), request.valueBytes(), keys));
         openKeys.addAll(keys);
-        while (aboutAnyKey ? !open.isEmpty() : open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
+        while (aboutAnyKey
+                ? !open.isEmpty()
+                : open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
             takeOldest();
         }
     }

@@ -2,6 +2,9 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.transport.text.TextInput;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,7 +12,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a file of Redis commands into the bytes of each command. It is stricter than a server, which takes any two
@@ -62,7 +64,8 @@ final class RespFile {
     }
 
     /** Appends a line such as {@code $12} to the command, and returns its number. */
-    private static long header(String line, String mark, ByteArrayOutputStream command) throws IOException {
+    private static long header(String line, String mark, ByteArrayOutputStream command)
+            throws IOException {
         if (!line.endsWith("\n")) {
             throw truncated();
         }
@@ -88,7 +91,8 @@ final class RespFile {
                 break;
             }
             if (line.length() > LINE_BYTES_MAX) {
-                throw new IOException("a line is too long: it has more than " + LINE_BYTES_MAX + " bytes");
+                throw new IOException(
+                        "a line is too long: it has more than " + LINE_BYTES_MAX + " bytes");
             }
         }
         return line.toString();

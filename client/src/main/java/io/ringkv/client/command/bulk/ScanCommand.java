@@ -81,7 +81,8 @@ public final class ScanCommand extends InspectCommand {
                 out.writeBytes(shown);
                 out.print("\n");
             }
-            case csv -> out.print(Csv.line(List.of(new String(shown, StandardCharsets.UTF_8))) + "\n");
+            case csv ->
+                out.print(Csv.line(List.of(new String(shown, StandardCharsets.UTF_8))) + "\n");
             case json -> out.print(Json.write(Json.bytes(one.key())));
             case jsonl ->
                 out.print(Json.write(Map.of(EntryWriter.KEY, Json.bytes(one.key()))) + "\n");

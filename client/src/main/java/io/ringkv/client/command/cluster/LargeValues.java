@@ -7,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
+
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,7 +22,8 @@ public final class LargeValues {
 
     /** Returns the timeout for transferring so many bytes. */
     public static Duration timeout(Duration small, long bytes) {
-        return small.plusSeconds(Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
+        return small.plusSeconds(
+                Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
     }
 
     /** Returns the timeout for a reply that may have the largest value that the cluster stores. */

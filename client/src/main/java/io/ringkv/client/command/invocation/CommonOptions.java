@@ -1,10 +1,10 @@
 package io.ringkv.client.command.invocation;
 
-import io.ringkv.client.command.output.Visible;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.output.OutputFormat;
+import io.ringkv.client.command.output.Visible;
 import io.ringkv.client.core.Durations;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;

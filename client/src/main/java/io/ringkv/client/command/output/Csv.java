@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /** Writes comma-separated values, quoted by RFC 4180, with LF as the line end like all output here. */
 public final class Csv {
-    private static final Pattern FORMULA = Pattern.compile("[=@]|[-+](?![0-9.]*+([eE][-+]?[0-9]++)?$)");
+    private static final Pattern FORMULA =
+            Pattern.compile("[=@]|[-+](?![0-9.]*+([eE][-+]?[0-9]++)?$)");
 
     private Csv() {}
 
@@ -34,7 +35,10 @@ public final class Csv {
     }
 
     private static void writeCell(String cell, Writer out) throws IOException {
-        if (cell.indexOf(',') < 0 && cell.indexOf('"') < 0 && cell.indexOf('\n') < 0 && cell.indexOf('\r') < 0) {
+        if (cell.indexOf(',') < 0
+                && cell.indexOf('"') < 0
+                && cell.indexOf('\n') < 0
+                && cell.indexOf('\r') < 0) {
             out.write(cell);
             return;
         }

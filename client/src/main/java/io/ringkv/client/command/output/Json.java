@@ -1,6 +1,7 @@
 package io.ringkv.client.command.output;
 
 import io.ringkv.transport.text.Utf8;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -12,6 +13,8 @@ import java.util.Map;
 
 /** Writes maps, lists, numbers, booleans and text as JSON (RFC 8259), on one line. */
 public final class Json {
+    private static final int PIECE_CHARS = 8_192;
+
     private Json() {}
 
     public static String write(Object value) {
@@ -63,28 +66,34 @@ public final class Json {
     }
 
     private static void writeText(String text, Writer out) throws IOException {
-        out.write('"');
-        int from = 0;
+        // A call of the writer for each character would take several times as long.
+        StringBuilder piece = new StringBuilder().append('"');
         for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\' || Character.isISOControl(c)) {
-                out.write(text, from, i - from);
-                out.write(escape(c));
-                from = i + 1;
+            append(piece, text.charAt(i));
+            if (piece.length() >= PIECE_CHARS) {
+                out.append(piece);
+                piece.setLength(0);
             }
         }
-        out.write(text, from, text.length() - from);
-        out.write('"');
+        out.append(piece.append('"'));
     }
 
-    private static String escape(char c) {
-        return switch (c) {
-            case '"' -> "\\\"";
-            case '\\' -> "\\\\";
-            case '\n' -> "\\n";
-            case '\r' -> "\\r";
-            case '\t' -> "\\t";
-            default -> "\\u00" + Character.forDigit(c >> 4, 16) + Character.forDigit(c & 15, 16);
-        };
+    private static void append(StringBuilder out, char c) {
+        switch (c) {
+            case '"' -> out.append("\\\"");
+            case '\\' -> out.append("\\\\");
+            case '\n' -> out.append("\\n");
+            case '\r' -> out.append("\\r");
+            case '\t' -> out.append("\\t");
+            default -> {
+                if (Character.isISOControl(c)) {
+                    out.append("\\u00")
+                            .append(Character.forDigit(c >> 4, 16))
+                            .append(Character.forDigit(c & 15, 16));
+                } else {
+                    out.append(c);
+                }
+            }
+        }
     }
 }

@@ -1,14 +1,9 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.client.command.cluster.LargeValues;
-import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
@@ -26,10 +21,12 @@ record Destination(String cluster, int database, long valueBytesMax) {
     static Destination of(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
             View view = cluster.view();
-            // A node that does not reply may be reached through others, which then refuse a long value.
+            // A node that does not reply may be reached through others, which then refuse a long
+            // value.
             long least = view.members().stream()
                     .filter(Member::isUp)
-                    .mapToLong(node -> LargeValues.limit(cluster, node, options.time()).orElse(Long.MAX_VALUE))
+                    .mapToLong(node ->
+                            LargeValues.limit(cluster, node, options.time()).orElse(Long.MAX_VALUE))
                     .min()
                     .orElse(Limits.DEFAULT.valueBytesMax());
             return new Destination(view.clusterId(), options.database(), least);

@@ -1,11 +1,12 @@
 package io.ringkv.client.command.redis;
 
-import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * A value and when it expires, by the clock of this process alone: both servers tell how long a key has to live, and
@@ -37,7 +38,9 @@ record Entry(byte[] value, long expiryMs) {
     /** Redis keeps a HyperLogLog in a string, whose header has one of two encodings and three zeros. */
     boolean isHyperLogLog() {
         return value.length >= HYPERLOGLOG_HEADER_BYTES
-                && HYPERLOGLOG.matcher(new String(value, 0, HYPERLOGLOG_HEADER_BYTES, ISO_8859_1)).lookingAt();
+                && HYPERLOGLOG
+                        .matcher(new String(value, 0, HYPERLOGLOG_HEADER_BYTES, ISO_8859_1))
+                        .lookingAt();
     }
 
     boolean expires() {

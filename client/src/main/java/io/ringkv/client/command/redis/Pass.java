@@ -1,19 +1,19 @@
 package io.ringkv.client.command.redis;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.stream.Collectors;
-import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** Goes through the keys of Redis once, and writes those that differ in RingKV. */
 final class Pass {
@@ -129,7 +129,8 @@ final class Pass {
         // Keys that are gone in Redis are for the end: another pass may find them again.
         return there == null || difference.isEmpty()
                 ? CompletableFuture.completedFuture(new Copied(key, "", Version.NONE, hyperLogLog))
-                : target.put(key, there).thenApply(version -> new Copied(key, difference, version, hyperLogLog));
+                : target.put(key, there)
+                        .thenApply(version -> new Copied(key, difference, version, hyperLogLog));
     }
 
     private void take(Copied one) {

@@ -1,9 +1,8 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.client.command.cluster.LargeValues;
-import java.util.Optional;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -14,6 +13,7 @@ import io.ringkv.client.command.invocation.Transfer;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Copies a Redis in passes, until little changes. Before the last passes, all programs stop writing to Redis. */
 final class RedisLoad {
@@ -55,7 +55,9 @@ final class RedisLoad {
                         options.say("interrupted; " + whatNext(copied));
                     })) {
                 Objects.requireNonNull(interruption);
-                Target target = new Target(client.database(options.database()), LargeValues.timeout(options.time(), destination.valueBytesMax()));
+                Target target = new Target(
+                        client.database(options.database()),
+                        LargeValues.timeout(options.time(), destination.valueBytesMax()));
                 return new RedisLoad(
                                 options, chosen, redis, target, destination.valueBytesMax(), copied)
                         .run();
@@ -99,7 +101,8 @@ final class RedisLoad {
     private void tellDatabases() {
         Optional<List<String>> known = redis.otherDatabases();
         if (known.isEmpty()) {
-            options.say(redis + " refuses INFO, so check yourself whether other databases have keys");
+            options.say(
+                    redis + " refuses INFO, so check yourself whether other databases have keys");
         }
         List<String> others = known.orElse(List.of());
         if (options.database() != 0 || !others.isEmpty()) {

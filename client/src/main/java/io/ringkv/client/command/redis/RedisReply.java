@@ -1,19 +1,15 @@
 package io.ringkv.client.command.redis;
 
-import io.netty.handler.codec.redis.AbstractStringRedisMessage;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.redis.AbstractStringRedisMessage;
 import io.netty.handler.codec.redis.ArrayRedisMessage;
 import io.netty.handler.codec.redis.ErrorRedisMessage;
 import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
 import io.netty.handler.codec.redis.IntegerRedisMessage;
 import io.netty.handler.codec.redis.RedisMessage;
-import io.netty.handler.codec.redis.SimpleStringRedisMessage;
-
-import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A reply of Redis.
@@ -38,7 +34,10 @@ record RedisReply(Type type, byte[] bytes, long number, List<RedisReply> list) {
         }
         if (message instanceof ArrayRedisMessage many) {
             return new RedisReply(
-                    Type.ARRAY, NONE, 0, many.children().stream().map(RedisReply::of).toList());
+                    Type.ARRAY,
+                    NONE,
+                    0,
+                    many.children().stream().map(RedisReply::of).toList());
         }
         if (message instanceof FullBulkStringRedisMessage bulk) {
             return of(bulk.isNull() ? Type.NIL : Type.STRING, ByteBufUtil.getBytes(bulk.content()));

@@ -1,10 +1,9 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.client.command.redis.RedisReply.Type;
-import java.util.regex.Pattern;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.redis.RedisReply.Type;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The Redis that is copied. Nothing in it is changed. */
 final class RedisSource implements AutoCloseable {
@@ -99,7 +99,8 @@ final class RedisSource implements AutoCloseable {
             if (more) {
                 next = scan(cursor);
             }
-            page.accept(reply.list().get(1).list().stream().map(RedisReply::bytes).toList());
+            page.accept(
+                    reply.list().get(1).list().stream().map(RedisReply::bytes).toList());
         }
     }
 
@@ -113,7 +114,8 @@ final class RedisSource implements AutoCloseable {
                 .thenCompose(length -> length.isError(WRONG_TYPE)
                         ? type(key).thenApply(type -> new Kind(type, 0))
                         : CompletableFuture.completedFuture(new Kind(
-                                Kind.STRING, require(Type.NUMBER, "STRLEN", length).number())));
+                                Kind.STRING,
+                                require(Type.NUMBER, "STRLEN", length).number())));
     }
 
     CompletableFuture<Boolean> hasString(byte[] key) {
@@ -161,7 +163,8 @@ final class RedisSource implements AutoCloseable {
         if (error.isError("NOPERM")) {
             return new CommandException(
                     ExitCode.NOT_ALLOWED,
-                    said + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
+                    said
+                            + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
                             + (address.database() > 0 ? " +select" : ""));
         }
         if (error.isError("NOAUTH") || error.isError("WRONGPASS")) {

@@ -1,20 +1,24 @@
 package io.ringkv.client.command.bulk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringkv.client.Fuzz;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FileFuzzTest {
@@ -27,10 +31,13 @@ class FileFuzzTest {
             ByteArrayOutputStream export = new ByteArrayOutputStream();
             new EntryWriter(FileFormat.jsonl, new PrintStream(export, false, UTF_8), true, false)
                     .write(puts.stream()
-                            .map(put -> new ListedKey(put.key(), Version.NONE, Row.NEVER, put.value()))
+                            .map(put ->
+                                    new ListedKey(put.key(), Version.NONE, Row.NEVER, put.value()))
                             .toList());
             assertThat(read(FileFormat.jsonl, export.toByteArray()))
-                    .isEqualTo(puts.stream().map(put -> Request.of(Verb.PUT, put.key(), put.value())).toList());
+                    .isEqualTo(puts.stream()
+                            .map(put -> Request.of(Verb.PUT, put.key(), put.value()))
+                            .toList());
         });
     }
 
@@ -40,12 +47,18 @@ class FileFuzzTest {
 
     @Test
     void csv() {
-        fuzz(FileFormat.csv, "key,value,until-ms,encoding\na,\"x\"\"\ny\",17,\nQQ==,QQ==,,b64\n", "sep=;\nKey; Value; db\na; \"1\"; 0\n");
+        fuzz(
+                FileFormat.csv,
+                "key,value,until-ms,encoding\na,\"x\"\"\ny\",17,\nQQ==,QQ==,,b64\n",
+                "sep=;\nKey; Value; db\na; \"1\"; 0\n");
     }
 
     @Test
     void json() {
-        fuzz(FileFormat.jsonl, "{\"key\":\"a\\u00fc\",\"value\":{\"b64\":\"QQ==\"},\"until-ms\":17}\n", "[{\"key\":1,\"value\":{\"a\":[1.50,null]},\"db\":0,\"x\":[]}]");
+        fuzz(
+                FileFormat.jsonl,
+                "{\"key\":\"a\\u00fc\",\"value\":{\"b64\":\"QQ==\"},\"until-ms\":17}\n",
+                "[{\"key\":1,\"value\":{\"a\":[1.50,null]},\"db\":0,\"x\":[]}]");
     }
 
     @Test
@@ -55,11 +68,15 @@ class FileFuzzTest {
 
     @Test
     void redisCommands() {
-        Fuzz.run(ROUNDS, IOException.class, List.of("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n", "#TS:1\r\nSET a 1\n"), input -> {
-            RespFile file = new RespFile(new ByteArrayInputStream(input));
-            for (byte[] command = file.next(); command != null; command = file.next()) {
-                assertThat(command).endsWith('\n');
-            }
-        });
+        Fuzz.run(
+                ROUNDS,
+                IOException.class,
+                List.of("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n", "#TS:1\r\nSET a 1\n"),
+                input -> {
+                    RespFile file = new RespFile(new ByteArrayInputStream(input));
+                    for (byte[] command = file.next(); command != null; command = file.next()) {
+                        assertThat(command).endsWith('\n');
+                    }
+                });
     }
 }

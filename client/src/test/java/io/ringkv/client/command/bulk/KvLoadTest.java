@@ -1,12 +1,13 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.command.cluster.LargeValues;
-import java.time.Duration;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringkv.client.command.InProcessKv;
+import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -16,14 +17,7 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +25,16 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /** {@code kv load} and {@code kv export}, with a node whose replies are given. */
 class KvLoadTest extends InProcessKv {
@@ -50,10 +54,14 @@ class KvLoadTest extends InProcessKv {
         }
         applied.add(request.verb()
                 + (request.hasKey() ? " " + new String(request.key(), UTF_8) : "")
-                + (request.value() == null ? "" : "=" + new String(request.requiredValue(), UTF_8)));
+                + (request.value() == null
+                        ? ""
+                        : "=" + new String(request.requiredValue(), UTF_8)));
         Reply reply = Reply.ok();
         for (Request part : request.parts()) {
-            Reply own = part.verb() == Verb.PUT ? Reply.ok() : Reply.error(ErrorCode.NOT_A_NUMBER, "no");
+            Reply own = part.verb() == Verb.PUT
+                    ? Reply.ok()
+                    : Reply.error(ErrorCode.NOT_A_NUMBER, "no");
             reply = reply.withItem(new Item(own.line()));
         }
         return reply;
@@ -64,13 +72,16 @@ class KvLoadTest extends InProcessKv {
         err.reset();
         return kvAgainst(
                 this::reply,
-                Stream.concat(Stream.of("load", file.toString()), Stream.of(options)).toArray(String[]::new));
+                Stream.concat(Stream.of("load", file.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @Test
     void commandsKeepTheirOrderWhenOneIsRepeated() throws IOException {
         refusesNext.set(true);
-        assertThat(load("a.resp", "SET old 1\nFLUSHDB\nSET new 1\nPING")).as(err()).isZero();
+        assertThat(load("a.resp", "SET old 1\nFLUSHDB\nSET new 1\nPING"))
+                .as(err())
+                .isZero();
         assertThat(applied).containsExactly("PUT old=1", "DELETE_ALL", "PUT new=1");
         assertThat(err()).contains("loaded 4 commands");
     }
@@ -84,7 +95,8 @@ class KvLoadTest extends InProcessKv {
 
     @Test
     void aTransactionIsAtomicUnlessItHasSeveralSlots() throws IOException {
-        String file = "#TS:1700000000\r\nMULTI\nSET a 1\nSET b 2\nEXEC\nMULTI\nSET {t}a 1\nSET {t}b 2\nEXEC\n";
+        String file =
+                "#TS:1700000000\r\nMULTI\nSET a 1\nSET b 2\nEXEC\nMULTI\nSET {t}a 1\nSET {t}b 2\nEXEC\n";
         assertThat(load("a.aof", file)).as(err()).isZero();
         assertThat(applied).containsExactly("PUT a=1", "PUT b=2", "BATCH {t}a");
         assertThat(err()).contains("not atomically", "loaded 8 commands");
@@ -92,17 +104,30 @@ class KvLoadTest extends InProcessKv {
 
     static Stream<Arguments> refusedFiles() {
         return Stream.of(
-                arguments("a.resp", "SET c 3\nMULTI\nSET a 1\n", "command 2: this MULTI has no EXEC", 1),
-                arguments("a.resp", "MULTI\nSET a x\nINCR a\nEXEC\n", "command 4: a command of this transaction failed", 1),
+                arguments(
+                        "a.resp",
+                        "SET c 3\nMULTI\nSET a 1\n",
+                        "command 2: this MULTI has no EXEC",
+                        1),
+                arguments(
+                        "a.resp",
+                        "MULTI\nSET a x\nINCR a\nEXEC\n",
+                        "command 4: a command of this transaction failed",
+                        1),
                 arguments("a.resp", "HSET k" + LOUD + " f 1\nSET a 1\n", "k\\x1b]0;title\\x07", 0),
                 arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),
                 arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),
-                arguments("a.csv", "key,value,until-ms\na,1,1800000000", "milliseconds since 1970, not seconds", 0));
+                arguments(
+                        "a.csv",
+                        "key,value,until-ms\na,1,1800000000",
+                        "milliseconds since 1970, not seconds",
+                        0));
     }
 
     @ParameterizedTest
     @MethodSource("refusedFiles")
-    void aFileThatCannotBeLoadedNamesTheCause(String name, String file, String message, int writes) throws IOException {
+    void aFileThatCannotBeLoadedNamesTheCause(String name, String file, String message, int writes)
+            throws IOException {
         assertThat(load(name, file)).as(err()).isEqualTo(4);
         assertThat(err()).contains(message);
         assertThat(applied).hasSize(writes);
@@ -128,10 +153,18 @@ class KvLoadTest extends InProcessKv {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"export --format=csv", "export --format=lines", "export --format=resp", "scan --output=csv", "scan --output=raw"})
+    @ValueSource(
+            strings = {
+                "export --format=csv",
+                "export --format=lines",
+                "export --format=resp",
+                "scan --output=csv",
+                "scan --output=raw"
+            })
     void aTerminalGetsNoEscapeSequence(String command) throws IOException {
         byte[] loud = LOUD.getBytes(UTF_8);
-        Reply page = Reply.value(ListedKeys.encode(List.of(new ListedKey(loud, Version.NONE, Row.NEVER, loud))));
+        Reply page = Reply.value(
+                ListedKeys.encode(List.of(new ListedKey(loud, Version.NONE, Row.NEVER, loud))));
         terminal = true;
         assertThat(kvAgainst(request -> page, command.split(" "))).as(err()).isZero();
         assertThat(out()).contains("\\x1b]0;title\\x07").doesNotContain("\u001b");

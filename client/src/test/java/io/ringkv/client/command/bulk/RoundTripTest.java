@@ -1,8 +1,10 @@
 package io.ringkv.client.command.bulk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringkv.client.command.InProcessKv;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.protocol.Item;
@@ -14,6 +16,12 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,10 +33,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Arbitrary keys, values and expiry times come back from an export and from a backup. */
 class RoundTripTest extends InProcessKv {
@@ -37,8 +41,33 @@ class RoundTripTest extends InProcessKv {
     private static final int NODES = 5;
     private static final long FUTURE_MS = 4_000_000_000_000L;
     private static final List<String> PIECES = List.of(
-            "a", "b", "key", "SET", " ", "\t", "\n", "\r", "\r\n", "\0", "\u001b", "\"", "\\", ",", ";", "#", "=", "*1",
-            "sep=", "ü", "\u0085", "\u2028", "\uFEFF", "\uFFFD", "\uD83D\uDE00", "{\"b64\":\"QQ==\"}", "null");
+            "a",
+            "b",
+            "key",
+            "SET",
+            " ",
+            "\t",
+            "\n",
+            "\r",
+            "\r\n",
+            "\0",
+            "\u001b",
+            "\"",
+            "\\",
+            ",",
+            ";",
+            "#",
+            "=",
+            "*1",
+            "sep=",
+            "ü",
+            "\u0085",
+            "\u2028",
+            "\uFEFF",
+            "\uFFFD",
+            "\uD83D\uDE00",
+            "{\"b64\":\"QQ==\"}",
+            "null");
 
     @TempDir
     private Path dir;
@@ -61,17 +90,20 @@ class RoundTripTest extends InProcessKv {
     }
 
     private ListedKey entry() {
-        long expiryMs = random.nextBoolean() ? Row.NEVER : random.nextLong(FUTURE_MS, Long.MAX_VALUE);
+        long expiryMs =
+                random.nextBoolean() ? Row.NEVER : random.nextLong(FUTURE_MS, Long.MAX_VALUE);
         return new ListedKey(bytes(1), Version.NONE, expiryMs, bytes(0));
     }
 
     private static ListedKey entry(Request put) {
-        return new ListedKey(put.key(), Version.NONE, put.longOption(Option.UNTIL, Row.NEVER), put.value());
+        return new ListedKey(
+                put.key(), Version.NONE, put.longOption(Option.UNTIL, Row.NEVER), put.value());
     }
 
     private static List<String> shown(List<ListedKey> entries) {
         return entries.stream()
-                .map(one -> Arrays.toString(one.key()) + Arrays.toString(one.value()) + one.expiryMs())
+                .map(one ->
+                        Arrays.toString(one.key()) + Arrays.toString(one.value()) + one.expiryMs())
                 .sorted()
                 .toList();
     }
@@ -83,9 +115,14 @@ class RoundTripTest extends InProcessKv {
                 yield Reply.ok();
             }
             case SCAN -> Reply.value(ListedKeys.encode(stored));
-            case BACKUP -> request.argument(0).equals("BEGIN")
-                    ? Reply.ok().withItems(Collections.nCopies(NODES, Item.of("NODE", "n1", server))).with("backup", "b1").with("epoch", 3)
-                    : Reply.ok().with("last", 1).withBlock(ListedKeys.encode(nextPage()));
+            case BACKUP ->
+                request.argument(0).equals("BEGIN")
+                        ? Reply.ok()
+                                .withItems(
+                                        Collections.nCopies(NODES, Item.of("NODE", "n1", server)))
+                                .with("backup", "b1")
+                                .with("epoch", 3)
+                        : Reply.ok().with("last", 1).withBlock(ListedKeys.encode(nextPage()));
             default -> Reply.ok().with("epoch", 3);
         };
     }
@@ -104,7 +141,10 @@ class RoundTripTest extends InProcessKv {
     @ParameterizedTest
     @ValueSource(strings = {"jsonl", "csv", "resp"})
     void anExportIsLoadedUnchanged(String format) throws IOException {
-        stored = Stream.generate(this::entry).limit(KEYS).toList();
+        byte[] longerThanBuffers = "\uD83D\uDE00\"\"\0".repeat(10_000).getBytes(UTF_8);
+        ListedKey large = new ListedKey(bytes(1), Version.NONE, Row.NEVER, longerThanBuffers);
+        stored = Stream.concat(Stream.of(large), Stream.generate(this::entry).limit(KEYS))
+                .toList();
         run("export", "--format=" + format);
         assertThat(err().contains("executes as a formula")).isEqualTo(format.equals("csv"));
         input = out.toByteArray();
@@ -127,11 +167,16 @@ class RoundTripTest extends InProcessKv {
         for (int i = 0; i < 2_000; i++) {
             ListedKey entry = entry();
             out.reset();
-            EntryWriter writer = new EntryWriter(FileFormat.lines, new PrintStream(out, false, UTF_8), true, false);
+            EntryWriter writer = new EntryWriter(
+                    FileFormat.lines, new PrintStream(out, false, UTF_8), true, false);
             Throwable refusal = catchThrowable(() -> writer.write(List.of(entry)));
             if (refusal == null) {
                 written++;
-                assertThat(EntryReaderTest.read(FileFormat.lines, new ByteArrayInputStream(out.toByteArray()), false, warning -> {}))
+                assertThat(EntryReaderTest.read(
+                                FileFormat.lines,
+                                new ByteArrayInputStream(out.toByteArray()),
+                                false,
+                                warning -> {}))
                         .containsExactly(Request.of(Verb.PUT, entry.key(), entry.value()));
                 assertThat(writer.warning().isPresent()).isEqualTo(entry.expiryMs() != Row.NEVER);
             } else {

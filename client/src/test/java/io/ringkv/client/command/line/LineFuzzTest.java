@@ -1,18 +1,26 @@
 package io.ringkv.client.command.line;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.client.Fuzz;
 import io.ringkv.client.shell.QuotedWords;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LineFuzzTest {
     private static final List<String> LINES = List.of(
-            "scan --match 'a*' --limit=3", "bin/kv put \"a\\x41\" --if='3.1' 'two  words'\r\n", "exit 3\n", "# remark", "PUT --length=1 -- k");
+            "scan --match 'a*' --limit=3",
+            "bin/kv put \"a\\x41\" --if='3.1' 'two  words'\r\n",
+            "exit 3\n",
+            "# remark",
+            "PUT --length=1 -- k");
 
     @Test
     void everyWordIsRefusedOrMovesOn() {

@@ -1,17 +1,21 @@
 package io.ringkv.client.command.redis;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ringkv.client.Fuzz;
 import io.ringkv.client.command.invocation.CommandException;
-import java.time.Duration;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+
+import java.time.Duration;
+import java.util.List;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RedisFuzzTest {
@@ -20,16 +24,24 @@ class RedisFuzzTest {
         List<String> samples = List.of("rediss://me:p%40w@host:7/1", "valkey://[::1]?db=2", "h:7");
         Fuzz.run(5_000, IllegalArgumentException.class, samples, input -> {
             RedisAddress address = RedisAddress.parse(new String(input, ISO_8859_1));
-            assertThat(catchThrowable(() -> assertThat(RedisAddress.parse(address.toString())).hasToString(address.toString())))
+            assertThat(catchThrowable(() -> assertThat(RedisAddress.parse(address.toString()))
+                            .hasToString(address.toString())))
                     .isNull();
         });
     }
 
     @Test
     void anyBytesEndInAReplyOrInAnError() {
-        List<String> samples = List.of("*2\r\n$1\r\n0\r\n*1\r\n$1\r\nk\r\n", "-ERR no\r\n", ":-2\r\n", "$-1\r\n", "*-1\r\n", "+OK\r\n");
+        List<String> samples = List.of(
+                "*2\r\n$1\r\n0\r\n*1\r\n$1\r\nk\r\n",
+                "-ERR no\r\n",
+                ":-2\r\n",
+                "$-1\r\n",
+                "*-1\r\n",
+                "+OK\r\n");
         Fuzz.run(500, CommandException.class, samples, input -> {
-            EmbeddedChannel channel = new EmbeddedChannel(RedisConnection.handlers(new RedisCalls("redis", Duration.ofHours(1))));
+            EmbeddedChannel channel = new EmbeddedChannel(
+                    RedisConnection.handlers(new RedisCalls("redis", Duration.ofHours(1))));
             RedisCalls.Call call = new RedisCalls.Call("PING".getBytes(UTF_8));
             channel.writeOutbound(call);
             channel.writeInbound(Unpooled.wrappedBuffer(input));
