@@ -22,7 +22,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /** JSON documents with a key and a value, one after the other or in one array. */
 final class JsonEntries implements EntryReader {
@@ -149,8 +148,10 @@ final class JsonEntries implements EntryReader {
 
     private byte[] encode(CharBuffer text) throws IOException {
         try {
-            ByteBuffer bytes = utf8.encode(text);
-            return Arrays.copyOf(bytes.array(), bytes.limit());
+            ByteBuffer encoded = utf8.encode(text);
+            byte[] bytes = new byte[encoded.remaining()];
+            encoded.get(bytes);
+            return bytes;
         } catch (CharacterCodingException e) {
             throw new IOException(
                     "a string has half of a surrogate pair (\\ud800 to \\udfff), which UTF-8 cannot"

@@ -16,8 +16,8 @@ import java.util.List;
  *
  * @param bytes a string, or the text of an error; empty for other types
  */
-record RedisReply(Type type, byte[] bytes, long number, List<RedisReply> list) {
-    enum Type {
+record RedisReply(ReplyType type, byte[] bytes, long number, List<RedisReply> list) {
+    enum ReplyType {
         ERROR,
         NIL,
         STRING,
@@ -30,38 +30,40 @@ record RedisReply(Type type, byte[] bytes, long number, List<RedisReply> list) {
     /** Copies the message, whose buffers belong to the connection. */
     static RedisReply of(RedisMessage message) {
         if (message instanceof IntegerRedisMessage whole) {
-            return new RedisReply(Type.NUMBER, NONE, whole.value(), List.of());
+            return new RedisReply(ReplyType.NUMBER, NONE, whole.value(), List.of());
         }
         if (message instanceof ArrayRedisMessage many) {
             return new RedisReply(
-                    Type.ARRAY,
+                    ReplyType.ARRAY,
                     NONE,
                     0,
                     many.children().stream().map(RedisReply::of).toList());
         }
         if (message instanceof FullBulkStringRedisMessage bulk) {
-            return of(bulk.isNull() ? Type.NIL : Type.STRING, ByteBufUtil.getBytes(bulk.content()));
+            return of(
+                    bulk.isNull() ? ReplyType.NIL : ReplyType.STRING,
+                    ByteBufUtil.getBytes(bulk.content()));
         }
         return of(
-                message instanceof ErrorRedisMessage ? Type.ERROR : Type.STRING,
+                message instanceof ErrorRedisMessage ? ReplyType.ERROR : ReplyType.STRING,
                 ((AbstractStringRedisMessage) message).content().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static RedisReply of(Type type, byte[] bytes) {
+    private static RedisReply of(ReplyType type, byte[] bytes) {
         return new RedisReply(type, bytes, 0, List.of());
     }
 
     /** Whether this is an error that starts with these words. */
     boolean isError(String start) {
-        return type == Type.ERROR && text().startsWith(start);
+        return type == ReplyType.ERROR && text().startsWith(start);
     }
 
     /** Whether this is a cursor and a list of keys. */
     boolean isPage() {
         return list.size() == 2
                 && list.get(0).text().matches("[0-9]+")
-                && list.get(1).type == Type.ARRAY
-                && list.get(1).list.stream().allMatch(key -> key.type == Type.STRING);
+                && list.get(1).type == ReplyType.ARRAY
+                && list.get(1).list.stream().allMatch(key -> key.type == ReplyType.STRING);
     }
 
     String text() {

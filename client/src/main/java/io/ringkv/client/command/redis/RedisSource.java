@@ -3,7 +3,7 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.redis.RedisReply.Type;
+import io.ringkv.client.command.redis.RedisReply.ReplyType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +45,12 @@ final class RedisSource implements AutoCloseable {
             byte[] password = bytes(address.password());
             Window.await(
                     address.user().isEmpty()
-                            ? ask(Type.STRING, "AUTH", password)
-                            : ask(Type.STRING, "AUTH", bytes(address.user()), password));
+                            ? ask(ReplyType.STRING, "AUTH", password)
+                            : ask(ReplyType.STRING, "AUTH", bytes(address.user()), password));
         }
         if (address.database() > 0) {
-            Window.await(ask(Type.STRING, "SELECT", bytes(Integer.toString(address.database()))));
+            Window.await(
+                    ask(ReplyType.STRING, "SELECT", bytes(Integer.toString(address.database()))));
         }
         if (isClusterNode()) {
             throw new CommandException(
@@ -63,8 +64,9 @@ final class RedisSource implements AutoCloseable {
     private boolean isClusterNode() {
         return info("cluster")
                 .map(text -> text.contains("cluster_enabled:1"))
-                .orElseGet(() -> Window.await(ask(Type.ARRAY, "HELLO", bytes("2"))).list().stream()
-                        .anyMatch(field -> field.text().equals("cluster")));
+                .orElseGet(() ->
+                        Window.await(ask(ReplyType.ARRAY, "HELLO", bytes("2"))).list().stream()
+                                .anyMatch(field -> field.text().equals("cluster")));
     }
 
     /** Returns a section of INFO; empty if the command is forbidden or disabled. */
@@ -72,7 +74,7 @@ final class RedisSource implements AutoCloseable {
         RedisReply reply = Window.await(send("INFO", bytes(section)));
         return reply.isError("NOPERM") || reply.isError("ERR unknown command")
                 ? Optional.empty()
-                : Optional.of(require(Type.STRING, "INFO", reply).text());
+                : Optional.of(require(ReplyType.STRING, "INFO", reply).text());
     }
 
     /** Returns the numbers of the other databases that have keys; empty if Redis does not tell. */
@@ -105,7 +107,7 @@ final class RedisSource implements AutoCloseable {
     }
 
     private CompletableFuture<RedisReply> scan(String cursor) {
-        return ask(Type.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
+        return ask(ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
     }
 
     /** Completes with the key's type and length; a key that is gone looks like an empty string. */
@@ -115,7 +117,7 @@ final class RedisSource implements AutoCloseable {
                         ? type(key).thenApply(type -> new Kind(type, 0))
                         : CompletableFuture.completedFuture(new Kind(
                                 Kind.STRING,
-                                require(Type.NUMBER, "STRLEN", length).number())));
+                                require(ReplyType.NUMBER, "STRLEN", length).number())));
     }
 
     CompletableFuture<Boolean> hasString(byte[] key) {
@@ -123,24 +125,25 @@ final class RedisSource implements AutoCloseable {
     }
 
     private CompletableFuture<String> type(byte[] key) {
-        return ask(Type.STRING, "TYPE", key).thenApply(RedisReply::text);
+        return ask(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
     }
 
     /** Completes with the string under a key; empty if there is none any more. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
         CompletableFuture<RedisReply> value = send("GET", key);
-        return ask(Type.NUMBER, "PTTL", key).thenCombine(value, (lives, found) -> {
-            if (found.type() == Type.NIL || found.isError(WRONG_TYPE)) {
+        return ask(ReplyType.NUMBER, "PTTL", key).thenCombine(value, (lives, found) -> {
+            if (found.type() == ReplyType.NIL || found.isError(WRONG_TYPE)) {
                 return Optional.empty();
             }
-            byte[] bytes = require(Type.STRING, "GET", found).bytes();
+            byte[] bytes = require(ReplyType.STRING, "GET", found).bytes();
             return lives.number() == GONE
                     ? Optional.empty()
                     : Optional.of(Entry.of(bytes, lives.number()));
         });
     }
 
-    private CompletableFuture<RedisReply> ask(Type expected, String command, byte[]... arguments) {
+    private CompletableFuture<RedisReply> ask(
+            ReplyType expected, String command, byte[]... arguments) {
         return send(command, arguments).thenApply(reply -> require(expected, command, reply));
     }
 
@@ -151,11 +154,11 @@ final class RedisSource implements AutoCloseable {
         return connection.ask(words);
     }
 
-    private RedisReply require(Type expected, String command, RedisReply reply) {
+    private RedisReply require(ReplyType expected, String command, RedisReply reply) {
         if (reply.type() == expected) {
             return reply;
         }
-        throw reply.type() == Type.ERROR ? refused(reply) : unexpected(command);
+        throw reply.type() == ReplyType.ERROR ? refused(reply) : unexpected(command);
     }
 
     private CommandException refused(RedisReply error) {
