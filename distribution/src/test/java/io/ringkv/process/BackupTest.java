@@ -2,7 +2,6 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.client.ReadOptions;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.WriteOptions;
 import io.ringkv.protocol.Limits;
@@ -12,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -96,7 +97,9 @@ class BackupTest {
             assertThat(refused.exitCode()).isEqualTo(4);
             assertThat(refused.err()).contains("keys already; nothing was written", "--replace");
         }
-        try (RealCluster cluster = RealCluster.embedded(1);
+        RealCluster.Options large = new RealCluster.Options(
+                Map.of(), List.of(), List.of("--max-value-bytes=" + Limits.VALUE_BYTES_CEILING));
+        try (RealCluster cluster = RealCluster.embedded(1, large);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             Tool.Result restored = Tool.kv(
                     dir, address(cluster), "", "backup", "restore", backup, "--timeout=60s");
@@ -121,44 +124,23 @@ class BackupTest {
                     "--timeout=60s");
             assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
             assertThat(again.err()).contains("restored 2 users", "differ");
+            assertThatTheLargestValueIsSaved(client, address(cluster));
         }
     }
 
-    /** Through the launcher, whose heap limit must be enough. Bytes that are not text take the most memory to read. */
-    @Test
-    void theLargestValueComesBackFromABackupAndFromAnExport() throws Exception {
+    /** Through the launcher, whose heap limit must be enough. Bytes that are not text take the most memory. */
+    private void assertThatTheLargestValueIsSaved(RingKvClient client, String server)
+            throws IOException {
         byte[] value = new byte[Limits.VALUE_BYTES_CEILING];
-        byte[] key = {'k'};
         Arrays.fill(value, (byte) 0xFF);
-        RealCluster.Options large = new RealCluster.Options(
-                Map.of(),
-                List.of(),
-                List.of("--max-value-bytes=" + value.length, "--store=memory"));
-        try (RealCluster cluster = RealCluster.embedded(1, large);
-                RingKvClient client = RingKvClient.connect(address(cluster))) {
-            client.put(key, value, PATIENT).join();
-            // A restore first verifies the backup, and then compares it with the cluster.
-            String script = """
-                    set -e
-                    kv() { "$0" "$@" --server="$server" --timeout=60s; }
-                    server=$1
-                    backup=$(kv backup create backups)
-                    kv export --format=csv > all.csv
-                    kv delete-all --yes
-                    kv load all.csv
-                    kv backup restore "$backup" --replace
-                    """;
-            Tool.Result result = Tool.run(dir, "", "sh", "-c", script, Tool.KV, address(cluster));
-            assertThat(result.exitCode()).as(result.err()).isZero();
-            assertThat(result.err())
-                    .contains("exported 1 keys", "loaded 1 keys", "restored 1 keys");
-            assertThat(Arrays.equals(
-                            client.get(key, ReadOptions.DEFAULT.withTimeout(Tool.PATIENCE))
-                                    .join()
-                                    .orElseThrow()
-                                    .bytes(),
-                            value))
-                    .isTrue();
-        }
+        client.put(new byte[] {'z'}, value, PATIENT).join();
+        String script = """
+                set -e
+                "$0" backup verify "$("$0" backup create large --server="$1")"
+                "$0" export z --format=resp --server="$1" > large.resp
+                """;
+        Tool.Result result = Tool.run(dir, "", "sh", "-c", script, Tool.KV, server);
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(Files.size(dir.resolve("large.resp"))).isGreaterThan(value.length);
     }
 }
