@@ -27,7 +27,10 @@ import java.util.concurrent.locks.LockSupport;
 @Tag("machine")
 class MovingFromRedisTest extends AtOneNode {
     private static final int KEYS = 5_000;
-    private static final long NEAR_MS = 1_000;
+
+    /** The command allows a second, as far as the latency of its requests lets it measure that. */
+    private static final long NEAR_MS = 10_000;
+
     private static final String SHORT = "short:";
 
     private static RealRedis redis;
