@@ -110,6 +110,50 @@ class BothRolesTest {
     }
 
     @Test
+    void aStandaloneServerRefusesPeersUntilTheyAreAdded() throws IOException {
+        String secret =
+                "--secret-file=" + Files.writeString(dir.resolve("secret"), "of-this-test-alone");
+        embedded = List.of("s1", "s2");
+        int[] one = {Tool.freePort(), Tool.freePort(), Tool.freePort()};
+        int[] two = {Tool.freePort(), Tool.freePort(), Tool.freePort()};
+        String added = "s2=127.0.0.1:" + two[1] + "/" + two[2];
+        String peers = "--peers=s1=127.0.0.1:" + one[0] + "/" + one[1] + "/" + one[2]
+                + ",s2=127.0.0.1:" + two[0] + "/" + two[1] + "/" + two[2];
+        RealServer first = server(
+                "s1",
+                one[0],
+                "--coordinator-port=" + one[1],
+                "--log-port=" + one[2],
+                "--manual-moves",
+                secret,
+                "--data-dir=" + dir.resolve("s1"));
+        awaitHealthy(1);
+        assertThat(first.stop(PATIENCE)).isZero();
+
+        first.start(peers);
+        first.awaitEnd(PATIENCE);
+        assertThat(first.logged()).contains("s1 has run standalone", "kv coordinators add");
+
+        first.start();
+        server("s2", two[0], peers, secret, "--data-dir=" + dir.resolve("s2"));
+        Await.until("both warnings", PATIENCE, () -> {
+            String found = Tool.kv(dir, first.address(), "", "doctor").out();
+            return found.contains("kv coordinators add " + added)
+                    && found.contains("only one replica");
+        });
+        untilDone("coordinators", "add", added);
+        assertThat(Tool.kv(dir, first.address(), "", "status").out())
+                .doesNotContain("kv coordinators add");
+
+        for (String[] more : new String[][] {{}, {peers}}) {
+            assertThat(first.stop(PATIENCE)).isZero();
+            Files.delete(first.log());
+            first.start(more);
+            Await.until("s1 starts", PATIENCE, () -> first.logged().contains("ready server"));
+        }
+    }
+
+    @Test
     void noneOfThreeIsNeeded() throws IOException {
         three();
         for (RealServer lost : List.copyOf(servers)) {

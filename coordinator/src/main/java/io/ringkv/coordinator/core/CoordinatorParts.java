@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
 import io.ringkv.coordinator.core.connection.OpenedConnections;
@@ -59,6 +60,7 @@ final class CoordinatorParts {
     final PauseDetector pauseDetector = new PauseDetector();
     final OpenedConnections own = new OpenedConnections();
     final CoordinatorGroup group;
+    final WaitingCoordinators waiting;
     final Forwarding forwarding;
     final Proposals proposals;
     final Subscribers subscribers;
@@ -90,6 +92,7 @@ final class CoordinatorParts {
         this.network = network;
         this.journal = journal;
         this.group = new CoordinatorGroup(metadata, log::group);
+        this.waiting = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
         this.openDoor = new OpenDoor(metadata, config.secret());
@@ -118,6 +121,7 @@ final class CoordinatorParts {
                 new SafeToStop(metadata, nodeStates),
                 handshakes,
                 versions,
+                waiting,
                 openDoor);
         this.upkeep =
                 new Upkeep(config, metadata, nodeStates, membership, proposals::propose, journal);

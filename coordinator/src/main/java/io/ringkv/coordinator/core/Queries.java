@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.group.Versions;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -22,6 +23,7 @@ final class Queries {
     private final SafeToStop safeToStop;
     private final CoordinatorHandshakes handshakes;
     private final Versions versions;
+    private final WaitingCoordinators waiting;
     private final OpenDoor openDoor;
 
     Queries(
@@ -30,7 +32,9 @@ final class Queries {
             SafeToStop safeToStop,
             CoordinatorHandshakes handshakes,
             Versions versions,
+            WaitingCoordinators waiting,
             OpenDoor openDoor) {
+        this.waiting = waiting;
         this.openDoor = openDoor;
         this.metadata = metadata;
         this.safeToStop = safeToStop;
@@ -51,7 +55,7 @@ final class Queries {
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(view, request.slot());
             case LIST_NODES -> ViewReplies.nodes(view);
             case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
-            case STATUS -> openDoor.addedTo(versions.addedTo(status.status()));
+            case STATUS -> openDoor.addedTo(versions.addedTo(waiting.addedTo(status.status())));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.answer(request.argument(0));
             case INFO -> handshakes.info();

@@ -34,7 +34,12 @@ final class RequestRouter {
     /** Answers a request that needs no leader. */
     private void answerHere(long connection, long sequence, Request request) {
         switch (request.verb()) {
-            case HELLO -> parts.handshakes.hello(connection, sequence, request);
+            case HELLO -> {
+                parts.handshakes.hello(connection, sequence, request);
+                if (parts.handshakes.isCoordinator(connection)) {
+                    parts.waiting.greeted(request);
+                }
+            }
             case PING, INFO ->
                 parts.network.answer(connection, sequence, parts.queries.answer(request));
             case LIST_USERS ->

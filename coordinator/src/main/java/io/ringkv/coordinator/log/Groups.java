@@ -88,7 +88,7 @@ final class Groups {
     }
 
     /** Returns the members in the log of this directory; none if there is no log or it has no members yet. */
-    private static List<RaftPeerProto> members(Path directory) throws IOException {
+    static List<RaftPeerProto> members(Path directory) throws IOException {
         UUID log = known(directory);
         Path file = directory.resolve(String.valueOf(log)).resolve(MEMBERS_FILE);
         if (log == null || !Files.exists(file)) {

@@ -110,6 +110,11 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         return new RatisLog(place, loop, machine, server, group);
     }
 
+    /** Returns the number of members that the log in this data directory has saved, without opening it. */
+    public static int savedMembers(Path home) throws IOException {
+        return Groups.members(LogPlace.directoryIn(home)).size();
+    }
+
     private static Parameters parameters(LogPlace place) throws IOException {
         Parameters parameters = new Parameters();
         if (!place.secret().isEmpty()) {

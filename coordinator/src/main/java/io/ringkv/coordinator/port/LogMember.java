@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.port;
 
+import io.ringkv.protocol.Port;
 import io.ringkv.protocol.view.Coordinator;
 
 /**
@@ -46,5 +47,11 @@ public record LogMember(Coordinator coordinator, int logPort, String disk) {
     /** Returns {@code host:port}, with an IPv6 host in brackets. */
     public String logAddress() {
         return new Coordinator(coordinator.id(), coordinator.host(), logPort).address();
+    }
+
+    /** Returns this member as the argument of {@code kv coordinators add}. */
+    public String asArgument() {
+        boolean isDefault = logPort == coordinator.port() + Port.LOG_BEHIND;
+        return id() + "=" + coordinator.address() + (isDefault ? "" : "/" + logPort);
     }
 }

@@ -28,6 +28,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     private static final String CLUSTER = "cluster";
     private static final String DISK = "disk";
     private static final String RETURNS = "returns";
+    private static final String STANDALONE = "standalone";
     /** The id in directories from before clusters had several coordinators. */
     private static final String FIRST_ID = "c1";
 
@@ -89,7 +90,7 @@ final class CoordinatorDirectory implements AutoCloseable {
 
     private static void write(Path file, Properties identity) throws IOException {
         StringBuilder text = new StringBuilder("format=" + FORMAT + "\n");
-        for (String name : List.of(ID, DRAWN, CLUSTER, DISK, RETURNS)) {
+        for (String name : List.of(ID, DRAWN, CLUSTER, DISK, RETURNS, STANDALONE)) {
             if (identity.containsKey(name)) {
                 text.append(name).append('=').append(identity.getProperty(name)).append('\n');
             }
@@ -123,7 +124,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     }
 
     /** Binds the directory to a cluster. */
-    void belongsTo(String cluster) {
+    synchronized void belongsTo(String cluster) {
         if (!cluster().isEmpty() && !cluster.equals(cluster())) {
             throw new ServerMain.Explained(
                     "the data directory " + directory + " belongs to cluster " + cluster()
@@ -150,7 +151,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     }
 
     /** Gives the directory a permanent name before it joins an existing log. */
-    void nameDisk() throws IOException {
+    synchronized void nameDisk() throws IOException {
         if (disk().isEmpty()) {
             identity.setProperty(DISK, drawnId());
             write(directory.resolve(IDENTITY), identity);
@@ -166,11 +167,24 @@ final class CoordinatorDirectory implements AutoCloseable {
     }
 
     void returns(boolean now) throws IOException {
-        if (now != returns()) {
+        mark(RETURNS, now);
+    }
+
+    /** Whether this coordinator was started without peers, and has been the only member since. */
+    boolean standalone() {
+        return identity.containsKey(STANDALONE);
+    }
+
+    void standalone(boolean now) throws IOException {
+        mark(STANDALONE, now);
+    }
+
+    private synchronized void mark(String name, boolean now) throws IOException {
+        if (now != identity.containsKey(name)) {
             if (now) {
-                identity.setProperty(RETURNS, "yes");
+                identity.setProperty(name, "yes");
             } else {
-                identity.remove(RETURNS);
+                identity.remove(name);
             }
             write(directory.resolve(IDENTITY), identity);
         }

@@ -53,6 +53,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final ServerTls tls;
     private final LateLog log;
     private final StillMember stillMember;
+    private final Joining joining;
     private final ProcessWatch watch;
     private @Nullable HttpPort http;
 
@@ -61,6 +62,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         this.settings = settings;
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
+        Standalone.check(settings, directory);
         DirectoryInUse inUse = DirectoryInUse.of(settings.listen().dataDir());
         this.onFailure = failure -> reportFailure.accept(inUse.explain(failure));
         if (!directory.createdHere().isEmpty()) {
@@ -74,7 +76,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         this.log = new LateLog(settings.self(), settings.peers());
         this.stillMember = new StillMember(
                 settings.self().coordinator(), directory, settings.listen().dataDir(), access());
-        this.watch = new ProcessWatch(settings, directory, log, stillMember, onFailure);
+        this.joining = new Joining(settings.self(), settings.peers(), access());
+        this.watch = new ProcessWatch(settings, directory, log, stillMember, joining, onFailure);
     }
 
     public static CoordinatorProcess start(
@@ -90,7 +93,6 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         long began = System.nanoTime();
         boolean hasLog =
                 directory.hasLog() && !directory.cluster().isEmpty() && !directory.returns();
-        Joining joining = new Joining(settings.self(), settings.peers(), access());
         if (!directory.cluster().isEmpty()) {
             joining.refuseForeign(directory.cluster());
         }
@@ -109,7 +111,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         } else {
             bind();
             loop.run(core());
-            new Thread(() -> join(joining), "join").start();
+            new Thread(this::join, "join").start();
         }
         watch.start();
         warnOfEvenCount();
@@ -213,7 +215,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */
-    private void join(Joining joining) {
+    private void join() {
         try {
             Joining.Found found = joining.find();
             if (found.log() == null) {
@@ -239,10 +241,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 JOURNAL.info(
                         "{} is one of the coordinators again", settings.self().id());
             } else {
-                JOURNAL.info(
-                        "waits to be added to the coordinators: kv coordinators add {}={}",
-                        settings.self().id(),
-                        settings.self().coordinator().address());
+                joining.waitsToBeAdded();
             }
         } catch (IOException | RuntimeException e) {
             onFailure.accept(e);

@@ -34,6 +34,7 @@ final class Joining {
     private final List<LogMember> others;
     private final OtherCoordinator.Access access;
     private final RepeatedLogFilter said = new RepeatedLogFilter();
+    private volatile boolean waiting;
 
     /** @param members the configured members, this one included */
     Joining(LogMember self, List<LogMember> members, OtherCoordinator.Access access) {
@@ -175,6 +176,26 @@ final class Joining {
                 .argument(Integer.toString(here.port()))
                 .argument(Integer.toString(self.logPort()))
                 .build());
+    }
+
+    /** Notes that the log is running and an operator can add this coordinator. */
+    void waitsToBeAdded() {
+        waiting = true;
+        LOG.info("waits to be added to the coordinators: kv coordinators add {}", self.asArgument());
+    }
+
+    /** Reports to the others that this coordinator waits to be added, so that the status shows it. */
+    void reportIfWaiting() {
+        if (!waiting) {
+            return;
+        }
+        for (LogMember other : others) {
+            try {
+                access.reportWaiting(other.coordinator(), self);
+            } catch (IOException away) {
+                LOG.debug("cannot report to {}: {}", other.coordinator(), away.getMessage());
+            }
+        }
     }
 
     private void askUntilDone(Request request) throws IOException {

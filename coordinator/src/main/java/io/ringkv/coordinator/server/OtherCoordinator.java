@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.coordinator.port.LogMember;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
@@ -55,23 +56,32 @@ final class OtherCoordinator implements AutoCloseable {
     record Access(String secret, ServerTls tls) {
         /** @param cluster empty while this coordinator belongs to none */
         OtherCoordinator connect(Coordinator to, String cluster) throws IOException {
-            OtherCoordinator opened = open(to, cluster);
+            return connect(to, CoordinatorHello.with(secret, cluster).build());
+        }
+
+        /** Tells another coordinator that this one waits to be added. */
+        void reportWaiting(Coordinator to, LogMember self) throws IOException {
+            connect(to, CoordinatorHello.waiting(secret, self)).close();
+        }
+
+        private OtherCoordinator connect(Coordinator to, Request hello) throws IOException {
+            OtherCoordinator opened = open(to, hello);
             if (opened.greeting.isError(ErrorCode.TLS_REQUIRED)
                     && tls.outgoing().refusedPlain(to.host(), to.port())) {
                 opened.close();
-                return open(to, cluster);
+                return open(to, hello);
             }
             return opened;
         }
 
-        private OtherCoordinator open(Coordinator to, String cluster) throws IOException {
+        private OtherCoordinator open(Coordinator to, Request hello) throws IOException {
             Socket socket = new Socket();
             try {
                 socket.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MILLIS);
                 socket.setSoTimeout(ANSWER_MILLIS);
                 return new OtherCoordinator(
                         tls.protect(socket, to.host(), to.port()),
-                        CoordinatorHello.with(secret, cluster).build(),
+                        hello,
                         tls);
             } catch (IOException | RuntimeException e) {
                 socket.close();

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import java.io.IOException;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.process.DirectoryInUse;
@@ -12,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Checks regularly whether this coordinator must end, on a thread of its own. Its directory may be gone, or the others
- * may have removed it while it was away. Neither causes an event by itself.
+ * The periodic checks of a coordinator, on a thread of their own. Its directory may be gone, the others may have removed
+ * it while it was away, or it may still wait to be added. None of these causes an event by itself.
  */
 final class ProcessWatch implements AutoCloseable {
     private static final long EVERY_MILLIS = 1_000;
@@ -22,6 +23,7 @@ final class ProcessWatch implements AutoCloseable {
     private final CoordinatorDirectory directory;
     private final LateLog log;
     private final StillMember stillMember;
+    private final Joining joining;
     private final DirectoryInUse inUse;
     private final Consumer<Throwable> onFailure;
     private final ScheduledExecutorService thread =
@@ -36,11 +38,13 @@ final class ProcessWatch implements AutoCloseable {
             CoordinatorDirectory directory,
             LateLog log,
             StillMember stillMember,
+            Joining joining,
             Consumer<Throwable> onFailure) {
         this.settings = settings;
         this.directory = directory;
         this.log = log;
         this.stillMember = stillMember;
+        this.joining = joining;
         this.inUse = DirectoryInUse.of(settings.listen().dataDir());
         this.onFailure = onFailure;
     }
@@ -58,9 +62,15 @@ final class ProcessWatch implements AutoCloseable {
             if (wasMember && !group.hasLeader()) {
                 stillMember.require(others(group), directory.cluster());
             }
+            if (group.members().size() > 1) {
+                directory.standalone(false);
+            }
+            if (directory.cluster().isEmpty()) {
+                joining.reportIfWaiting();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             onFailure.accept(e);
         }
     }

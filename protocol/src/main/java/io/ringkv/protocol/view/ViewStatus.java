@@ -150,6 +150,12 @@ public final class ViewStatus {
     /** Notes about a state that is no fault, but may not be intended. */
     private static List<Item> notes(View view) {
         long nodes = nodes(view);
+        if (view.formed() && view.replicas() == 1 && nodes > 1) {
+            return List.of(Item.of("NOTE")
+                    .withText("the cluster has " + nodes + " nodes, but every key has only one"
+                            + " replica, and is lost with its node's disk; to replicate the keys:"
+                            + " kv set-replicas " + Math.min(nodes, 3)));
+        }
         if (!view.formed() || nodes >= view.replicas()) {
             return List.of();
         }

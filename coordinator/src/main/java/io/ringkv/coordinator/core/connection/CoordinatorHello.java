@@ -1,5 +1,7 @@
 package io.ringkv.coordinator.core.connection;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -7,6 +9,8 @@ import io.ringkv.protocol.Verb;
 
 /** The introduction of a coordinator on a connection that it opens. */
 public final class CoordinatorHello {
+    private static final String WAITING = "waiting";
+
     private CoordinatorHello() {}
 
     /** @param secret the cluster's secret; empty for none */
@@ -34,5 +38,18 @@ public final class CoordinatorHello {
 
     public static Request.Builder with(String secret, Metadata metadata) {
         return with(secret, metadata.created() ? metadata.view().clusterId() : "");
+    }
+
+    /** Returns the {@code HELLO} by which a coordinator reports that it waits to be added. */
+    public static Request waiting(String secret, LogMember self) {
+        return with(secret)
+                .option(Option.MODE, WAITING)
+                .option(Option.NODE, self.asArgument())
+                .build();
+    }
+
+    /** Returns the waiting coordinator as {@link LogMember#asArgument} has it; null for any other {@code HELLO}. */
+    public static @Nullable String waitingIn(Request hello) {
+        return WAITING.equals(hello.option(Option.MODE)) ? hello.option(Option.NODE) : null;
     }
 }

@@ -1,5 +1,8 @@
 package io.ringkv.coordinator.core.group;
 
+import io.ringkv.coordinator.core.connection.CoordinatorHello;
+import io.ringkv.coordinator.port.LogMember;
+import java.util.stream.Collectors;
 import static io.ringkv.coordinator.core.ScriptedCoordinator.THREE;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -254,5 +257,34 @@ class CoordinatorMembersTest {
         assertThat(opened).hasSizeGreaterThan(before);
         assertThat(coordinator.network.requestsOn(opened.get(before)))
                 .containsExactly(Request.of(Verb.INFO));
+    }
+
+    @Test
+    void the_status_names_a_waiting_coordinator_until_it_is_added_or_gone() {
+        leads(THREE.subList(0, 1));
+        announce(THREE.get(1), 6000);
+        announce(THREE.get(2), 6543);
+        assertThat(notes())
+                .contains("kv coordinators add c2=h2:5000 ", "kv coordinators add c3=h3:5000/6543");
+
+        leads(THREE.subList(0, 2));
+        assertThat(notes()).doesNotContain("add c2").contains("add c3");
+
+        coordinator.seconds(11);
+        assertThat(notes()).doesNotContain("add c3");
+    }
+
+    private void announce(Coordinator waiting, int logPort) {
+        long connection = 60L + logPort;
+        coordinator.core.accepted(coordinator.now(), connection, true);
+        Request hello = CoordinatorHello.waiting("", new LogMember(waiting, logPort));
+        assertThat(coordinator.ask(connection, hello).isOk()).isTrue();
+    }
+
+    private String notes() {
+        coordinator.core.request(coordinator.now(), CLIENT, 0, Request.of(Verb.STATUS));
+        return answers().get(answers().size() - 1).items().stream()
+                .map(item -> item.line().text() + " ")
+                .collect(Collectors.joining());
     }
 }

@@ -73,6 +73,20 @@ class ClusterStatusTest {
     }
 
     @Test
+    void one_replica_on_several_nodes_is_noted() {
+        assertThat(of(active(Cluster.formed(1, 1))).status().items()).isEmpty();
+
+        Reply status = of(active(Cluster.formed(1, 3))).status();
+
+        assertThat(status.field("health")).isEqualTo("HEALTHY");
+        assertThat(status.items())
+                .singleElement()
+                .asString()
+                .startsWith("* NOTE")
+                .contains("3 nodes", "only one replica", "kv set-replicas 3");
+    }
+
+    @Test
     void a_slot_with_fewer_copies_than_are_wanted_has_too_few_whatever_its_list_says() {
         Cluster four = active(Cluster.formed(3, 4));
         four.apply(List.of(new MetadataRecord.TargetSet(four.metadata.target().withReplicas(4))));
