@@ -1,6 +1,20 @@
 # A cluster of three servers, each on its own machine. Before the first start:
 #   kubectl create secret generic ringkv --from-literal=secret="$(head -c 24 /dev/urandom | base64)"
-# Programs in the Kubernetes cluster connect to ringkv:5000. Without users, each of them can read and change everything.
+# Programs in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:5000. Without users, each of them can read and
+# change everything.
+apiVersion: v1
+kind: Service
+metadata:
+  name: ringkv-client
+  labels: { app: ringkv }
+spec:
+  selector: { app: ringkv }
+  ports:
+    - { name: clients, port: 5000 }
+    - { name: redis-cluster, port: 15000 }
+    - { name: http, port: 7000 }
+---
+# Gives each server its name.
 apiVersion: v1
 kind: Service
 metadata:
@@ -33,6 +47,8 @@ spec:
   serviceName: ringkv
   replicas: 3
   podManagementPolicy: Parallel
+  # The cluster's DNS may give out a pod's old address for 30 s. An update waits that long before the next pod.
+  minReadySeconds: 35
   selector:
     matchLabels: { app: ringkv }
   template:
@@ -60,8 +76,12 @@ spec:
           env:
             - name: KV_ID
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            - { name: KV_PEERS, value: "ringkv-0=ringkv-0.ringkv:5000,ringkv-1=ringkv-1.ringkv:5000,ringkv-2=ringkv-2.ringkv:5000" }
-            - { name: KV_ADVERTISE, value: "$(KV_ID).ringkv:5000" }
+            - name: NAMESPACE
+              valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            # Clients are sent to these names, so they must resolve in every namespace.
+            - { name: DOMAIN, value: "ringkv.$(NAMESPACE).svc" }
+            - { name: KV_PEERS, value: "ringkv-0=ringkv-0.$(DOMAIN):5000,ringkv-1=ringkv-1.$(DOMAIN):5000,ringkv-2=ringkv-2.$(DOMAIN):5000" }
+            - { name: KV_ADVERTISE, value: "$(KV_ID).$(DOMAIN):5000" }
             - { name: KV_HOST, value: 0.0.0.0 }
             - { name: KV_HTTP_HOST, value: 0.0.0.0 }
             - { name: KV_SECRET_FILE, value: /etc/ringkv/secret }
@@ -69,6 +89,7 @@ spec:
             - { name: KV_LOG_FORMAT, value: json }
           ports:
             - { name: clients, containerPort: 5000 }
+            - { name: redis-cluster, containerPort: 15000 }
             - { name: http, containerPort: 7000 }
             - { name: http-coord, containerPort: 7100 }
           startupProbe:

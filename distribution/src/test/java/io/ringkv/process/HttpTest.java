@@ -88,7 +88,7 @@ class HttpTest {
         assertThat(get(cluster.coordinator(), "/v1/events"))
                 .contains("\"at-ms\":", dies.name(), "DOWN", "primaries changed");
         assertThat(get(cluster.coordinator(), "/v1/moves")).contains("\"moves\":\"running\"");
-        assertThat(get(asked, "/readyz")).isEqualTo("ready\n");
+        Await.until("the node is ready", PATIENCE, () -> isReady(asked));
         assertThat(get(asked, "/metrics"))
                 .contains(
                         "ringkv_requests_total{command=\"put\",outcome=\"ok\"} 50.0",
@@ -133,7 +133,7 @@ class HttpTest {
 
     private static boolean isReady(RealServer node) {
         try {
-            return get(node, "/readyz").equals("ready\n");
+            return send(node, "GET", "/readyz", "").body().equals("ready\n");
         } catch (UncheckedIOException notListening) {
             return false;
         }

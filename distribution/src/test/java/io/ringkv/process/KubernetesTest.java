@@ -27,6 +27,8 @@ class KubernetesTest {
             Tool.ROOT.resolve("distribution/src/package/kubernetes/ringkv.yaml");
     private static final String TOKEN = "of-this-test";
     private static final int PODS = 3;
+    private static final String DOMAIN = ".ringkv.shop.svc";
+    private static final String SHORT_DOMAIN = ".ringkv";
 
     private final int port = Tool.freePort();
     private final List<RealServer> processes = new ArrayList<>();
@@ -114,6 +116,8 @@ class KubernetesTest {
         return variables
                 .replace("KV_ID=\n", "KV_ID=" + pod + "\n")
                 .replace("$(KV_ID)", pod)
+                .replace("$(DOMAIN)", "ringkv.$(NAMESPACE).svc")
+                .replace("$(NAMESPACE)", "shop")
                 .lines()
                 .toList();
     }
@@ -122,10 +126,11 @@ class KubernetesTest {
         return "127.0.9." + (pod + 1);
     }
 
-    private RealServer startPod(int number, String javaOptions) {
+    /** @param domain that of the pods' names; in earlier manifests it lacks the namespace */
+    private RealServer startPod(int number, String domain, String javaOptions) {
         String pod = "ringkv-" + number;
         List<String> command = new ArrayList<>(List.of("env"));
-        command.addAll(variables(pod));
+        variables(pod).forEach(variable -> command.add(variable.replace(DOMAIN, domain)));
         // What is different without containers: addresses and mounted files.
         command.addAll(List.of(
                 "KV_HOST=" + address(number),
@@ -147,31 +152,66 @@ class KubernetesTest {
         assertThat(applied.out()).contains("statefulset.apps/ringkv created");
 
         Files.writeString(dir.resolve("secret"), "of-this-test-alone");
-        String names = IntStream.range(0, PODS)
-                .mapToObj(pod -> address(pod) + " ringkv-" + pod + ".ringkv\n")
+        String inside = hosts("inside", names(DOMAIN) + names(SHORT_DOMAIN));
+        List<RealServer> pods = new ArrayList<>();
+        IntStream.range(0, PODS).forEach(pod -> pods.add(startPod(pod, SHORT_DOMAIN, inside)));
+        awaitHealthy(pods);
+        try (Wire wire = pods.get(0).wire()) {
+            assertThat(wire.ask("PUT k v").field("acks")).endsWith("/3");
+        }
+
+        // A majority gets the names of the manifests, and the log still has the short ones.
+        for (int pod = 1; pod < PODS; pod++) {
+            pods.get(pod).kill9();
+            pods.set(pod, startPod(pod, DOMAIN, inside));
+        }
+        awaitHealthy(pods);
+
+        pods.get(0).kill9();
+        // Another namespace: only long names resolve, and the Service's first address is down.
+        String service = address(0) + " ringkv.shop\n" + address(1) + " ringkv.shop\n";
+        String outside = hosts("outside", service + names(DOMAIN));
+        assertThat(kv(outside, "get", "k").out()).startsWith("v");
+        Tool.Result backup = kv(outside, "backup", "create", "backups");
+        assertThat(backup.exitCode()).as("%s", backup).isZero();
+    }
+
+    private static String names(String domain) {
+        return IntStream.range(0, PODS)
+                .mapToObj(pod -> address(pod) + " ringkv-" + pod + domain + "\n")
                 .collect(Collectors.joining());
-        Path hosts = Files.writeString(dir.resolve("hosts"), names);
-        String javaOptions = "-Djdk.net.hosts.file=" + hosts;
-        List<RealServer> pods = IntStream.range(0, PODS)
-                .mapToObj(pod -> startPod(pod, javaOptions))
-                .toList();
+    }
+
+    /** Returns the JVM option with which a process resolves these names only. */
+    private String hosts(String file, String lines) throws IOException {
+        return "-Djdk.net.hosts.file=" + Files.writeString(dir.resolve(file), lines);
+    }
+
+    private Tool.Result kv(String javaOptions, String... words) {
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "KV_JAVA_OPTS=" + javaOptions,
+                "XDG_CACHE_HOME=" + dir.resolve("cache-" + words[0]),
+                Tool.KV,
+                "--server=ringkv.shop:5000",
+                "--timeout=60s"));
+        command.addAll(List.of(words));
+        return Tool.run(dir, "", Tool.PATIENCE, command);
+    }
+
+    private static void awaitHealthy(List<RealServer> pods) {
         for (RealServer pod : pods) {
             boolean isReady = Await.holdsWithin(Duration.ofSeconds(90), () -> {
                 try (Wire wire = pod.wire(Duration.ofSeconds(2))) {
                     String status = wire.ask("STATUS").toString();
-                    return status.contains("health=HEALTHY") && status.contains("nodes=3 ");
+                    return status.contains("health=HEALTHY")
+                            && status.contains("nodes=3 ")
+                            && "SERVING".equals(wire.ask("STATS").field("phase"));
                 }
             });
             assertThat(isReady)
                     .as("%s is ready; its log: %s", pod.name(), pod.logged())
                     .isTrue();
-        }
-        try (Wire wire = pods.get(0).wire()) {
-            assertThat(wire.ask("PUT k v").field("acks")).endsWith("/3");
-        }
-        pods.get(0).kill9();
-        try (Wire wire = pods.get(1).wire(Duration.ofSeconds(30))) {
-            assertThat(wire.ask("GET k").block()).asString().isEqualTo("v");
         }
     }
 }

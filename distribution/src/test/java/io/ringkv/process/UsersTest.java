@@ -104,7 +104,10 @@ class UsersTest {
         assertThat(kv("users", "set", "default", "off").exitCode()).isZero();
         assertThat(HttpTest.send(node, "GET", "/v1/keys/app:1", "").statusCode())
                 .isEqualTo(401);
-        assertThat(HttpTest.send(node, "GET", "/readyz", "").statusCode()).isEqualTo(200);
+        Await.until(
+                "probes need no login",
+                Tool.PATIENCE,
+                () -> HttpTest.send(node, "GET", "/readyz", "").statusCode() == 200);
         cluster.coordinator().kill9();
         node.kill9();
         node.start();

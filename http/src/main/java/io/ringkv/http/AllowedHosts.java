@@ -1,5 +1,6 @@
 package io.ringkv.http;
 
+import java.util.stream.Stream;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
@@ -13,13 +14,15 @@ import java.util.Locale;
  */
 final class AllowedHosts {
     private static final List<String> PRIVATE =
-            List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa");
+            List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa", ".svc");
 
-    private final String advertised;
+    private final List<String> given;
 
-    /** @param advertised the name that others are told; it is allowed whatever it is */
-    AllowedHosts(String advertised) {
-        this.advertised = advertised.toLowerCase(Locale.ROOT);
+    /** The advertised name and those of {@code --http-names} are allowed whatever they are. */
+    AllowedHosts(String advertised, List<String> names) {
+        this.given = Stream.concat(Stream.of(advertised), names.stream())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     /** @param header the {@code Host} of the request; old programs send none, and browsers always do */
@@ -28,7 +31,7 @@ final class AllowedHosts {
             return true;
         }
         String host = withoutPort(header).toLowerCase(Locale.ROOT);
-        return host.equals(advertised)
+        return given.contains(host)
                 || !host.contains(".")
                 || NetUtil.isValidIpV4Address(host)
                 || PRIVATE.stream().anyMatch(host::endsWith);

@@ -166,7 +166,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                     421,
                     ErrorCode.BAD_ARGUMENT.name(),
                     "this server does not go by that name; use its address, or start it with"
-                            + " --advertise=NAME:PORT"));
+                            + " --http-names=NAME"));
         }
         // Some programs name the whole address.
         QueryStringDecoder uri = QueryStringDecoder.builder()

@@ -107,7 +107,7 @@ class FollowEndpointTest {
                         "",
                         LogFormat.TEXT,
                         Duration.ZERO,
-                        new Http("127.0.0.1", port),
+                        new Http("127.0.0.1", port, List.of()),
                         null),
                 plain,
                 5001,

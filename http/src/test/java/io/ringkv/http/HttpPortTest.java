@@ -101,7 +101,7 @@ class HttpPortTest {
                 "",
                 LogFormat.TEXT,
                 Duration.ZERO,
-                new Http("127.0.0.1", at),
+                new Http("127.0.0.1", at, List.of("RingKV.shop")),
                 null);
         try {
             return HttpPort.open(
@@ -306,7 +306,7 @@ class HttpPortTest {
                 .startsWith("HTTP/1.1 421 ")
                 .contains("application/problem+json", "\"applied\":false");
         for (String host :
-                List.of("localhost:1", "127.0.0.1", "[::1]:7001", "n1", "n1.kv.internal")) {
+                List.of("localhost:1", "127.0.0.1", "[::1]:7001", "n1", "n1.kv.internal", "ringkv.shop.svc:7000", "ringkv.shop:7000")) {
             assertThat(livez(host)).as(host).startsWith("HTTP/1.1 200 ");
         }
     }

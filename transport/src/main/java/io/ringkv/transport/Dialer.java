@@ -1,5 +1,6 @@
 package io.ringkv.transport;
 
+import java.util.Deque;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -32,7 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Opens connections. Other threads look up the names, because a slow name server must not hold up the loop. The
+ * Opens connections, to each address of a name in turn. Other threads look up the names, because a slow name server must not hold up the loop. The
  * connection is told the result on the loop, and never before {@link #dial} has returned.
  */
 final class Dialer implements AutoCloseable {
@@ -40,13 +41,14 @@ final class Dialer implements AutoCloseable {
 
     private final EventLoop loop;
     private final Bootstrap bootstrap;
+    private final AddressOrder order = new AddressOrder();
     private Outgoing protection = Outgoing.PLAIN;
     /** Each look-up has its own thread, so a dead name holds up no other. */
     private final ExecutorService names =
             Executors.newCachedThreadPool(new DefaultThreadFactory("names", true));
 
     /** The callbacks that wait for each name; for the loop's thread only. */
-    private final Map<String, List<Consumer<@Nullable InetAddress>>> waiting = new HashMap<>();
+    private final Map<String, List<Consumer<List<InetAddress>>>> waiting = new HashMap<>();
 
     Dialer(EventLoop loop, Sockets sockets) {
         this.loop = loop;
@@ -69,54 +71,41 @@ final class Dialer implements AutoCloseable {
     }
 
     void dial(String host, int port, OpenedConnection connection) {
-        byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
-        if (literal != null) {
-            InetAddress address;
-            try {
-                address = InetAddress.getByAddress(host, literal);
-            } catch (UnknownHostException e) {
-                throw new IllegalStateException("an IP address has an impossible length", e);
+        Consumer<List<InetAddress>> connect = addresses -> {
+            if (addresses.isEmpty()) {
+                connection.failed("its name cannot be resolved");
+            } else {
+                tryNext(order.of(addresses, port), host, connection);
             }
-            protect(address, host, port, connection);
+        };
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
+        if (literal == null) {
+            lookUp(host, connect);
         } else {
-            lookUp(host, address -> {
-                if (address == null) {
-                    connection.failed("its name cannot be resolved");
-                } else {
-                    protect(address, host, port, connection);
-                }
-            });
+            connect.accept(List.of(literal));
         }
     }
 
-    private void lookUp(String host, Consumer<@Nullable InetAddress> then) {
-        List<Consumer<@Nullable InetAddress>> others = waiting.get(host);
+    private void lookUp(String host, Consumer<List<InetAddress>> then) {
+        List<Consumer<List<InetAddress>>> others = waiting.get(host);
         if (others != null) {
             others.add(then);
             return;
         }
         waiting.put(host, new ArrayList<>(List.of(then)));
         names.execute(() -> {
-            InetAddress address = addressOf(host);
+            List<InetAddress> addresses = AddressOrder.lookUp(host);
             loop.execute(() -> Objects.requireNonNull(waiting.remove(host))
-                    .forEach(one -> one.accept(address)));
+                    .forEach(one -> one.accept(addresses)));
         });
     }
 
-    private static @Nullable InetAddress addressOf(String host) {
-        try {
-            return InetAddress.getByName(host);
-        } catch (UnknownHostException e) {
-            return null;
-        }
-    }
-
-    private void protect(InetAddress address, String host, int port, OpenedConnection connection) {
-        protection.protectionTo(host, port).whenComplete((tls, failure) -> {
+    private void tryNext(Deque<InetSocketAddress> left, String host, OpenedConnection connection) {
+        protection.protectionTo(host, left.element().getPort()).whenComplete((tls, failure) -> {
             ChannelHandler first = tls == null ? connection : secured(tls, host, connection);
             loop.execute(() -> {
                 if (failure == null) {
-                    open(first, new InetSocketAddress(address, port), connection);
+                    open(first, left, host, connection);
                 } else {
                     connection.failed(HandshakeProblem.why(failure, host));
                 }
@@ -144,13 +133,23 @@ final class Dialer implements AutoCloseable {
         }
     }
 
-    private void open(ChannelHandler first, InetSocketAddress to, OpenedConnection connection) {
+    private void open(
+            ChannelHandler first,
+            Deque<InetSocketAddress> left,
+            String host,
+            OpenedConnection connection) {
+        InetSocketAddress to = left.remove();
+        order.connecting(to);
         ChannelFuture connecting = bootstrap.clone().handler(first).connect(to);
-        connecting.addListener(done -> {
-            if (!done.isSuccess()) {
-                loop.execute(() -> connection.failed(why(done.cause())));
+        connecting.addListener(done -> loop.execute(() -> {
+            if (done.isSuccess()) {
+                order.connected(to);
+            } else if (left.isEmpty() || connection.closing()) {
+                connection.failed(why(done.cause()));
+            } else {
+                tryNext(left, host, connection);
             }
-        });
+        }));
     }
 
     private static String why(@Nullable Throwable cause) {

@@ -1,5 +1,6 @@
 package io.ringkv.client.command;
 
+import io.ringkv.transport.process.DnsCache;
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -132,6 +133,7 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
     }
 
     public static void main(String[] args) {
+        DnsCache.shorten();
         int exitCode = run(Streams.ofProcess(), args);
         System.exit(exitCode);
     }

@@ -1,5 +1,8 @@
 package io.ringkv.client.inline;
 
+import io.ringkv.transport.AddressOrder;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Incoming;
@@ -40,6 +43,10 @@ final class CallerConnection {
     private @Nullable SecureBytes secure;
     private String host = "";
     private int port;
+    private Deque<InetSocketAddress> untried = new ArrayDeque<>();
+
+    /** Why the first address failed. Later ones are often of an IP version that the machine lacks. */
+    private @Nullable String problem;
 
     CallerConnection(long id, CallerLoop loop) {
         this.id = id;
@@ -55,25 +62,39 @@ final class CallerConnection {
     void connect(String toHost, int toPort) {
         host = toHost;
         port = toPort;
-        InetSocketAddress address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) {
-            loop.tellLater(this, actor -> notConnected(actor, "its name cannot be resolved"));
+        untried = loop.addressOrder().of(AddressOrder.lookUp(host), port);
+        tryNext();
+    }
+
+    private void tryNext() {
+        InetSocketAddress address = untried.poll();
+        if (address == null) {
+            String why = problem == null ? "its name cannot be resolved" : problem;
+            loop.tellLater(this, actor -> notConnected(actor, why));
             return;
         }
+        loop.addressOrder().connecting(address);
         try {
             SocketChannel opened = SocketChannel.open();
             channel = opened;
             opened.configureBlocking(false);
             opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
             if (opened.connect(address)) {
+                loop.addressOrder().connected(address);
                 key = loop.register(opened, SelectionKey.OP_READ, this);
                 loop.tellLater(this, this::greet);
             } else {
                 key = loop.register(opened, SelectionKey.OP_CONNECT, this);
             }
         } catch (IOException e) {
-            loop.tellLater(this, actor -> notConnected(actor, why(e)));
+            addressFailed(e);
         }
+    }
+
+    private void addressFailed(IOException failure) {
+        close();
+        problem = problem == null ? why(failure) : problem;
+        tryNext();
     }
 
     /** The system has made the connection. It counts as open once it is protected, if it is to be. */
@@ -161,8 +182,9 @@ final class CallerConnection {
     private void finishConnecting(Actor actor, SocketChannel opened, SelectionKey registered) {
         try {
             opened.finishConnect();
+            loop.addressOrder().connected((InetSocketAddress) opened.getRemoteAddress());
         } catch (IOException e) {
-            notConnected(actor, why(e));
+            addressFailed(e);
             return;
         }
         registered.interestOps(SelectionKey.OP_READ);

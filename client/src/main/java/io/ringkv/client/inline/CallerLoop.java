@@ -1,5 +1,6 @@
 package io.ringkv.client.inline;
 
+import io.ringkv.transport.AddressOrder;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -35,6 +36,7 @@ public final class CallerLoop implements Network, AutoCloseable {
     private final @Nullable ClientTls tls;
     private final Map<Long, CallerConnection> byId = new LinkedHashMap<>();
     private final Deque<Consumer<Actor>> pending = new ArrayDeque<>();
+    private final AddressOrder addressOrder = new AddressOrder();
     private long nextId = 1;
     private long tickedAt = System.nanoTime();
 
@@ -93,6 +95,10 @@ public final class CallerLoop implements Network, AutoCloseable {
         for (int i = pending.size(); i > 0; i--) {
             pending.remove().accept(actor);
         }
+    }
+
+    AddressOrder addressOrder() {
+        return addressOrder;
     }
 
     Limits limits() {

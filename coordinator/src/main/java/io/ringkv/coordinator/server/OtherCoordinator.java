@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.transport.process.Address;
 import io.ringkv.coordinator.port.LogMember;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -75,9 +76,8 @@ final class OtherCoordinator implements AutoCloseable {
         }
 
         private OtherCoordinator open(Coordinator to, Request hello) throws IOException {
-            Socket socket = new Socket();
+            Socket socket = new Address(to.host(), to.port()).connect(CONNECT_MILLIS);
             try {
-                socket.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MILLIS);
                 socket.setSoTimeout(ANSWER_MILLIS);
                 return new OtherCoordinator(
                         tls.protect(socket, to.host(), to.port()),

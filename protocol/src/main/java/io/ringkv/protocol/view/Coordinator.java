@@ -19,6 +19,11 @@ public record Coordinator(String id, String host, int port) {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
+    /** Whether both have the same address. */
+    public boolean isAt(Coordinator other) {
+        return port == other.port && KubernetesNames.isSameHost(host, other.host);
+    }
+
     /**
      * Returns advice about this number of coordinators; empty for a good number.
      *

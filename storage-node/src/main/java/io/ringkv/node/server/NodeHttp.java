@@ -34,7 +34,7 @@ final class NodeHttp {
                 tls,
                 loop.boundPort(),
                 settings.limits().valueBytesMax(),
-                new HealthEndpoint(loop, Request.of(Verb.LIST_NODES), NodeHttp::whyNotReady),
+                new HealthEndpoint(loop, Request.of(Verb.STATS), new Readiness()::problem),
                 List.of(
                         new LoopMetrics("node", loop),
                         new RequestMetrics(loop),
@@ -45,10 +45,5 @@ final class NodeHttp {
                         new FollowEndpoint(loop),
                         new ClusterEndpoint(loop),
                         events));
-    }
-
-    /** @param nodes the members that this node knows */
-    private static String whyNotReady(Reply nodes) {
-        return nodes.longField("epoch", 0) > 0 ? "" : "this node does not know its cluster yet";
     }
 }

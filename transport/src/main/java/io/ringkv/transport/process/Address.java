@@ -1,5 +1,9 @@
 package io.ringkv.transport.process;
 
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.io.IOException;
+import io.ringkv.protocol.view.KubernetesNames;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
@@ -42,7 +46,7 @@ public record Address(String host, int port) {
 
     /** Whether both are the same text, or name the same machine and port. Asks the name service. */
     public boolean isSameAs(Address other) {
-        if (equals(other) || port != other.port) {
+        if (KubernetesNames.isSameHost(host, other.host) || port != other.port) {
             return port == other.port;
         }
         try {
@@ -55,5 +59,21 @@ public record Address(String host, int port) {
     @Override
     public String toString() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** Opens a blocking socket to the first address of the host that accepts it within this time. */
+    public Socket connect(int millisEach) throws IOException {
+        IOException failure = new UnknownHostException(host);
+        for (InetAddress address : InetAddress.getAllByName(host)) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(new InetSocketAddress(address, port), millisEach);
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                failure = e;
+            }
+        }
+        throw failure;
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.transport.process;
 
+import java.util.List;
 import io.ringkv.protocol.Port;
 
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,13 @@ public final class ListenOptions {
     String httpHost = Address.LOOPBACK;
 
     @Option(
+            names = "--http-names",
+            paramLabel = "NAME[,...]",
+            description = "Public host names that the HTTP port also accepts in the Host header.")
+    @Nullable
+    String httpNames;
+
+    @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
             description = "Certificate chain (PEM). Clients can then speak TLS on the usual ports.")
@@ -149,11 +157,12 @@ public final class ListenOptions {
      * Where a server listens for HTTP.
      *
      * @param port 0 for nowhere; null for the default port if it is free
+     * @param names further host names under which the port may be reached
      */
-    public record Http(String host, @Nullable Integer port) {
+    public record Http(String host, @Nullable Integer port, List<String> names) {
         /** Returns the same for another port of the process. Only one can have the HTTP port that was asked for. */
         Http beside() {
-            return port == null || port == 0 ? this : new Http(host, null);
+            return port == null || port == 0 ? this : new Http(host, null, names);
         }
     }
 
@@ -220,6 +229,11 @@ public final class ListenOptions {
         String host = this.host == null ? byDefault.host() : this.host;
         checkHost(problems, "--host", host);
         checkHost(problems, "--http-host", httpHost);
+        List<String> names = httpNames == null ? List.of() : List.of(httpNames.split(",", -1));
+        if (!names.stream().allMatch(name -> name.matches("[A-Za-z0-9._-]+"))) {
+            problems.add("--http-names=" + httpNames + " is not a list of host names; write them"
+                    + " without ports, such as kv.example.com,ringkv.shop");
+        }
         Address reached = advertise == null ? null : problems.address("--advertise", advertise);
         if (reached != null && Address.isWildcard(reached.host())) {
             problems.add("--advertise=" + advertise + " means every address, so clients cannot"
@@ -243,7 +257,8 @@ public final class ListenOptions {
                         httpHost,
                         httpPort == null
                                 ? null
-                                : problems.number("--http-port", httpPort, 0, Port.MAX)),
+                                : problems.number("--http-port", httpPort, 0, Port.MAX),
+                        names),
                 tls(problems));
     }
 

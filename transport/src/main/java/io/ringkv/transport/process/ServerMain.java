@@ -40,6 +40,7 @@ public final class ServerMain {
 
     /** Starts the command. Returns only if the process runs. */
     public static void run(ServerCommand command, String[] args) {
+        DnsCache.shorten();
         CommandLine line = new CommandLine(command);
         new ServerMain(line.getCommandName()).begin(line, command, args);
     }

@@ -1,5 +1,7 @@
 package io.ringkv.transport.tls;
 
+import java.util.stream.Stream;
+import io.ringkv.protocol.view.KubernetesNames;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -45,6 +47,9 @@ import javax.crypto.spec.PBEKeySpec;
  * distributed, stored or renewed.
  */
 public final class ClusterAuthority {
+    /** The limit of X.509. Hosts are checked against the alternative names, which may be longer. */
+    private static final int COMMON_NAME_MAX = 64;
+
     private static final String CURVE = "secp256r1";
     private static final int ROUNDS = 210_000;
     /** More bits than a key has, so that all keys are equally likely. */
@@ -95,10 +100,13 @@ public final class ClusterAuthority {
             generator.initialize(new ECGenParameterSpec(CURVE));
             KeyPair own = generator.generateKeyPair();
             X509Certificate made = certificate(
-                    named(host),
+                    named(host.substring(0, Math.min(host.length(), COMMON_NAME_MAX))),
                     own,
                     Extension.subjectAlternativeName,
-                    new GeneralNames(alternative(host)));
+                    new GeneralNames(Stream.of(host, KubernetesNames.withoutNamespace(host))
+                            .distinct()
+                            .map(ClusterAuthority::alternative)
+                            .toArray(GeneralName[]::new)));
             return new Identity(List.of(made), own.getPrivate());
         } catch (GeneralSecurityException e) {
             throw cannot(e);

@@ -58,6 +58,8 @@ class ClusterAuthorityTest {
         assertThat(namesOf("db-2.example")).containsExactly(List.of(2, "db-2.example"));
         assertThat(namesOf("10.0.0.7")).containsExactly(List.of(7, "10.0.0.7"));
         assertThat(namesOf("::1")).hasSize(1);
+        String pod = "ringkv-0.ringkv." + "n".repeat(63) + ".svc";
+        assertThat(namesOf(pod)).containsExactly(List.of(2, pod), List.of(2, "ringkv-0.ringkv"));
     }
 
     private static Collection<List<?>> namesOf(String host) throws Exception {

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
@@ -107,7 +108,10 @@ final class FrozenCluster implements AutoCloseable {
                 throw new CommandException(
                         ExitCode.of(e),
                         "node " + part.node + " did not give all its keys: " + e.getMessage()
-                                + ". Try again once kv status says HEALTHY");
+                                + (e instanceof CannotConnectException
+                                        ? ". A backup reads from each node at its advertised"
+                                                + " address; check these with: kv doctor"
+                                        : ". Try again once kv status says HEALTHY"));
             }
             left.remove();
             sendUnsent();

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.cluster;
 
+import io.ringkv.transport.process.Address;
 import io.ringkv.client.core.HostAndPort;
 
 import java.io.IOException;
@@ -16,9 +17,8 @@ public final class Presence {
     private Presence() {}
 
     public static boolean takesConnections(HostAndPort address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS_MAX);
+        try {
+            new Address(address.host(), address.port()).connect(CONNECT_MILLIS_MAX).close();
             return true;
         } catch (IOException e) {
             return false;

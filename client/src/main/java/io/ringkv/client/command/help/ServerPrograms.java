@@ -26,6 +26,7 @@ public final class ServerPrograms {
             "--slow-after=TIME",
             "--http-port=PORT",
             "--http-host=HOST",
+            "--http-names=NAME",
             "--tls-cert=FILE",
             "--tls-key=FILE",
             "--tls-required",

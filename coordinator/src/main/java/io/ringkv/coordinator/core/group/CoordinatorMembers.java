@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.group;
 
+import io.ringkv.protocol.view.KubernetesNames;
 import io.ringkv.coordinator.core.metadata.Admission;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.move.Moves;
@@ -37,7 +38,7 @@ public final class CoordinatorMembers {
     private final Consumer<String> journal;
     private final List<Consumer<Reply>> asked = new ArrayList<>();
     /** The last known address of each id, also for former coordinators. */
-    private final Map<String, String> placeOf = new LinkedHashMap<>();
+    private final Map<String, Coordinator> placeOf = new LinkedHashMap<>();
 
     private @Nullable Request underWay;
     private long number;
@@ -59,7 +60,7 @@ public final class CoordinatorMembers {
     public void tick() {
         LogGroup group = log.group();
         if (group.hasLeader()) {
-            group.members().forEach(one -> placeOf.put(one.id(), one.address()));
+            group.members().forEach(one -> placeOf.put(one.id(), one));
         }
     }
 
@@ -151,19 +152,19 @@ public final class CoordinatorMembers {
         }
         Coordinator added = member(request).coordinator();
         List<Coordinator> members = log.group().members();
-        if (members.contains(added)) {
+        if (members.stream().anyMatch(one -> one.id().equals(added.id()) && one.isAt(added))) {
             return Reply.ok().with("coordinators", members.size());
         }
         for (Coordinator one : members) {
-            if (one.id().equals(added.id()) || one.address().equals(added.address())) {
+            if (one.id().equals(added.id()) || one.isAt(added)) {
                 return refused(one + " is a coordinator already; remove it first, or give the new"
                         + " one an id and an address of its own");
             }
         }
-        String before = placeOf.get(added.id());
-        return before == null || before.equals(added.address())
+        Coordinator before = placeOf.get(added.id());
+        return before == null || before.isAt(added)
                 ? null
-                : refused(added.id() + " was a coordinator at " + before
+                : refused(added.id() + " was a coordinator at " + before.address()
                         + ", where the others would"
                         + " look for it; nothing was changed. To move it, " + Coordinator.MOVING);
     }
@@ -213,7 +214,7 @@ public final class CoordinatorMembers {
         Member node = metadata.view().member(one.id());
         return node != null
                 && node.state() != MemberState.REMOVED
-                && node.host().equals(one.host())
+                && KubernetesNames.isSameHost(node.host(), one.host())
                 && moves.isNeeded(node);
     }
 

@@ -287,4 +287,16 @@ class CoordinatorMembersTest {
                 .map(item -> item.line().text() + " ")
                 .collect(Collectors.joining());
     }
+
+    @Test
+    void a_pod_with_a_new_disk_returns_under_its_name_with_the_namespace() {
+        leads(List.of(THREE.get(0), THREE.get(1), new Coordinator("c3", "c3.kv", 5000)));
+        coordinator.seconds(0.1);
+        leads(THREE.subList(0, 2));
+        at("c3.kv.shop.svc", "role", "coordinator", "id", "c3", "log", "log");
+
+        ask(add("c3", "c3.kv.shop.svc"));
+
+        assertThat(coordinator.log.changes).containsExactly("1 add c3 c3.kv.shop.svc:6000");
+    }
 }
