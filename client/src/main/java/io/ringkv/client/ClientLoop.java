@@ -25,6 +25,7 @@ final class ClientLoop implements AutoCloseable {
     private final ActorLoop loop;
     private final ClientCore core;
     private final Set<Completion> open = ConcurrentHashMap.newKeySet();
+    private final Set<Following> subscriptions = ConcurrentHashMap.newKeySet();
     private volatile boolean ended;
     private boolean closed;
 
@@ -40,7 +41,16 @@ final class ClientLoop implements AutoCloseable {
 
     /** Follows changes by connections of its own. */
     Following follow(Request follow, byte @Nullable [] cursor, ChangeListener listener) {
-        return Following.begin(settings, protection, follow, cursor, listener);
+        Following following = Following.begin(
+                settings, protection, follow, cursor, listener, subscriptions::remove);
+        synchronized (this) {
+            if (!closed) {
+                subscriptions.add(following);
+                return following;
+            }
+        }
+        following.abort(new CannotConnectException("this client is closed"));
+        return following;
     }
 
     CompletableFuture<Reply> submit(ClientRequest request) {
@@ -70,16 +80,21 @@ final class ClientLoop implements AutoCloseable {
         }
     }
 
-    /** Ends every open request with the outcome known so far. Closing again does nothing. */
+    /** Ends every open request with the outcome known so far, and every subscription. Closing again does nothing. */
     @Override
-    public synchronized void close() {
-        if (!closed) {
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
             closed = true;
             loop.execute(actor -> core.close());
             loop.close();
             endOpen("the client was closed before this request had its outcome; after a write, "
                     + "read the key before you write again");
         }
+        // Last and without the lock: a listener may wait for a request, or close the client too.
+        subscriptions.forEach(Following::close);
     }
 
     private final class Completion implements ClientCallback {

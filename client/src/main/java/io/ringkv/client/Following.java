@@ -1,5 +1,6 @@
 package io.ringkv.client;
 
+import java.util.function.Consumer;
 import io.ringkv.client.core.ChangeFollower;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.protocol.ErrorClass;
@@ -21,20 +22,22 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells a {@link ChangeListener} what changes, on a thread of its own, until it is closed. */
+/** Tells a {@link ChangeListener} what changes, on a thread of its own, until it or its client is closed. */
 public final class Following implements AutoCloseable {
     private final ActorLoop loop;
     private final ChangeListener listener;
     private final int database;
+    private final Consumer<Following> onClose;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    private Following(ChangeListener listener, int database) {
+    private Following(ChangeListener listener, int database, Consumer<Following> onClose) {
         this.loop = ActorLoop.create(
                 "ringkv-follow",
                 Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
                 ended::completeExceptionally);
         this.listener = listener;
         this.database = database;
+        this.onClose = onClose;
     }
 
     static Following begin(
@@ -42,8 +45,9 @@ public final class Following implements AutoCloseable {
             Outgoing protection,
             Request follow,
             byte @Nullable [] cursor,
-            ChangeListener listener) {
-        Following following = new Following(listener, follow.database());
+            ChangeListener listener,
+            Consumer<Following> onClose) {
+        Following following = new Following(listener, follow.database(), onClose);
         ActorLoop loop = following.loop;
         loop.protectBy(protection);
         loop.run(new ChangeFollower(
@@ -64,11 +68,22 @@ public final class Following implements AutoCloseable {
         return ended.copy();
     }
 
-    /** Ends this. The listener itself must not call it. */
+    /** Ends this, and waits for a call of the listener that is in progress on another thread. */
     @Override
     public void close() {
+        if (loop.isCurrentThread()) {
+            new Thread(this::close, "ringkv-follow-close").start();
+            return;
+        }
         loop.close();
         ended.complete(null);
+        onClose.accept(this);
+    }
+
+    /** Ends this with a failure. */
+    void abort(KvException why) {
+        ended.completeExceptionally(why);
+        close();
     }
 
     /** Translates what the follower is told. */

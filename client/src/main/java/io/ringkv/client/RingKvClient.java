@@ -322,8 +322,8 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Ends every open request with the outcome known so far, of all databases. Closing again does nothing, and neither
-     * does closing a client that {@link #database} returned.
+     * Ends every open request with the outcome known so far, of all databases, and every {@link Following}. Closing again
+     * does nothing, and neither does closing a client that {@link #database} returned.
      */
     @Override
     public void close() {

@@ -1,5 +1,6 @@
 package io.ringkv.client;
 
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -260,5 +261,45 @@ class RingKvClientTest {
         RingKvClient client = client(server(request -> Reply.ok()));
         client.close();
         assertThatThrownBy(() -> client.get(KEY).join()).hasCauseInstanceOf(KvException.class);
+    }
+
+    @Test
+    @Timeout(60)
+    void closingTheClientClosesItsSubscriptions() throws IOException {
+        RingKvClient client = client(server(request -> Reply.ok()));
+        Following changes = client.database(1).follow("user:", new Ignoring());
+
+        client.close();
+
+        assertThat(changes.ended()).isCompleted();
+        assertThat(client.follow("", new Ignoring()).ended()).isCompletedExceptionally();
+    }
+
+    @Test
+    @Timeout(60)
+    void aListenerMayCloseTheClient() throws IOException {
+        RingKvClient client = client(server(request -> Reply.error(ErrorCode.OVERLOADED, "busy")));
+
+        CompletableFuture<RingKvClient> subscribed = new CompletableFuture<>();
+        Following changes = client.follow("", new Ignoring() {
+            @Override
+            public void interrupted(String why) {
+                subscribed.join().close();
+            }
+        });
+        subscribed.complete(client);
+
+        assertThat(changes.ended().join()).isNull();
+    }
+
+    private static class Ignoring implements ChangeListener {
+        @Override
+        public void changed(byte[] key, Value value) {}
+
+        @Override
+        public void deleted(byte[] key, Version version) {}
+
+        @Override
+        public void missed(Gap gap) {}
     }
 }

@@ -184,6 +184,11 @@ public final class ActorLoop implements AutoCloseable {
         return connections.unfinishedInput().bytes();
     }
 
+    /** Whether the caller runs on the loop, and so must not wait for it. */
+    public boolean isCurrentThread() {
+        return loop.inEventLoop();
+    }
+
     /**
      * Runs an input on the loop, as part of a turn; callable from any thread. The input is dropped if the actor has
      * failed or the loop has ended.
