@@ -1,5 +1,6 @@
 package io.ringkv.transport;
 
+import io.ringkv.protocol.actor.Network;
 import java.util.Deque;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -154,7 +155,7 @@ final class Dialer implements AutoCloseable {
 
     private static String why(@Nullable Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
-            return "it does not answer";
+            return Network.NO_ANSWER;
         }
         return cause instanceof NoRouteToHostException
                 ? "there is no route to it"

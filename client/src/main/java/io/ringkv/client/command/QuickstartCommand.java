@@ -1,5 +1,8 @@
 package io.ringkv.client.command;
 
+import io.ringkv.client.command.cluster.LearntServers;
+import io.ringkv.client.core.HostAndPort;
+import java.util.List;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -260,6 +263,11 @@ final class QuickstartCommand implements Callable<Integer> {
                             "clean removes all data of the cluster in " + dir.toAbsolutePath(),
                             "nothing was removed");
         }
-        return quickstart.clean();
+        List<HostAndPort> addresses = quickstart.addresses();
+        int cleaned = quickstart.clean();
+        if (cleaned == 0) {
+            LearntServers.of(streams.env()).forget(addresses);
+        }
+        return cleaned;
     }
 }

@@ -299,7 +299,7 @@ final class Calls implements Links.Listener {
         link.forget(call);
         lost(now, call, link.address());
         if (silent && link.state == Link.State.READY) {
-            links.fail(now, link, "it does not answer");
+            links.fail(now, link, Network.NO_ANSWER);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.client.core;
 
+import io.ringkv.protocol.actor.Network;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
@@ -46,6 +47,17 @@ final class Link {
 
     HostAndPort address() {
         return address;
+    }
+
+    /** Whether the server may only be slow: it has not refused or broken the last connection. */
+    boolean maybeSlow() {
+        return failures == 0 ? state != State.CLOSED : problem.equals(Network.NO_ANSWER);
+    }
+
+    /** Returns why no reply has come from this address. */
+    String whyUnreachable() {
+        String why = maybeSlow() ? Network.NO_ANSWER : problem;
+        return failures > 1 ? why + ", " + failures + " tries" : why;
     }
 
     void add(Call call) {

@@ -257,7 +257,7 @@ final class Links {
     void tick(long now) {
         for (Link link : new ArrayList<>(links.values())) {
             if (link.giveUpAt <= now) {
-                fail(now, link, "it does not answer");
+                fail(now, link, Network.NO_ANSWER);
             }
         }
         if (session.claimRenewal(now)) {

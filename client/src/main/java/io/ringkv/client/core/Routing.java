@@ -1,5 +1,6 @@
 package io.ringkv.client.core;
 
+import java.util.StringJoiner;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -17,7 +18,7 @@ import java.util.Set;
  * which forward, then the seeds. An address that just failed is skipped while there are others.
  */
 final class Routing {
-    /** How often every address is tried before a call that was never sent is given up. */
+    /** How often every address that refuses connections is tried before a call that was never sent is given up. */
     private static final int CONNECT_ROUNDS = 3;
 
     private final List<HostAndPort> seeds;
@@ -221,31 +222,42 @@ final class Routing {
         return new HostAndPort(coordinator.host(), coordinator.port());
     }
 
-    /** Whether every address was tried often enough, or there is no server of the wanted kind. */
+    /**
+     * Whether every address has refused often enough, or there is no server of the wanted kind. A server that may only
+     * be slow gets the call's whole timeout.
+     */
     boolean hopeless(Call call) {
         HostAndPort only = call.route().address();
         if (only != null) {
-            return call.failedConnects() > 0 && links.at(only).failures >= CONNECT_ROUNDS;
+            Link link = links.at(only);
+            return call.failedConnects() > 0 && link.failures >= CONNECT_ROUNDS && !link.maybeSlow();
         }
         int known = candidates(call).size();
-        int rounds = CONNECT_ROUNDS * Math.max(seeds.size(), known);
-        return call.failedConnects() >= rounds
-                || known == 0 && viewKnown && call.route().kind() == Route.Kind.COORDINATOR;
+        if (known == 0 && viewKnown && call.route().kind() == Route.Kind.COORDINATOR) {
+            return true;
+        }
+        return call.failedConnects() >= CONNECT_ROUNDS * Math.max(seeds.size(), known)
+                && awaited(call).stream().noneMatch(address -> links.at(address).maybeSlow());
+    }
+
+    /** Returns the candidates, after the seeds if the call still needs a view from them. */
+    private Set<HostAndPort> awaited(Call call) {
+        List<HostAndPort> candidates = candidates(call);
+        boolean needsSeeds = call.route().address() == null && (!viewKnown || candidates.isEmpty());
+        Set<HostAndPort> all = new LinkedHashSet<>(needsSeeds ? seeds : List.of());
+        all.addAll(candidates);
+        return all;
     }
 
     /** Returns, for each address, why it cannot be reached. */
     String whyUnreachable(Call call) {
-        StringBuilder text = new StringBuilder();
-        List<HostAndPort> all = candidates(call);
-        if (all.isEmpty() && call.route().kind() == Route.Kind.COORDINATOR) {
+        if (candidates(call).isEmpty() && call.route().kind() == Route.Kind.COORDINATOR) {
             return "none of the given servers is a coordinator, and only coordinators answer "
                     + call.request().verb() + "; name one with --server";
         }
-        for (HostAndPort address : all.isEmpty() ? seeds : all) {
-            Link link = links.at(address);
-            text.append(text.length() == 0 ? "cannot reach " : ", nor ").append(named(address));
-            text.append(" (").append(link.problem);
-            text.append(link.failures > 1 ? ", " + link.failures + " tries)" : ")");
+        StringJoiner text = new StringJoiner(", nor ", "cannot reach ", "");
+        for (HostAndPort address : awaited(call)) {
+            text.add(named(address) + " (" + links.at(address).whyUnreachable() + ")");
         }
         return text.toString();
     }
@@ -261,6 +273,8 @@ final class Routing {
                 return "coordinator " + coordinator.id() + " at " + address;
             }
         }
-        return address.toString();
+        return remembered.contains(address) && !seeds.contains(address)
+                ? address + ", remembered from an earlier command"
+                : address.toString();
     }
 }

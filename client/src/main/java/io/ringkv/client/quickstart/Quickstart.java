@@ -1,5 +1,6 @@
 package io.ringkv.client.quickstart;
 
+import io.ringkv.client.core.HostAndPort;
 import io.ringkv.transport.process.Address;
 
 import java.io.IOException;
@@ -226,6 +227,13 @@ public final class Quickstart {
             say("removed the cluster's files in " + dir);
         }
         return cleaned;
+    }
+
+    /** Returns the addresses of all servers that were ever started here. */
+    public List<HostAndPort> addresses() throws IOException {
+        return started()
+                ? StartedServers.ever(dir).all().stream().map(ServerProcess::address).toList()
+                : List.of();
     }
 
     private int cleanAlone() throws IOException {

@@ -81,6 +81,22 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
+    void cleanForgetsTheRememberedServersOfThisClusterOnly(@TempDir Path dir, @TempDir Path cache)
+            throws IOException {
+        stoppedCoordinator(dir);
+        Path node = Files.createDirectory(dir.resolve("n1"));
+        Files.writeString(node.resolve("process"), "port=5001\npid=1\nstarted=0\n");
+        Path file = Files.createDirectory(cache.resolve("ringkv")).resolve("servers");
+        String other = "db:5000 k2 db:5001";
+        Files.write(file, List.of("localhost:5000 k1 127.0.0.1:5001,127.0.0.1:5009", other));
+        environment.put("XDG_CACHE_HOME", cache.toString());
+
+        assertThat(kv("quickstart", "clean", "--dir", dir.toString())).isZero();
+
+        assertThat(Files.readAllLines(file)).containsExactly(other);
+    }
+
+    @Test
     void theNumberOfNodesIsForANewCluster(@TempDir Path dir) throws IOException {
         stoppedCoordinator(dir);
         for (String node : List.of("n1", "n2")) {

@@ -24,6 +24,7 @@ class ClientCoreTest {
     private final FakeServers servers = new FakeServers();
     private final List<String> outcomes = new ArrayList<>();
     private String whyUnknown = "";
+    private long timeout = 5 * SECOND;
     private ClientCore client = newClient("c:1");
 
     private ClientCore newClient(String... seeds) {
@@ -42,7 +43,7 @@ class ClientCoreTest {
     private void submit(Request request, Route route, boolean identified) {
         client.submit(
                 servers.now,
-                new ClientRequest(request, route, 5 * SECOND, identified),
+                new ClientRequest(request, route, timeout, identified),
                 new ClientCallback() {
                     @Override
                     public void answered(Reply reply) {
@@ -307,6 +308,46 @@ class ClientCoreTest {
         assertThat(servers.only().address()).isIn("n2:7", "n3:7");
         servers.answer(Reply.notFound());
         assertThat(outcomes).containsExactly("NOT_FOUND");
+    }
+
+    @Test
+    void aSilentServerIsTriedUntilTheTimeout() {
+        timeout = 40 * SECOND;
+        servers.silent.add("c:1");
+        get();
+        submit(Request.of(Verb.PING), Route.to(HostAndPort.parse("c:1")), false);
+
+        servers.pass(39_000);
+        assertThat(outcomes).isEmpty();
+
+        servers.pass(1_100);
+        assertThat(outcomes).hasSize(2).allMatch(text -> text.contains("c:1 (it does not answer"));
+    }
+
+    @Test
+    void rememberedServersThatAreGoneNeitherEndTheWaitForASlowOneNorHideItsAddress() {
+        client.remember("k0", List.of(HostAndPort.parse("old:7")));
+        servers.down.add("old:7");
+        servers.silent.add("c:1");
+        timeout = 20 * SECOND;
+        get();
+
+        servers.pass(19_000);
+        assertThat(outcomes).isEmpty();
+
+        servers.pass(1_100);
+        assertThat(outcomes.get(0))
+                .startsWith("cannot reach c:1 (it does not answer")
+                .contains(", nor old:7, remembered from an earlier command (it refuses");
+    }
+
+    @Test
+    void aTimeoutDuringTheFirstAttemptIsReportedAsSilence() {
+        timeout = SECOND;
+        servers.silent.add("c:1");
+        get();
+        servers.pass(1_100);
+        assertThat(outcomes).containsExactly("cannot reach c:1 (it does not answer)");
     }
 
     @Test

@@ -11,6 +11,9 @@ import io.ringkv.protocol.access.Users;
  * leaves together at its end.
  */
 public interface Network {
+    /** The reason for a connection that timed out, as opposed to one that was refused. */
+    String NO_ANSWER = "it does not answer";
+
     /** Opens a connection; {@link Actor#connected} or {@link Actor#disconnected} reports the result. */
     long connect(String host, int port);
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * The servers that earlier commands found, in a file of this user. The next command asks them if none of its given
  * addresses answers. The file has a line for each list of given addresses, with the cluster's id and its servers.
  */
-final class LearntServers {
+public final class LearntServers {
     private static final int LINES_MAX = 100;
     private static final int SERVERS_MAX = 10;
 
@@ -34,7 +34,7 @@ final class LearntServers {
     }
 
     /** Returns the file in this user's cache directory. Without a home directory, nothing is kept. */
-    static LearntServers of(Map<String, String> env) {
+    public static LearntServers of(Map<String, String> env) {
         String home = env.getOrDefault("HOME", env.getOrDefault("LOCALAPPDATA", ""));
         String caches = env.getOrDefault("XDG_CACHE_HOME", home.isEmpty() ? "" : home + "/.cache");
         return new LearntServers(caches.isEmpty() ? null : Path.of(caches, "ringkv", "servers"));
@@ -76,6 +76,18 @@ final class LearntServers {
                 .limit(LINES_MAX - 1)
                 .forEach(kept::add);
         write(file, kept);
+    }
+
+    /** Forgets each cluster that has one of these servers. */
+    public void forget(List<HostAndPort> gone) {
+        List<String> names = gone.stream().map(HostAndPort::toString).toList();
+        List<String> lines = lines();
+        List<String> kept = lines.stream()
+                .filter(line -> Arrays.stream(line.split("[ ,]")).noneMatch(names::contains))
+                .toList();
+        if (file != null && kept.size() < lines.size()) {
+            write(file, kept);
+        }
     }
 
     private static String joined(List<HostAndPort> servers) {
