@@ -330,6 +330,7 @@ public final class RealCluster implements AutoCloseable {
         Reply status = status();
         return "HEALTHY".equals(status.field("health"))
                 && status.longField("nodes", 0) == nodes.size()
+                && status.items().stream().allMatch(note -> note.field("node") == null)
                 && everyNodeServes();
     }
 

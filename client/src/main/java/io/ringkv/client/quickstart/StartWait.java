@@ -76,7 +76,9 @@ final class StartWait {
     private static boolean isHealthy(@Nullable Reply status, int nodes) {
         return status != null
                 && Health.of(status) == Health.HEALTHY
-                && status.longField("nodes", 0) >= nodes;
+                && status.longField("nodes", 0) >= nodes
+                // A node that is still joining has a note.
+                && status.items().stream().allMatch(item -> item.field("node") == null);
     }
 
     /** Reports the address. Other commands ask the usual port, where another program may listen, or none any more. */

@@ -91,7 +91,8 @@ final class CoordinatorParts {
         this.config = config;
         this.network = network;
         this.journal = journal;
-        this.group = new CoordinatorGroup(metadata, log::group);
+        this.handshakes = new CoordinatorHandshakes(config, network, metadata, log);
+        this.group = new CoordinatorGroup(metadata, log::group, handshakes::cluster);
         this.waiting = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
@@ -101,7 +102,6 @@ final class CoordinatorParts {
         Probing probing = new Probing(network, config.secret());
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::judgedDown);
-        this.handshakes = new CoordinatorHandshakes(config, network, metadata, log);
         this.versions =
                 new Versions(network, metadata, nodeStates, () -> log.group().self());
         this.userChanges = new UserChanges(metadata, proposals, versions, spreading, openDoor);

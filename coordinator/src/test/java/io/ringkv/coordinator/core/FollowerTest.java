@@ -194,6 +194,22 @@ class FollowerTest {
     }
 
     @Test
+    void before_the_first_election_the_status_says_that_the_cluster_is_forming() {
+        ScriptedCoordinator fresh = ScriptedCoordinator.beforeItBegins();
+        fresh.log.group = new LogGroup("c1", "", THREE, List.of());
+        fresh.leading(false);
+        fresh.seconds(2.1);
+
+        assertThat(fresh.ask(CLIENT, STATUS).items())
+                .singleElement()
+                .asString()
+                .contains("still forming", "c2 (h2");
+
+        fresh.core.belongsTo("k1");
+        assertThat(fresh.ask(CLIENT, STATUS).items().toString()).contains("no majority");
+    }
+
+    @Test
     void without_a_leader_nobody_can_tell_what_the_others_are() {
         led("");
         coordinator.seconds(2.1);

@@ -9,7 +9,7 @@ const STATES = {
 };
 const HEALTH = {
   HEALTHY: ['●', 'good', 'Healthy: every key is served and has all its copies.'],
-  DEGRADED: ['▲', 'warn', 'Degraded: every key is served, but not everything is as it should be. kv doctor says what to do.'],
+  DEGRADED: ['▲', 'warn', 'Degraded: every key is served, with the problems below. kv doctor says what to do.'],
   UNAVAILABLE: ['✕', 'bad', 'Unavailable: some keys are served by no node. Start the missing nodes; kv doctor names them.'],
 };
 

@@ -59,6 +59,13 @@ public final class ViewStatus {
                 : reasons.isEmpty() ? "HEALTHY" : "DEGRADED";
         Reply reply = Reply.ok();
         List<Item> items = new ArrayList<>(reasons);
+        for (Member member : view.members()) {
+            if (view.formed() && isNew(view, member, local)) {
+                items.add(Item.of("NOTE")
+                        .with("node", member.id())
+                        .withText("is joining at " + member.address() + ", and has no slots yet"));
+            }
+        }
         items.addAll(notes(view));
         return reply.withItems(items)
                 .with("health", health)
@@ -114,6 +121,7 @@ public final class ViewStatus {
             reasons.addAll(local.otherReasons());
             if (reasons.isEmpty() || !view.isNone()) {
                 reasons.add(Item.of("REASON")
+                        .with("forming", "yes")
                         .withText("the cluster has not formed: "
                                 + view.members().size() + " of "
                                 + view.replicas() + " nodes have registered"));
@@ -131,7 +139,7 @@ public final class ViewStatus {
         }
         reasons.addAll(local.otherReasons());
         for (Member member : view.members()) {
-            if (member.state() == MemberState.REMOVED) {
+            if (member.state() == MemberState.REMOVED || isNew(view, member, local)) {
                 continue;
             }
             String also = local.about(member);
@@ -145,6 +153,14 @@ public final class ViewStatus {
             }
         }
         return reasons;
+    }
+
+    /** Whether the member is joining without a problem, and no slot depends on it. */
+    private static boolean isNew(View view, Member member, LocalKnowledge local) {
+        return member.state() == MemberState.JOINING
+                && local.about(member) == null
+                && view.shares().stream()
+                        .allMatch(share -> share.assignment().voter(member.id()) == null);
     }
 
     /** Notes about a state that is no fault, but may not be intended. */

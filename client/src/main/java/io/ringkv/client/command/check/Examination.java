@@ -41,6 +41,8 @@ final class Examination {
     private static final String COORDINATOR_FIX =
             "start the coordinator; until then no node can join and no primary is replaced";
 
+    private static final String FORMING_FIX =
+            "wait; if it stays so, check that all servers run and reach each other";
     private static final String SILENT_FIX =
             "it accepts connections, so its process exists: check its log, whether it is paused "
                     + "(kill -CONT), and whether its disk hangs";
@@ -245,6 +247,9 @@ final class Examination {
      * them ends by itself.
      */
     private static String fix(Reply status, Item about) {
+        if (about.field("forming") != null) {
+            return FORMING_FIX;
+        }
         String text = about.line().text();
         if (text.startsWith("no coordinator answers") || text.startsWith("not registered yet")) {
             return COORDINATOR_FIX;

@@ -20,9 +20,10 @@ import java.util.List;
 final class LeaderlessStatus {
     private LeaderlessStatus() {}
 
-    /** Returns the same reply if there is a leader. */
+    /** Returns the same reply if there is a leader, or if the cluster is still forming. */
     static Reply orSame(Cluster cluster, Reply ofCoordinator) {
-        if (!"no".equals(ofCoordinator.field("led"))) {
+        if (!"no".equals(ofCoordinator.field("led"))
+                || ofCoordinator.items().stream().anyMatch(item -> item.field("forming") != null)) {
             return ofCoordinator;
         }
         List<Item> reasons = new ArrayList<>();

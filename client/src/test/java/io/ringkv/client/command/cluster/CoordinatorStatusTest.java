@@ -131,6 +131,20 @@ class CoordinatorStatusTest extends InProcessKv {
     }
 
     @Test
+    void aClusterThatIsFormingHasNoNodesToStart() throws IOException {
+        Reply forming = status("UNAVAILABLE")
+                .with("led", "no")
+                .with("nodes", 0)
+                .withItem(Item.of("REASON").with("forming", "yes").withText("still forming"));
+
+        assertThat(kvAgainst(request -> forming, "status")).isEqualTo(2);
+        assertThat(out()).contains("still forming").doesNotContain("start the nodes");
+
+        kvAgainst(request -> request.verb() == Verb.STATUS ? forming : Reply.ok(), "doctor");
+        assertThat(out()).contains("fix: wait").doesNotContain("restart the nodes");
+    }
+
+    @Test
     void aNoteIsNothingThatDoctorCallsWrong() throws IOException {
         try (ScriptedServer coordinator = coordinator(note())) {
             kvBehindNode(coordinator, "doctor");

@@ -45,7 +45,8 @@ public final class CoordinatorHandshakes {
         savedCluster = cluster;
     }
 
-    private String cluster() {
+    /** Returns the id of the cluster; empty while this coordinator belongs to none. */
+    public String cluster() {
         return metadata.created() ? metadata.view().clusterId() : savedCluster;
     }
 

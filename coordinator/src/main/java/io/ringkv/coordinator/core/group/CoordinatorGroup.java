@@ -29,10 +29,13 @@ public final class CoordinatorGroup {
 
     private final Metadata metadata;
     private final Supplier<LogGroup> group;
+    private final Supplier<String> cluster;
     private long lastLed;
     private boolean everLed;
 
-    public CoordinatorGroup(Metadata metadata, Supplier<LogGroup> group) {
+    /** @param cluster returns the id of this coordinator's cluster; empty while it belongs to none */
+    public CoordinatorGroup(Metadata metadata, Supplier<LogGroup> group, Supplier<String> cluster) {
+        this.cluster = cluster;
         this.metadata = metadata;
         this.group = group;
     }
@@ -149,6 +152,13 @@ public final class CoordinatorGroup {
             String names = group.get().members().stream()
                     .map(Coordinator::toString)
                     .collect(Collectors.joining(", "));
+            if (cluster.get().isEmpty()) {
+                return List.of(Item.of("REASON")
+                        .with("forming", "yes")
+                        .withText("the cluster is still forming, or this coordinator has not joined"
+                                + " it yet; wait. A new cluster elects its first leader once all"
+                                + " coordinators run" + (names.isEmpty() ? "" : ": " + names)));
+            }
             return List.of(Item.of("REASON")
                     .withText("no majority of the " + group.get().members().size()
                             + " coordinators answers" + (names.isEmpty() ? "" : ", " + names)

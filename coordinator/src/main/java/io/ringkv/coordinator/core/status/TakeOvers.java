@@ -12,11 +12,16 @@ import java.util.TreeMap;
 public final class TakeOvers {
     private static final long MOMENT_NANOS = 1_000_000_000L;
 
+    /** While slots move, new terms are planned, and follow each other closely. */
+    private static final long MOVING_NANOS = 10_000_000_000L;
+
     private final Metadata metadata;
     private final Map<String, Long> since = new TreeMap<>();
     private Map<String, Integer> slots = new TreeMap<>();
     private long countedVersion = -1;
     private long now;
+    private boolean moving;
+    private long movingUntil = Long.MIN_VALUE;
 
     public TakeOvers(Metadata metadata) {
         this.metadata = metadata;
@@ -26,15 +31,24 @@ public final class TakeOvers {
         now = at;
         if (countedVersion != metadata.version()) {
             countedVersion = metadata.version();
+            Map<String, Integer> before = slots;
             slots = metadata.slotsBeingTakenOver();
-            since.keySet().retainAll(slots.keySet());
+            // Fewer slots than before are progress.
+            since.keySet()
+                    .removeIf(node -> slots.getOrDefault(node, 0) < before.getOrDefault(node, 0));
             slots.keySet().forEach(node -> since.putIfAbsent(node, now));
+            moving = metadata.view().shares().stream()
+                    .anyMatch(share -> !share.assignment().next().isEmpty());
+        }
+        if (moving) {
+            movingUntil = now + MOVING_NANOS;
         }
     }
 
     /** Returns how many slots this node is taking over; 0 if it began only a moment ago. */
     int lasting(String node) {
         Long began = since.get(node);
-        return began == null || now - began < MOMENT_NANOS ? 0 : slots.getOrDefault(node, 0);
+        long moment = now < movingUntil ? MOVING_NANOS : MOMENT_NANOS;
+        return began == null || now - began < moment ? 0 : slots.getOrDefault(node, 0);
     }
 }

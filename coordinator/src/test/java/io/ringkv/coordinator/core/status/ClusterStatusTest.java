@@ -1,5 +1,7 @@
 package io.ringkv.coordinator.core.status;
 
+import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.coordinator.core.move.Moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -122,6 +124,34 @@ class ClusterStatusTest {
                 .contains("n2", "taking over " + slots + " slots");
         active(cluster);
         assertThat(of(cluster).status().items()).isEmpty();
+    }
+
+    @Test
+    void a_new_node_that_is_joining_is_no_fault_unless_it_cannot_be_reached() {
+        cluster.register(Cluster.registration("n4", 4, "d4").build(), false);
+
+        assertThat(of(cluster).status().field("health")).isEqualTo("HEALTHY");
+        assertThat(of(cluster).status().items().toString()).contains("NOTE", "n4", "is joining");
+
+        cluster.nodeStates.of("n4").unreachable = "cannot be reached";
+        assertThat(of(cluster).status().field("health")).isEqualTo("DEGRADED");
+    }
+
+    @Test
+    void while_slots_move_only_a_long_change_of_the_primary_is_a_fault() {
+        cluster.register(Cluster.registration("n4", 4, "d4").build(), false);
+        cluster.connect("n4");
+        cluster.apply(cluster.membership.up("n4"));
+        cluster.apply(List.of(new MetadataRecord.TargetSet(cluster.metadata
+                .target()
+                .withMembers(Target.ringMembers(cluster.metadata.view().members())))));
+        cluster.apply(new Moves(cluster.metadata, cluster.nodeStates).next());
+        cluster.register(Cluster.registration("n2", 12, "d2").build(), false);
+        cluster.connect("n2");
+        cluster.apply(cluster.membership.up("n2"));
+
+        assertThat(after(5, cluster).status().field("health")).isEqualTo("HEALTHY");
+        assertThat(after(11, cluster).status().field("health")).isEqualTo("DEGRADED");
     }
 
     @Test
