@@ -88,6 +88,8 @@ class HttpTest {
         assertThat(get(cluster.coordinator(), "/v1/events"))
                 .contains("\"at-ms\":", dies.name(), "DOWN", "primaries changed");
         assertThat(get(cluster.coordinator(), "/v1/moves")).contains("\"moves\":\"running\"");
+        assertThat(send(cluster.coordinator(), "GET", "/v1/keys/k", "").body())
+                .contains("Use a node's HTTP port");
         Await.until("the node is ready", PATIENCE, () -> isReady(asked));
         assertThat(get(asked, "/metrics"))
                 .contains(

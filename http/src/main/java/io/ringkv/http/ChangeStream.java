@@ -1,5 +1,6 @@
 package io.ringkv.http;
 
+import io.ringkv.protocol.ErrorClass;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.netty.buffer.Unpooled;
@@ -22,17 +23,22 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The events of one follower, on their way from the loop to the HTTP connection. */
 final class ChangeStream implements Subscriber {
+    static final String TYPE = "text/event-stream";
+
     private static final int PULSE_SECONDS = 15;
     private static final byte[] PULSE = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
     private final ActorLoop loop;
+    private final boolean isEventSource;
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
     private final CompletableFuture<Channel> opened = new CompletableFuture<>();
     private final AtomicLong unsent = new AtomicLong();
     /** Ends once everything before was written. Only the loop's thread changes it. */
     private CompletableFuture<Channel> last = opened;
 
-    ChangeStream(ActorLoop loop) {
+    /** @param isEventSource whether the client is like a browser, which never reconnects after any status but 200 */
+    ChangeStream(ActorLoop loop, boolean isEventSource) {
+        this.isEventSource = isEventSource;
         this.loop = loop;
     }
 
@@ -44,9 +50,18 @@ final class ChangeStream implements Subscriber {
     public void answered(Reply reply) {
         boolean isNew = answer.complete(
                 reply.isError()
-                        ? Problem.of(reply)
-                        : Answer.endless("text/event-stream", this::begin));
+                        ? refusal(reply)
+                        : Answer.endless(TYPE, this::begin));
         assert isNew;
+    }
+
+    private Answer refusal(Reply error) {
+        ErrorClass errorClass = error.errorClass();
+        if (!isEventSource || errorClass == ErrorClass.FATAL || errorClass == ErrorClass.AUTH) {
+            return Problem.of(error);
+        }
+        String end = new String(event(Push.of("END").withText(error.text())), StandardCharsets.UTF_8);
+        return Answer.of(200, TYPE, ("retry: 1000\n" + end).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Writes something from time to time, so that proxies keep the connection, and a lost client is noticed. */

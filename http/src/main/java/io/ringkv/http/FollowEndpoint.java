@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 
 /** {@code /v1/follow}: changes of the whole cluster as server-sent events, which browsers and curl read. */
 public final class FollowEndpoint implements Endpoint {
-    private static final String PATH = "/v1/follow";
+    static final String PATH = "/v1/follow";
 
     private final ActorLoop loop;
 
@@ -37,7 +37,7 @@ public final class FollowEndpoint implements Endpoint {
                     .with("Allow", "GET, POST"));
         }
         try {
-            ChangeStream stream = new ChangeStream(loop);
+            ChangeStream stream = new ChangeStream(loop, question.headers().containsValue("Accept", ChangeStream.TYPE, true));
             loop.subscribe(request(question), BasicLogin.visitor(question), stream);
             return stream.answer();
         } catch (IllegalArgumentException wrong) {

@@ -1,5 +1,7 @@
 package io.ringkv.http;
 
+import java.time.Instant;
+import java.util.Date;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -275,6 +277,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, answer.type())
                 .set(HttpHeaderNames.CACHE_CONTROL, CACHE)
+                .set(HttpHeaderNames.DATE, Date.from(Instant.now()))
                 .set("X-Content-Type-Options", "nosniff");
     }
 

@@ -1,5 +1,7 @@
 package io.ringkv.http;
 
+import io.ringkv.protocol.Status;
+import java.util.List;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 public final class KeyEndpoint implements Endpoint {
     /** Longer than a node tries by itself. */
     private static final int SECONDS_MAX = 20;
+    private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE");
 
     private final ActorLoop loop;
     private final int keyBytesMax;
@@ -43,6 +46,13 @@ public final class KeyEndpoint implements Endpoint {
                             "the key is missing: write it behind /v1/keys/; nothing was applied")
                     .with("Allow", "GET, HEAD"));
         }
+        if (!METHODS.contains(question.method())) {
+            return CompletableFuture.completedStage(Problem.refused(
+                            405,
+                            ErrorCode.BAD_ARGUMENT.name(),
+                            "a key can be read by GET, written by PUT and removed by DELETE")
+                    .with("Allow", String.join(", ", METHODS)));
+        }
         Request request;
         try {
             request = KeyRequests.of(question);
@@ -54,9 +64,23 @@ public final class KeyEndpoint implements Endpoint {
             return CompletableFuture.completedStage(Problem.refused(
                     400, ErrorCode.BAD_KEY.name(), "a key has 1 to " + keyBytesMax + " bytes"));
         }
-        return BasicLogin.ask(loop, request, question)
+        return ask(request, question)
                 .completeOnTimeout(late(), SECONDS_MAX, TimeUnit.SECONDS)
                 .thenApplyAsync(reply -> answer(question, request, reply));
+    }
+
+    /** A write has one condition. A conflict names the present version, which may be another one of {@code If-Match}. */
+    private CompletableFuture<Reply> ask(Request request, Question question) {
+        return BasicLogin.ask(loop, request, question).thenCompose(reply -> {
+            String present = reply.field("v");
+            boolean matches = reply.status() == Status.CONFLICT
+                    && present != null
+                    && !present.equals(request.option(Option.IF))
+                    && KeyRequests.versions(question).contains(present);
+            return matches
+                    ? ask(request.toBuilder().option(Option.IF, present).build(), question)
+                    : CompletableFuture.completedFuture(reply);
+        });
     }
 
     private static Reply late() {

@@ -1,5 +1,7 @@
 package io.ringkv.http;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -41,12 +43,9 @@ final class KeyRequests {
                     "a value is written as a whole, without Content-Range");
         }
         Request.Builder request = switch (question.method()) {
-            case "GET" -> Request.builder(Verb.GET);
             case "PUT" -> Request.builder(Verb.PUT).value(question.body());
             case "DELETE" -> Request.builder(Verb.DELETE);
-            default ->
-                throw new IllegalArgumentException(
-                        "a key can be read by GET, written by PUT and removed by DELETE");
+            default -> Request.builder(Verb.GET);
         };
         request.key(key(question.path()));
         if (question.method().equals("PUT")) {
@@ -106,12 +105,25 @@ final class KeyRequests {
         if (match == null || match.trim().equals("*")) {
             return match == null ? null : "present";
         }
-        Matcher version = TAG.matcher(match.trim());
-        if (!version.matches()) {
-            throw new IllegalArgumentException(
-                    "If-Match has one ETag as an answer had it, such as \"17.812\", or *");
+        return versions(question).get(0);
+    }
+
+    /** Returns the versions in the {@code If-Match} of a write; none without the header, or for {@code *}. */
+    static List<String> versions(Question question) {
+        String match = String.join(",", question.headers().getAll(HttpHeaderNames.IF_MATCH));
+        if (!question.headers().contains(HttpHeaderNames.IF_MATCH) || match.trim().equals("*")) {
+            return List.of();
         }
-        return version.group(1);
+        List<String> versions = new ArrayList<>();
+        for (String tag : match.split(",", -1)) {
+            Matcher version = TAG.matcher(tag.trim());
+            if (!version.matches()) {
+                throw new IllegalArgumentException(
+                        "If-Match takes ETags as a reply had them, such as \"17.812\", or *");
+            }
+            versions.add(version.group(1));
+        }
+        return versions;
     }
 
     /** Whether a header with ETags names this version of a value. */

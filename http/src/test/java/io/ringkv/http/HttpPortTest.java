@@ -242,6 +242,28 @@ class HttpPortTest {
     }
 
     @Test
+    void a_write_may_name_several_versions() throws Exception {
+        byte[] value = {1};
+        String tags = "\"9.9\", " + tag(send("PUT", "/v1/keys/k", value));
+
+        assertThat(send("PUT", "/v1/keys/k", value, "If-Match", tags).statusCode()).isEqualTo(204);
+        assertThat(send("PUT", "/v1/keys/k", value, "If-Match", tags).statusCode()).isEqualTo(412);
+    }
+
+    @Test
+    void an_event_source_is_told_to_retry_after_a_temporary_error() throws Exception {
+        String[] browser = {"Accept", "text/event-stream"};
+
+        HttpResponse<byte[]> busy = get("/v1/follow?prefix=busy", browser);
+
+        assertThat(busy.statusCode()).isEqualTo(200);
+        assertThat(busy.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+        assertThat(text(busy)).startsWith("retry: 1000\n").contains("event: end", "too much to do");
+        assertThat(get("/v1/follow?prefix=busy").statusCode()).isEqualTo(429);
+        assertThat(get("/v1/follow?prefix=unsupported", browser).statusCode()).isEqualTo(400);
+    }
+
+    @Test
     void an_error_says_whether_anything_was_applied() throws Exception {
         assertThat(text(get("/v1/keys/none"))).contains("\"status\":404", "\"applied\":false");
         HttpResponse<byte[]> busy = send("PUT", "/v1/keys/busy", new byte[1]);
@@ -258,7 +280,10 @@ class HttpPortTest {
         assertThat(get("/v1/keys/").statusCode()).isEqualTo(400);
         assertThat(get("/v1/keys/" + "k".repeat(21)).statusCode()).isEqualTo(400);
         assertThat(get("/v1/keys/k?level=most").statusCode()).isEqualTo(400);
-        assertThat(send("POST", "/v1/keys/k", new byte[1]).statusCode()).isEqualTo(400);
+        HttpResponse<byte[]> patch = send("PATCH", "/v1/keys/k", new byte[1]);
+        assertThat(patch.statusCode()).isEqualTo(405);
+        assertThat(patch.headers().firstValue("Allow")).hasValue("GET, HEAD, PUT, DELETE");
+        assertThat(patch.headers().firstValue("Date").orElseThrow()).endsWith(" GMT");
         assertThat(send("PUT", "/v1/keys/k", new byte[1], "If-Match", "old").statusCode())
                 .isEqualTo(400);
         assertThat(send("PUT", "/v1/keys/k", new byte[VALUE_BYTES_MAX + 1]).statusCode())

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.log.LogPlace;
 import io.ringkv.coordinator.log.RatisLog;
@@ -211,7 +212,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                         new LoopMetrics("coordinator", loop),
                         new CoordinatorMetrics(loop),
                         new CertificateMetrics(tls)),
-                List.of(new ClusterEndpoint(loop), events));
+                List.of(new ClusterEndpoint(loop), new NoKeysEndpoint(), events));
     }
 
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */

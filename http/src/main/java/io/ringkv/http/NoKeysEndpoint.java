@@ -1,0 +1,20 @@
+package io.ringkv.http;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The paths of keys on a coordinator, which point to the nodes. */
+public final class NoKeysEndpoint implements Endpoint {
+    @Override
+    public boolean serves(String path) {
+        return KeyRequests.isAboutKeys(path) || path.equals(FollowEndpoint.PATH);
+    }
+
+    @Override
+    public CompletionStage<Answer> answer(Question question) {
+        return CompletableFuture.completedStage(Answer.text(
+                404,
+                "a coordinator holds no keys; nothing was applied. Use a node's HTTP port, by default"
+                        + " 2000 above its port in /v1/nodes, such as 7001"));
+    }
+}
