@@ -1,5 +1,6 @@
 package io.ringkv.grpc;
 
+import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -139,15 +140,24 @@ public final class GrpcCommand implements ServerCommand {
         RingKvClient cluster = connection.connect("grpc", servers, System.getenv());
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus("", ServingStatus.SERVING);
+        ClusterHealth clusterHealth = new ClusterHealth(cluster, health);
+        clusterHealth.start();
         Server server = NettyServerBuilder.forAddress(address, protection())
                 .directExecutor()
                 .maxConcurrentCallsPerConnection(CALLS_MAX)
                 .addService(new KeyValueService(cluster))
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance())
+                .addService(alphaReflection())
                 .build()
                 .start();
-        return new Started(server, cluster, host, servers);
+        return new Started(server, cluster, clusterHealth, host, servers);
+    }
+
+    /** Python's library and evans know only this version. */
+    @SuppressWarnings("deprecation")
+    private static BindableService alphaReflection() {
+        return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
     }
 
     private ServerCredentials protection() {
@@ -164,7 +174,7 @@ public final class GrpcCommand implements ServerCommand {
     }
 
     private record Started(
-            Server server, RingKvClient cluster, String host, List<HostAndPort> servers)
+            Server server, RingKvClient cluster, ClusterHealth health, String host, List<HostAndPort> servers)
             implements Running {
         @Override
         public String ready() {
@@ -175,6 +185,7 @@ public final class GrpcCommand implements ServerCommand {
         /** Lets the present calls end, for a while. */
         @Override
         public void stop() {
+            health.stop();
             server.shutdown();
             try {
                 server.awaitTermination(STOP_SECONDS_MAX, TimeUnit.SECONDS);

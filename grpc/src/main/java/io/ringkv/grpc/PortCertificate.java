@@ -27,7 +27,12 @@ final class PortCertificate extends X509ExtendedKeyManager {
     PortCertificate(Path certificate, Path key) throws IOException {
         files = new ChangingFiles<>(List.of(certificate, key), content -> {
             try {
-                return Identity.read(content[0], content[1]);
+                Identity identity = Identity.read(content[0], content[1]);
+                if (!identity.suitsBoringSsl()) {
+                    throw new IOException(key + " is a key of type " + identity.key().getAlgorithm()
+                            + ", which the gRPC port cannot serve; use an RSA or ECDSA key");
+                }
+                return identity;
             } catch (GeneralSecurityException | IllegalArgumentException e) {
                 throw new IOException(Identity.problem(certificate, key, e), e);
             }

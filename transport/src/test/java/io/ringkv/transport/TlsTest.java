@@ -115,6 +115,16 @@ class TlsTest {
     }
 
     @Test
+    void an_ed25519_certificate_serves_connections() throws Exception {
+        TestCertificate made = TestCertificate.ed25519();
+        made.writeCertificate(certificate);
+        made.writeKey(key);
+        start();
+
+        assertThat(talk(secure(made), "QUIT\n")).startsWith("OK");
+    }
+
+    @Test
     void a_changed_certificate_that_has_expired_does_not_replace_a_valid_one() throws Exception {
         TestCertificate first = make();
         start();

@@ -60,6 +60,11 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
         return chain.get(0).getNotAfter().toInstant();
     }
 
+    /** Whether Netty's BoringSSL can serve this key; it cannot with Ed25519. */
+    public boolean suitsBoringSsl() {
+        return List.of("RSA", "EC").contains(key.getAlgorithm());
+    }
+
     private static PrivateKey key(byte[] file, PublicKey certified)
             throws GeneralSecurityException {
         Matcher pem = PRIVATE_KEY.matcher(new String(file, StandardCharsets.ISO_8859_1));
@@ -76,8 +81,11 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
                     default -> certified.getAlgorithm();
                 });
         signature.initSign(key);
+        // Java 17 cannot verify an EdDSA signature of an empty message.
+        signature.update(certified.getEncoded());
         byte[] signed = signature.sign();
         signature.initVerify(certified);
+        signature.update(certified.getEncoded());
         if (!signature.verify(signed)) {
             throw new InvalidKeyException("the key is that of another certificate");
         }

@@ -1,5 +1,6 @@
 package io.ringkv.transport.tls;
 
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -45,7 +46,7 @@ final class ServerCertificate {
             Identity identity = Identity.read(content[0], content[1]);
             SslContextBuilder builder = SslContextBuilder.forServer(
                             identity.key(), identity.chain())
-                    .sslProvider(ServerTls.provider())
+                    .sslProvider(identity.suitsBoringSsl() ? ServerTls.provider() : SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
             if (!authorities.isEmpty()) {
                 builder.trustManager(authorities).clientAuth(ClientAuth.OPTIONAL);

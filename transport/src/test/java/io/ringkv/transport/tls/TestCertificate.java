@@ -49,6 +49,12 @@ public final class TestCertificate {
         return authority("localhost");
     }
 
+    /** The same with an Ed25519 key. */
+    public static TestCertificate ed25519() throws Exception {
+        KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        return make(new X500Name("CN=localhost"), keys, keys, "localhost", VALID);
+    }
+
     public static TestCertificate authority(String name) throws Exception {
         KeyPair keys = newKeys();
         return make(new X500Name("CN=" + name), keys, keys, name, VALID);
@@ -91,7 +97,7 @@ public final class TestCertificate {
                 .addExtension(Extension.subjectAlternativeName, false, names)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         var made = builder.build(
-                new JcaContentSignerBuilder("SHA256withECDSA").build(signing.getPrivate()));
+                new JcaContentSignerBuilder(signing.getPrivate().getAlgorithm().equals("EC") ? "SHA256withECDSA" : "Ed25519").build(signing.getPrivate()));
         return new TestCertificate(new JcaX509CertificateConverter().getCertificate(made), keys);
     }
 

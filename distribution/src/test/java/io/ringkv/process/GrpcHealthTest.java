@@ -1,0 +1,67 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.stub.ClientCalls;
+import io.grpc.CallOptions;
+import io.ringkv.grpc.GrpcCommand;
+import io.ringkv.transport.process.ServerCommand;
+import io.ringkv.transport.process.ServerMain;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What {@code kv grpc} tells load balancers and tools. */
+@Tag("process")
+class GrpcHealthTest {
+    private static final String KEYS = "ringkv.v1.KeyValue";
+
+    private static ServingStatus health(ManagedChannel channel, String service) {
+        return HealthGrpc.newBlockingStub(channel)
+                .check(HealthCheckRequest.newBuilder().setService(service).build())
+                .getStatus();
+    }
+
+    @Test
+    void the_service_follows_the_cluster_and_old_tools_can_list_it() throws IOException {
+        try (RealCluster cluster = RealCluster.embedded(1)) {
+            int port = Tool.freePort();
+            GrpcCommand command = new GrpcCommand();
+            String server = "--server=" + cluster.nodes().get(0).address();
+            assertThat(ServerMain.problems(command, Map.of(), "--port=" + port, server)).isEmpty();
+            ServerCommand.Running running = command.start(failure -> {});
+            ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                            "127.0.0.1", port, InsecureChannelCredentials.create())
+                    .build();
+            try {
+                Await.until("it serves", Tool.PATIENCE, () -> health(channel, KEYS) == ServingStatus.SERVING);
+                assertThat(servicesByAlphaReflection(channel)).contains(KEYS);
+
+                RealServer.abort(cluster.nodes());
+
+                Await.until("it does not serve", Tool.PATIENCE, () -> health(channel, KEYS) == ServingStatus.NOT_SERVING);
+                assertThat(health(channel, "")).isEqualTo(ServingStatus.SERVING);
+            } finally {
+                channel.shutdownNow();
+                running.stop();
+            }
+        }
+    }
+
+    @SuppressWarnings("deprecation")
+    private static String servicesByAlphaReflection(ManagedChannel channel) {
+        return ClientCalls.blockingServerStreamingCall(
+                        channel,
+                        io.grpc.reflection.v1alpha.ServerReflectionGrpc.getServerReflectionInfoMethod(),
+                        CallOptions.DEFAULT,
+                        io.grpc.reflection.v1alpha.ServerReflectionRequest.newBuilder().setListServices("").build())
+                .next()
+                .toString();
+    }
+}
