@@ -5,6 +5,7 @@ COPY bin /opt/ringkv/bin
 COPY lib /opt/ringkv/lib
 ENV PATH=/opt/ringkv/bin:$PATH
 USER ringkv
+WORKDIR /var/lib/ringkv
 VOLUME /var/lib/ringkv
 ENTRYPOINT ["/opt/ringkv/bin/kv"]
 CMD ["--help"]
