@@ -76,6 +76,9 @@ public final class UsersCommand extends InspectCommand {
             }
             List<String> rules = newPassword.addedTo(given, options(), this::warn);
             tell(cluster.demand(request(Verb.SET_USER, rules)));
+            if (options().streams().terminal()) {
+                warn("user " + given.get(0) + " is set; kv users shows the rules");
+            }
             return ExitCode.OK;
         }
         newPassword.refuse();
