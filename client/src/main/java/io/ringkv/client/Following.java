@@ -1,6 +1,5 @@
 package io.ringkv.client;
 
-import java.util.function.Consumer;
 import io.ringkv.client.core.ChangeFollower;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.protocol.ErrorClass;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Tells a {@link ChangeListener} what changes, on a thread of its own, until it or its client is closed. */
 public final class Following implements AutoCloseable {

@@ -1,6 +1,8 @@
 package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.CallOptions;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -8,14 +10,15 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.ClientCalls;
-import io.grpc.CallOptions;
 import io.ringkv.grpc.GrpcCommand;
 import io.ringkv.transport.process.ServerCommand;
 import io.ringkv.transport.process.ServerMain;
-import java.io.IOException;
-import java.util.Map;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.Map;
 
 /** What {@code kv grpc} tells load balancers and tools. */
 @Tag("process")
@@ -34,18 +37,25 @@ class GrpcHealthTest {
             int port = Tool.freePort();
             GrpcCommand command = new GrpcCommand();
             String server = "--server=" + cluster.nodes().get(0).address();
-            assertThat(ServerMain.problems(command, Map.of(), "--port=" + port, server)).isEmpty();
+            assertThat(ServerMain.problems(command, Map.of(), "--port=" + port, server))
+                    .isEmpty();
             ServerCommand.Running running = command.start(failure -> {});
             ManagedChannel channel = Grpc.newChannelBuilderForAddress(
                             "127.0.0.1", port, InsecureChannelCredentials.create())
                     .build();
             try {
-                Await.until("it serves", Tool.PATIENCE, () -> health(channel, KEYS) == ServingStatus.SERVING);
+                Await.until(
+                        "it serves",
+                        Tool.PATIENCE,
+                        () -> health(channel, KEYS) == ServingStatus.SERVING);
                 assertThat(servicesByAlphaReflection(channel)).contains(KEYS);
 
                 RealServer.abort(cluster.nodes());
 
-                Await.until("it does not serve", Tool.PATIENCE, () -> health(channel, KEYS) == ServingStatus.NOT_SERVING);
+                Await.until(
+                        "it does not serve",
+                        Tool.PATIENCE,
+                        () -> health(channel, KEYS) == ServingStatus.NOT_SERVING);
                 assertThat(health(channel, "")).isEqualTo(ServingStatus.SERVING);
             } finally {
                 channel.shutdownNow();
@@ -58,9 +68,12 @@ class GrpcHealthTest {
     private static String servicesByAlphaReflection(ManagedChannel channel) {
         return ClientCalls.blockingServerStreamingCall(
                         channel,
-                        io.grpc.reflection.v1alpha.ServerReflectionGrpc.getServerReflectionInfoMethod(),
+                        io.grpc.reflection.v1alpha.ServerReflectionGrpc
+                                .getServerReflectionInfoMethod(),
                         CallOptions.DEFAULT,
-                        io.grpc.reflection.v1alpha.ServerReflectionRequest.newBuilder().setListServices("").build())
+                        io.grpc.reflection.v1alpha.ServerReflectionRequest.newBuilder()
+                                .setListServices("")
+                                .build())
                 .next()
                 .toString();
     }

@@ -2,16 +2,18 @@ package io.ringkv.grpc;
 
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Health;
+import io.ringkv.client.RingKvClient;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the health of the service {@code KeyValue} equal to whether the cluster can serve calls. */
 final class ClusterHealth {
@@ -38,7 +40,8 @@ final class ClusterHealth {
         var unused = cluster.request(Request.of(Verb.STATUS), RingKvClient.DEFAULT_TIMEOUT)
                 .whenComplete((status, unreachable) -> {
                     health.setStatus(
-                            SERVICE, serves(status) ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+                            SERVICE,
+                            serves(status) ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
                     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::poll);
                 });
     }

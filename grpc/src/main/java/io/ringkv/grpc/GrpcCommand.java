@@ -174,7 +174,11 @@ public final class GrpcCommand implements ServerCommand {
     }
 
     private record Started(
-            Server server, RingKvClient cluster, ClusterHealth health, String host, List<HostAndPort> servers)
+            Server server,
+            RingKvClient cluster,
+            ClusterHealth health,
+            String host,
+            List<HostAndPort> servers)
             implements Running {
         @Override
         public String ready() {

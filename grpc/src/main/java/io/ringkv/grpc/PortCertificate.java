@@ -29,8 +29,9 @@ final class PortCertificate extends X509ExtendedKeyManager {
             try {
                 Identity identity = Identity.read(content[0], content[1]);
                 if (!identity.suitsBoringSsl()) {
-                    throw new IOException(key + " is a key of type " + identity.key().getAlgorithm()
-                            + ", which the gRPC port cannot serve; use an RSA or ECDSA key");
+                    throw new IOException(
+                            key + " is a key of type " + identity.key().getAlgorithm()
+                                    + ", which the gRPC port cannot serve; use an RSA or ECDSA key");
                 }
                 return identity;
             } catch (GeneralSecurityException | IllegalArgumentException e) {

@@ -1,12 +1,12 @@
 package io.ringkv.http;
 
-import java.util.stream.Stream;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The names by which a browser may reach the port. The owner of a public name can point it at this machine, and a page

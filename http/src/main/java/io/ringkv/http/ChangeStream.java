@@ -1,6 +1,5 @@
 package io.ringkv.http;
 
-import io.ringkv.protocol.ErrorClass;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.netty.buffer.Unpooled;
@@ -8,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
@@ -49,9 +49,7 @@ final class ChangeStream implements Subscriber {
     @Override
     public void answered(Reply reply) {
         boolean isNew = answer.complete(
-                reply.isError()
-                        ? refusal(reply)
-                        : Answer.endless(TYPE, this::begin));
+                reply.isError() ? refusal(reply) : Answer.endless(TYPE, this::begin));
         assert isNew;
     }
 
@@ -60,7 +58,8 @@ final class ChangeStream implements Subscriber {
         if (!isEventSource || errorClass == ErrorClass.FATAL || errorClass == ErrorClass.AUTH) {
             return Problem.of(error);
         }
-        String end = new String(event(Push.of("END").withText(error.text())), StandardCharsets.UTF_8);
+        String end =
+                new String(event(Push.of("END").withText(error.text())), StandardCharsets.UTF_8);
         return Answer.of(200, TYPE, ("retry: 1000\n" + end).getBytes(StandardCharsets.UTF_8));
     }
 

@@ -37,7 +37,8 @@ public final class FollowEndpoint implements Endpoint {
                     .with("Allow", "GET, POST"));
         }
         try {
-            ChangeStream stream = new ChangeStream(loop, question.headers().containsValue("Accept", ChangeStream.TYPE, true));
+            ChangeStream stream = new ChangeStream(
+                    loop, question.headers().containsValue("Accept", ChangeStream.TYPE, true));
             loop.subscribe(request(question), BasicLogin.visitor(question), stream);
             return stream.answer();
         } catch (IllegalArgumentException wrong) {

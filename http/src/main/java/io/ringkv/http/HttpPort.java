@@ -92,7 +92,8 @@ public final class HttpPort implements AutoCloseable {
             List<MetricSource> metrics,
             List<Endpoint> others)
             throws IOException {
-        AllowedHosts hosts = new AllowedHosts(listen.reachedAt(processPort).host(), listen.http().names());
+        AllowedHosts hosts = new AllowedHosts(
+                listen.reachedAt(processPort).host(), listen.http().names());
         HttpPort http = new HttpPort(health, metrics, others, hosts, bodyBytesMax, tls);
         Integer given = listen.http().port();
         int port = given == null ? Port.forHttp(processPort) : given;

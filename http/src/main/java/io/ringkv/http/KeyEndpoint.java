@@ -1,7 +1,5 @@
 package io.ringkv.http;
 
-import io.ringkv.protocol.Status;
-import java.util.List;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -9,11 +7,13 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.transport.ActorLoop;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 public final class KeyEndpoint implements Endpoint {
     /** Longer than a node tries by itself. */
     private static final int SECONDS_MAX = 20;
+
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE");
 
     private final ActorLoop loop;

@@ -1,7 +1,5 @@
 package io.ringkv.http;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -11,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -111,7 +111,8 @@ final class KeyRequests {
     /** Returns the versions in the {@code If-Match} of a write; none without the header, or for {@code *}. */
     static List<String> versions(Question question) {
         String match = String.join(",", question.headers().getAll(HttpHeaderNames.IF_MATCH));
-        if (!question.headers().contains(HttpHeaderNames.IF_MATCH) || match.trim().equals("*")) {
+        if (!question.headers().contains(HttpHeaderNames.IF_MATCH)
+                || match.trim().equals("*")) {
             return List.of();
         }
         List<String> versions = new ArrayList<>();

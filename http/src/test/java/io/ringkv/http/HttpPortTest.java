@@ -246,8 +246,10 @@ class HttpPortTest {
         byte[] value = {1};
         String tags = "\"9.9\", " + tag(send("PUT", "/v1/keys/k", value));
 
-        assertThat(send("PUT", "/v1/keys/k", value, "If-Match", tags).statusCode()).isEqualTo(204);
-        assertThat(send("PUT", "/v1/keys/k", value, "If-Match", tags).statusCode()).isEqualTo(412);
+        assertThat(send("PUT", "/v1/keys/k", value, "If-Match", tags).statusCode())
+                .isEqualTo(204);
+        assertThat(send("PUT", "/v1/keys/k", value, "If-Match", tags).statusCode())
+                .isEqualTo(412);
     }
 
     @Test
@@ -330,8 +332,14 @@ class HttpPortTest {
         assertThat(livez("evil.example.com"))
                 .startsWith("HTTP/1.1 421 ")
                 .contains("application/problem+json", "\"applied\":false");
-        for (String host :
-                List.of("localhost:1", "127.0.0.1", "[::1]:7001", "n1", "n1.kv.internal", "ringkv.shop.svc:7000", "ringkv.shop:7000")) {
+        for (String host : List.of(
+                "localhost:1",
+                "127.0.0.1",
+                "[::1]:7001",
+                "n1",
+                "n1.kv.internal",
+                "ringkv.shop.svc:7000",
+                "ringkv.shop:7000")) {
             assertThat(livez(host)).as(host).startsWith("HTTP/1.1 200 ");
         }
     }

@@ -30,7 +30,9 @@ final class MapActor implements Actor {
     }
 
     private Reply answer(Request request) {
-        String key = request.arguments().isEmpty() ? "" : new String(request.arguments().get(0), StandardCharsets.UTF_8);
+        String key = request.arguments().isEmpty()
+                ? ""
+                : new String(request.arguments().get(0), StandardCharsets.UTF_8);
         if (key.startsWith("busy")) {
             return Reply.error(ErrorCode.OVERLOADED, "too much to do");
         } else if (key.startsWith("lost")) {

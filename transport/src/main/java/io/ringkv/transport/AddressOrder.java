@@ -1,8 +1,8 @@
 package io.ringkv.transport;
 
-import java.net.UnknownHostException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

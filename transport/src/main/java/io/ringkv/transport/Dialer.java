@@ -1,7 +1,5 @@
 package io.ringkv.transport;
 
-import io.ringkv.protocol.actor.Network;
-import java.util.Deque;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -14,6 +12,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.actor.Network;
 import io.ringkv.transport.tls.HandshakeProblem;
 import io.ringkv.transport.tls.HandshakeWait;
 import io.ringkv.transport.tls.Outgoing;
@@ -23,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.ringkv.client.command;
 
-import io.ringkv.transport.process.DnsCache;
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -46,6 +45,7 @@ import io.ringkv.client.command.keys.PersistCommand;
 import io.ringkv.client.command.keys.PutCommand;
 import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
+import io.ringkv.transport.process.DnsCache;
 import io.ringkv.transport.process.Version;
 
 import picocli.CommandLine.Command;

@@ -1,8 +1,6 @@
 package io.ringkv.client.command;
 
 import io.ringkv.client.command.cluster.LearntServers;
-import io.ringkv.client.core.HostAndPort;
-import java.util.List;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -11,6 +9,7 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.Person;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
+import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.quickstart.LocalStatus;
 import io.ringkv.client.quickstart.Quickstart;
 import io.ringkv.transport.process.Address;
@@ -30,6 +29,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 

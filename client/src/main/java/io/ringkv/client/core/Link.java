@@ -1,6 +1,7 @@
 package io.ringkv.client.core;
 
 import io.ringkv.protocol.actor.Network;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;

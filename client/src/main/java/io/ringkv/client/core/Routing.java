@@ -1,6 +1,5 @@
 package io.ringkv.client.core;
 
-import java.util.StringJoiner;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /**
  * Chooses the next address for a call. A redirect comes first, then the primary of the key, then the other members,
@@ -230,7 +230,9 @@ final class Routing {
         HostAndPort only = call.route().address();
         if (only != null) {
             Link link = links.at(only);
-            return call.failedConnects() > 0 && link.failures >= CONNECT_ROUNDS && !link.maybeSlow();
+            return call.failedConnects() > 0
+                    && link.failures >= CONNECT_ROUNDS
+                    && !link.maybeSlow();
         }
         int known = candidates(call).size();
         if (known == 0 && viewKnown && call.route().kind() == Route.Kind.COORDINATOR) {

@@ -1,8 +1,5 @@
 package io.ringkv.client.inline;
 
-import io.ringkv.transport.AddressOrder;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Incoming;
@@ -13,6 +10,7 @@ import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.transport.AddressOrder;
 import io.ringkv.transport.tls.ClientTls;
 import io.ringkv.transport.tls.HandshakeProblem;
 
@@ -26,6 +24,8 @@ import java.net.NoRouteToHostException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 import javax.net.ssl.SSLException;
 

@@ -1,12 +1,12 @@
 package io.ringkv.client.inline;
 
-import io.ringkv.transport.AddressOrder;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.transport.AddressOrder;
 import io.ringkv.transport.tls.ClientTls;
 
 import org.jspecify.annotations.Nullable;

@@ -232,7 +232,9 @@ public final class Quickstart {
     /** Returns the addresses of all servers that were ever started here. */
     public List<HostAndPort> addresses() throws IOException {
         return started()
-                ? StartedServers.ever(dir).all().stream().map(ServerProcess::address).toList()
+                ? StartedServers.ever(dir).all().stream()
+                        .map(ServerProcess::address)
+                        .toList()
                 : List.of();
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core;
 
-import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
 import io.ringkv.coordinator.core.connection.OpenedConnections;
@@ -11,6 +10,7 @@ import io.ringkv.coordinator.core.group.Introduction;
 import io.ringkv.coordinator.core.group.Rebuild;
 import io.ringkv.coordinator.core.group.RebuildInquiry;
 import io.ringkv.coordinator.core.group.Versions;
+import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.liveness.FailureDetector;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;

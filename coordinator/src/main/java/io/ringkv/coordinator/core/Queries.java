@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core;
 
-import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.group.Versions;
+import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;

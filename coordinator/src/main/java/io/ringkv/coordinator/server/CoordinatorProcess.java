@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.server;
 
-import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.log.LogPlace;
 import io.ringkv.coordinator.log.RatisLog;
@@ -12,6 +11,7 @@ import io.ringkv.http.EventsEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.LoopMetrics;
+import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -181,7 +181,8 @@ final class Joining {
     /** Notes that the log is running and an operator can add this coordinator. */
     void waitsToBeAdded() {
         waiting = true;
-        LOG.info("waits to be added to the coordinators: kv coordinators add {}", self.asArgument());
+        LOG.info(
+                "waits to be added to the coordinators: kv coordinators add {}", self.asArgument());
     }
 
     /** Reports to the others that this coordinator waits to be added, so that the status shows it. */

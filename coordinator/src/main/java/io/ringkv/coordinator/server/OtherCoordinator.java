@@ -1,10 +1,9 @@
 package io.ringkv.coordinator.server;
 
-import io.ringkv.transport.process.Address;
-import io.ringkv.coordinator.port.LogMember;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
+import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Incoming;
 import io.ringkv.protocol.Limits;
@@ -14,10 +13,10 @@ import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.view.Coordinator;
+import io.ringkv.transport.process.Address;
 import io.ringkv.transport.tls.ServerTls;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 
 import javax.net.ssl.SSLException;
@@ -79,10 +78,7 @@ final class OtherCoordinator implements AutoCloseable {
             Socket socket = new Address(to.host(), to.port()).connect(CONNECT_MILLIS);
             try {
                 socket.setSoTimeout(ANSWER_MILLIS);
-                return new OtherCoordinator(
-                        tls.protect(socket, to.host(), to.port()),
-                        hello,
-                        tls);
+                return new OtherCoordinator(tls.protect(socket, to.host(), to.port()), hello, tls);
             } catch (IOException | RuntimeException e) {
                 socket.close();
                 throw e;

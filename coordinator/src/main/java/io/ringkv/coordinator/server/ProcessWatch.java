@@ -1,10 +1,10 @@
 package io.ringkv.coordinator.server;
 
-import java.io.IOException;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.process.DirectoryInUse;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;

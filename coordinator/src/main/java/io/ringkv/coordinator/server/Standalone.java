@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.log.RatisLog;
+
 import java.io.IOException;
 import java.nio.file.Path;
 

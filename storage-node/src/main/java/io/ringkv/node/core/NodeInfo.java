@@ -81,7 +81,14 @@ final class NodeInfo {
         int heldOfHashed = held.intersection(SlotSet.HASHED).size();
         Reply stats = Reply.ok()
                 .with("node", config.id())
-                .with("phase", StartPhase.of(views.view(), config.disk(), config.incarnation(), slotsBehind.in(views.view())).name())
+                .with(
+                        "phase",
+                        StartPhase.of(
+                                        views.view(),
+                                        config.disk(),
+                                        config.incarnation(),
+                                        slotsBehind.in(views.view()))
+                                .name())
                 .withItem(Item.of("node", config.id()))
                 .withItem(Counted.count("epoch", views.epoch()))
                 .withItem(Counted.count("keys", keys))

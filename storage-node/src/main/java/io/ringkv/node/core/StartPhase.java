@@ -24,7 +24,8 @@ public enum StartPhase {
         boolean canSync =
                 view.members().stream().noneMatch(other -> other.state() == MemberState.DOWN);
         boolean isBehind = view.shares().stream()
-                .anyMatch(share -> share.assignment().counts(self) && share.slots().intersects(behind));
+                .anyMatch(share ->
+                        share.assignment().counts(self) && share.slots().intersects(behind));
         return canSync && isBehind ? SYNCING : SERVING;
     }
 }

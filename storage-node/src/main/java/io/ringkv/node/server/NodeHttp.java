@@ -9,7 +9,6 @@ import io.ringkv.http.HttpPort;
 import io.ringkv.http.KeyEndpoint;
 import io.ringkv.http.LoopMetrics;
 import io.ringkv.http.RequestMetrics;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.transport.ActorLoop;

@@ -1,9 +1,9 @@
 package io.ringkv.node.core;
 
 import static io.ringkv.protocol.view.MemberState.UP;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import org.junit.jupiter.api.Test;
+
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
@@ -11,6 +11,10 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 class StartPhaseTest {
     private static final Disk SELF = new Disk("n1", "d1");

@@ -1,10 +1,11 @@
 package io.ringkv.transport.process;
 
+import io.ringkv.protocol.view.KubernetesNames;
+
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.io.IOException;
-import io.ringkv.protocol.view.KubernetesNames;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /** A host and a port, as {@code host:port}; an IPv6 literal stands in brackets. */

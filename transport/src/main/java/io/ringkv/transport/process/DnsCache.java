@@ -14,7 +14,8 @@ public final class DnsCache {
 
     /** Takes effect only before the first look-up of the process. A {@code -D} option of the same name overrides it. */
     public static void shorten() {
-        for (String name : List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
+        for (String name :
+                List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
             // The JDK reads the security property, and the gRPC of the metadata log the system one.
             String seconds = System.getProperty(name, SECONDS);
             Security.setProperty(name, seconds);

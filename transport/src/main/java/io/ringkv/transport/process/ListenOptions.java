@@ -1,6 +1,5 @@
 package io.ringkv.transport.process;
 
-import java.util.List;
 import io.ringkv.protocol.Port;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +9,7 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The options of every server: where it listens, how others reach it, where its files are, and what it tells its

@@ -1,7 +1,7 @@
 package io.ringkv.transport.tls;
 
-import java.util.stream.Stream;
 import io.ringkv.protocol.view.KubernetesNames;
+
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -37,6 +37,7 @@ import java.security.spec.ECPublicKeySpec;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.Stream;
 
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;

@@ -1,9 +1,9 @@
 package io.ringkv.transport.tls;
 
-import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.ringkv.transport.process.ListenOptions.Tls;
 
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package io.ringkv.transport.process;
 
-import io.ringkv.protocol.view.KubernetesNames;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.view.KubernetesNames;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class AddressTest {
 
         assertThat(pod.isSameAs(Address.parse("ringkv-0.ringkv.shop.svc:5100"))).isTrue();
         assertThat(pod.isSameAs(Address.parse("ringkv-0.ringkv.shop.svc:5101"))).isFalse();
-        assertThat(KubernetesNames.isSameHost("a.kv.shop.svc.cluster.local", "a.kv")).isTrue();
+        assertThat(KubernetesNames.isSameHost("a.kv.shop.svc.cluster.local", "a.kv"))
+                .isTrue();
         assertThat(KubernetesNames.isSameHost("a.kv.shop.svc", "a.kv.test.svc")).isFalse();
         assertThat(KubernetesNames.isSameHost("a.kv.example.com", "a.kv")).isFalse();
     }

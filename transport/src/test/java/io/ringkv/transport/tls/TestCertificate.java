@@ -96,8 +96,11 @@ public final class TestCertificate {
                         keys.getPublic())
                 .addExtension(Extension.subjectAlternativeName, false, names)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-        var made = builder.build(
-                new JcaContentSignerBuilder(signing.getPrivate().getAlgorithm().equals("EC") ? "SHA256withECDSA" : "Ed25519").build(signing.getPrivate()));
+        var made = builder.build(new JcaContentSignerBuilder(
+                        signing.getPrivate().getAlgorithm().equals("EC")
+                                ? "SHA256withECDSA"
+                                : "Ed25519")
+                .build(signing.getPrivate()));
         return new TestCertificate(new JcaX509CertificateConverter().getCertificate(made), keys);
     }
 

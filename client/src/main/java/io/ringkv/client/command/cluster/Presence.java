@@ -1,11 +1,9 @@
 package io.ringkv.client.command.cluster;
 
-import io.ringkv.transport.process.Address;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.transport.process.Address;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 
 /**
  * Checks whether a process listens at an address, answering or not. The system accepts connections even for a program
@@ -18,7 +16,9 @@ public final class Presence {
 
     public static boolean takesConnections(HostAndPort address) {
         try {
-            new Address(address.host(), address.port()).connect(CONNECT_MILLIS_MAX).close();
+            new Address(address.host(), address.port())
+                    .connect(CONNECT_MILLIS_MAX)
+                    .close();
             return true;
         } catch (IOException e) {
             return false;

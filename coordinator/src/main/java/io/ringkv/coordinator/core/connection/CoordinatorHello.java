@@ -1,11 +1,12 @@
 package io.ringkv.coordinator.core.connection;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
 
 /** The introduction of a coordinator on a connection that it opens. */
 public final class CoordinatorHello {

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.protocol.view.KubernetesNames;
 import io.ringkv.coordinator.core.metadata.Admission;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.move.Moves;
@@ -14,6 +13,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Coordinator;
+import io.ringkv.protocol.view.KubernetesNames;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 

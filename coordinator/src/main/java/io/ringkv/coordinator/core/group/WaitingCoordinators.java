@@ -5,6 +5,7 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;

@@ -1,14 +1,13 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.CoordinatorHello;
-import io.ringkv.coordinator.port.LogMember;
-import java.util.stream.Collectors;
 import static io.ringkv.coordinator.core.ScriptedCoordinator.THREE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.ScriptedCoordinator;
+import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.port.LogGroup;
+import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The leader of the coordinators takes others in, and lets them go. */
 class CoordinatorMembersTest {

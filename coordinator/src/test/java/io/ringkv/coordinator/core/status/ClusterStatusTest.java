@@ -1,13 +1,13 @@
 package io.ringkv.coordinator.core.status;
 
-import io.ringkv.coordinator.core.metadata.Target;
-import io.ringkv.coordinator.core.move.Moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.loss.LossReport;
 import io.ringkv.coordinator.core.loss.LostMajorities;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
