@@ -74,13 +74,13 @@ public final class KeyEndpoint implements Endpoint {
     private CompletableFuture<Reply> ask(Request request, Question question) {
         return BasicLogin.ask(loop, request, question).thenCompose(reply -> {
             String present = reply.field("v");
-            boolean matches = reply.status() == Status.CONFLICT
+            if (reply.status() == Status.CONFLICT
                     && present != null
                     && !present.equals(request.option(Option.IF))
-                    && KeyRequests.versions(question).contains(present);
-            return matches
-                    ? ask(request.toBuilder().option(Option.IF, present).build(), question)
-                    : CompletableFuture.completedFuture(reply);
+                    && KeyRequests.versions(question).contains(present)) {
+                return ask(request.toBuilder().option(Option.IF, present).build(), question);
+            }
+            return CompletableFuture.completedFuture(reply);
         });
     }
 
