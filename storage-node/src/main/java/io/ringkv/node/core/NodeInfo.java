@@ -25,6 +25,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.StartPhase;
 import io.ringkv.protocol.view.View;
 
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.core.StartPhase;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.StartPhase;
 
 /**
  * A node is ready once it has joined and is in sync, so that a rolling update waits for it. It then stays ready: a

@@ -1,10 +1,4 @@
-package io.ringkv.node.core;
-
-import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.MemberState;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.View;
+package io.ringkv.protocol.view;
 
 /** How far a node has come since its start; the field {@code phase} of {@code STATS}. */
 public enum StartPhase {
@@ -15,7 +9,7 @@ public enum StartPhase {
     SERVING;
 
     /** @param behind the assigned slots that are not in sync on this disk */
-    static StartPhase of(View view, Disk self, long incarnation, SlotSet behind) {
+    public static StartPhase of(View view, Disk self, long incarnation, SlotSet behind) {
         Member member = view.holder(self);
         if (member == null || member.incarnation() != incarnation || !member.isUp()) {
             return JOINING;

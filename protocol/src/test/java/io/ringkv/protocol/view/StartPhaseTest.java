@@ -1,16 +1,8 @@
-package io.ringkv.node.core;
+package io.ringkv.protocol.view;
 
 import static io.ringkv.protocol.view.MemberState.UP;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ringkv.protocol.view.Assignment;
-import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.EpochGaps;
-import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.MemberState;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
 
