@@ -216,9 +216,8 @@ class PermissionsTest {
                 RespWire redis = new RespWire(port)) {
             for (Verb verb : Verb.values()) {
                 boolean isOpen = WITHOUT_LOGIN.contains(verb) || verb == Verb.INFO;
-                for (String line : isOpen || verb.role() == Verb.Role.NODE
-                        ? List.<String>of()
-                        : lines(verb)) {
+                for (String line :
+                        isOpen || verb.role() == Verb.Role.NODE ? List.<String>of() : lines(verb)) {
                     assertThat(wire.ask(line).isError()).as(line).isTrue();
                 }
             }

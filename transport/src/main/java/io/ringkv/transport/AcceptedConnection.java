@@ -10,18 +10,14 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.ClusterSecret;
 import io.ringkv.protocol.codec.LineCodec;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.resp.RespClient;
 import io.ringkv.protocol.resp.RespCodec;
 import io.ringkv.transport.tls.CertifiedUser;
 import io.ringkv.transport.tls.TlsDoor;
-
-import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.Future;
@@ -68,6 +64,7 @@ final class AcceptedConnection extends Connection {
     private boolean paused;
     private boolean ending;
     private boolean inputOver;
+
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);

@@ -9,8 +9,6 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.ClusterSecret;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.codec.LineCodec;
 import io.ringkv.protocol.codec.ReplyEncoder;
@@ -123,8 +121,7 @@ final class SpokenProtocol {
 
     /** Whether another server says hello. */
     private boolean isServer(ByteBuf bytes) {
-        return codec.next(bytes) instanceof Request request
-                && Admission.introducesServer(request);
+        return codec.next(bytes) instanceof Request request && Admission.introducesServer(request);
     }
 
     private static Refusal tlsRequired(String text, boolean isResp) {

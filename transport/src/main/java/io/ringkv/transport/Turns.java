@@ -1,7 +1,5 @@
 package io.ringkv.transport;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Future;
 import io.netty.channel.EventLoop;
 import io.ringkv.protocol.actor.Actor;
 
@@ -9,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -121,7 +121,8 @@ final class Turns {
         }
         all.clear();
         if (current.unfinished() && !resumes) {
-            // Netty runs tasks that add tasks for up to a second before it reads its sockets again. Scheduled ones wait for that.
+            // Netty runs tasks that add tasks for up to a second before it reads its sockets again.
+            // Scheduled ones wait for that.
             resumes = true;
             Future<?> unused = loop.schedule(resume, 0, TimeUnit.NANOSECONDS);
         }

@@ -55,7 +55,8 @@ final class PendingAnswers {
     boolean write(Reply reply, ByteBuf out) {
         Pending next = pending.peek();
         if (next == null) {
-            // The server closes the connection for a reason of its own, such as its connection limit.
+            // The server closes the connection for a reason of its own, such as its connection
+            // limit.
             writer.to(out, client.resp3()).error(Answers.error(reply));
             return false;
         }

@@ -306,8 +306,10 @@ public final class RespCodec implements ClientCodec {
     @Override
     public Refusal closeForWantOfRoom() {
         close();
-        due.add(Answers.immediate(to -> to.error(
-                "ERR too many incomplete requests and open transactions on this server; nothing was applied")));
+        due.add(
+                Answers.immediate(
+                        to -> to.error(
+                                "ERR too many incomplete requests and open transactions on this server; nothing was applied")));
         return Refusal.of(Reply.error(ErrorCode.OVERLOADED, ""), true);
     }
 
