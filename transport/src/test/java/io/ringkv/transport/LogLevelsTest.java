@@ -17,7 +17,7 @@ class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 
     private final LocalAnswers answers =
-            new LocalAnswers(new SlowLog(Duration.ZERO), new Latencies());
+            new LocalAnswers(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts());
 
     private Reply ask(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);

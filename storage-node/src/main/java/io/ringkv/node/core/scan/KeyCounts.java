@@ -17,7 +17,7 @@ final class KeyCounts {
 
     void addExpiring(int database, long more, double averageTtlMs) {
         expires[database] += more;
-        ttls[database] += more * averageTtlMs;
+        ttls[database] += (double) more * averageTtlMs;
     }
 
     /** @param database 0 for the keys that were asked for */
@@ -28,9 +28,7 @@ final class KeyCounts {
     void add(Reply part) {
         for (int database = 0; database < keys.length; database++) {
             keys[database] += part.longField(field(database), 0);
-            addExpiring(
-                    database,
-                    part.longField(field(database, EXPIRES), 0),
+            addExpiring(database, part.longField(field(database, EXPIRES), 0), (double)
                     part.longField(field(database, AVERAGE_TTL), 0));
         }
     }

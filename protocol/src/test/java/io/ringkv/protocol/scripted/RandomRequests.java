@@ -1,6 +1,11 @@
-package io.ringkv.protocol;
+package io.ringkv.protocol.scripted;
 
 import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.OptionKind;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RequestDecoder;
 
 import java.nio.charset.StandardCharsets;
