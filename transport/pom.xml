@@ -94,6 +94,7 @@
             <configuration>
               <includes>
                 <include>io/ringkv/transport/tls/TestCertificate*</include>
+                <include>io/ringkv/transport/TestPorts*</include>
               </includes>
             </configuration>
           </execution>

@@ -3,6 +3,7 @@ package io.ringkv.hashing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class PlacementTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {10, 30, 100})
     void aJoinMovesLittleMoreThanTheNewNodesShare(int nodes) {
@@ -47,6 +49,7 @@ class PlacementTest {
         assertThat(median(ratios)).isLessThanOrEqualTo(1.25);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {10, 30, 100})
     void aLeaveMovesLittleMoreThanTheLeaversShare(int nodes) {
@@ -70,6 +73,7 @@ class PlacementTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 7, 15, 30})
     void databasesAreSpreadOverTheNodes(int nodes) {
@@ -86,6 +90,7 @@ class PlacementTest {
     }
 
     /** A database may be large, so a new node should take its share, and the others keep theirs. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 10})
     void aNewNodeMovesFewDatabasesBetweenTheOthers(int nodes) {

@@ -10,6 +10,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.TestPorts;
 import io.ringkv.transport.process.ListenOptions.Http;
 import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.process.LogFormat;
@@ -23,8 +24,6 @@ import org.junit.jupiter.api.Timeout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -94,9 +93,7 @@ class FollowEndpointTest {
     @BeforeEach
     void start() throws IOException {
         loop.run(followed);
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = TestPorts.next();
         plain = ServerTls.open(null, "");
         http = HttpPort.open(
                 new Listen(

@@ -8,6 +8,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.TestPorts;
 import io.ringkv.transport.process.ListenOptions.Http;
 import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.process.ListenOptions.Tls;
@@ -26,8 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -62,7 +61,7 @@ class HttpPortTest {
     void start() throws IOException {
         loop.bind("127.0.0.1", 0);
         loop.run(new MapActor(loop.network()));
-        port = freePort();
+        port = TestPorts.next();
         http = open(port);
     }
 
@@ -79,12 +78,6 @@ class HttpPortTest {
             return ServerTls.open(null, "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 
@@ -174,7 +167,7 @@ class HttpPortTest {
                 null);
         http.close();
         try (ServerTls tls = ServerTls.open(required, "")) {
-            port = freePort();
+            port = TestPorts.next();
             http = open(port, tls);
             assertThat(get("/livez").statusCode()).isEqualTo(200);
             assertThat(get("/readyz").statusCode()).isIn(200, 503);
@@ -206,7 +199,7 @@ class HttpPortTest {
         loop.execute(actor -> loop.network().admit(users));
         http.close();
         try (ServerTls tls = ServerTls.open(named, "")) {
-            port = freePort();
+            port = TestPorts.next();
             http = open(port, tls);
             assertThat(statusFor(made.trusted(made.sign("app")))).isEqualTo(404);
             assertThat(statusFor(made.trusted(made.sign("ghost")))).isEqualTo(403);

@@ -9,6 +9,7 @@ import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.TestPorts;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +64,8 @@ class DamagedLogTest {
         RecordingCore core = new RecordingCore();
         try (ActorLoop loop =
                 ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace)) {
-            LogMember self = new LogMember(new Coordinator("c1", "127.0.0.1", 5000), freePort());
+            LogMember self =
+                    new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
             LogPlace place = new LogPlace(
                     directory, self, "127.0.0.1", List.of(self), null, "", SNAPSHOT_ENTRIES);
             try (RatisLog log = RatisLog.open(place, loop, Throwable::printStackTrace)) {
@@ -81,12 +81,6 @@ class DamagedLogTest {
             }
         }
         return core.state().stream().map(entry -> entry.substring(0, 1)).toList();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** Where the entry with this text begins. */

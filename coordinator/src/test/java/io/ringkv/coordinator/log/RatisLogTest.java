@@ -10,6 +10,7 @@ import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.TestPorts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +18,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ class RatisLogTest extends MetadataLogContract {
     protected Process start() throws Exception {
         RecordingCore core = new RecordingCore();
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
-        LogMember self = new LogMember(new Coordinator("c1", "127.0.0.1", 5000), freePort());
+        LogMember self = new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
         RatisLog log = RatisLog.open(
                 new LogPlace(
                         directory, self, "127.0.0.1", List.of(self), null, "", SNAPSHOT_ENTRIES),
@@ -51,12 +50,6 @@ class RatisLogTest extends MetadataLogContract {
     @Override
     protected void letTimePass() {
         LockSupport.parkNanos(5_000_000L);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private record RatisProcess(RecordingCore core, ActorLoop loop, RatisLog ratis)

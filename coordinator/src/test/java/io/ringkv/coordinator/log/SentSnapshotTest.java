@@ -8,6 +8,7 @@ import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.TestPorts;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -16,8 +17,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,11 +38,7 @@ class SentSnapshotTest {
     private final LogMember second = member("c2");
 
     private static LogMember member(String id) {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new LogMember(new Coordinator(id, "127.0.0.1", 5000), free.getLocalPort());
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return new LogMember(new Coordinator(id, "127.0.0.1", 5000), TestPorts.next());
     }
 
     /** One process on its directory. */

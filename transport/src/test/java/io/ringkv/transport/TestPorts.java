@@ -1,4 +1,4 @@
-package io.ringkv.process;
+package io.ringkv.transport;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,7 +8,7 @@ import java.net.ServerSocket;
  * Ports for servers, from a range that this JVM has to itself while it listens on the range's first port. The ranges lie
  * below the ports of outgoing connections, so a stopped server finds its port free again.
  */
-final class TestPorts {
+public final class TestPorts {
     /** The ports in use then avoid 15,000 to 15,500, which the examples of the documents take. */
     private static final int FIRST = 12_400;
 
@@ -37,7 +37,7 @@ final class TestPorts {
         throw new IllegalStateException("too many tests run on this machine at once", last);
     }
 
-    static synchronized int next() {
+    public static synchronized int next() {
         IOException last = null;
         for (int tries = 0; tries < USED; tries++) {
             int port = CLAIM.getLocalPort() + 1 + next++ % USED;
