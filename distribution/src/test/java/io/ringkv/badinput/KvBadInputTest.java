@@ -1,5 +1,6 @@
 package io.ringkv.badinput;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Every command of {@code kv} with missing, extra, contradictory and malformed words. */
+@Tag("process")
 class KvBadInputTest {
     private static final String ROOT = "kv";
     /** Stands in a row of the table that applies to every command. */

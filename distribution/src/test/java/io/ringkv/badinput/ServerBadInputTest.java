@@ -1,5 +1,6 @@
 package io.ringkv.badinput;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.server.CoordinatorCommand;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Every option of the servers with every kind of mistake, as a word, as a variable and as a line of a file. */
+@Tag("process")
 class ServerBadInputTest {
     private static final String COORDINATOR = "coordinator";
     private static final String NODE = "node";

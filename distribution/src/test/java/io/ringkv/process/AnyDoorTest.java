@@ -1,5 +1,7 @@
 package io.ringkv.process;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -145,6 +147,9 @@ class AnyDoorTest {
         try (RealCluster other = RealCluster.embedded(1)) {
             RealServer astray = other.coordinator();
             assertThat(astray.stop(PATIENCE)).isZero();
+            // A coordinator that is known to have run standalone refuses any peers.
+            Path identity = other.dir().resolve("coordinator/coordinator.properties");
+            Files.writeString(identity, Files.readString(identity).replace("standalone=yes\n", ""));
             RealServer refused = new RealServer(
                     "astray",
                     astray.port(),

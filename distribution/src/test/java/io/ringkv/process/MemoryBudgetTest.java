@@ -145,6 +145,8 @@ class MemoryBudgetTest {
         String multi = RespWire.command(List.of("MULTI"));
         fromAll("EXEC", multi + get.repeat(4) + RespWire.command(List.of("EXEC")));
         fromAll("MULTI", multi + RespWire.command(List.of("SET", "k0", LARGE)).repeat(3));
+        String writes = "for i = 1, 1000 do redis.call('setrange', KEYS[1] .. i, 1000000, 'x') end";
+        fromAll("EVAL that writes", RespWire.command(List.of("EVAL", writes, "1", "{k}")));
         String script =
                 "local t = {} for i = 1, 12 do t[i] = redis.call('get', KEYS[1]) end return t";
         fromAll("EVAL", RespWire.command(List.of("EVAL", script, "1", "k0")));

@@ -184,6 +184,14 @@ class PermissionsTest {
     }
 
     @Test
+    void a_user_who_may_count_keys_learns_no_name() throws IOException {
+        assertThat(admin.ask("SET_USER counter on nopass +dbsize").isOk()).isTrue();
+        assertThat(replies(PORT, "AUTH counter x\nCOUNT\nCOUNT --sample\n").lines())
+                .extracting(reply -> reply.split(" ")[0])
+                .containsExactly("OK", "OK", "ERR");
+    }
+
+    @Test
     void without_a_login_both_roles_refuse_all_but_a_few_verbs() throws IOException {
         for (Verb verb : Verb.values()) {
             for (int port : List.of(PORT, COORDINATOR_PORT)) {

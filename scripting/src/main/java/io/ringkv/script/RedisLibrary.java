@@ -29,6 +29,11 @@ final class RedisLibrary {
         resp3 = false;
     }
 
+    /** Lets go of the commands, which hold the rows of the script. */
+    void end() {
+        commands = null;
+    }
+
     boolean speaksResp3() {
         return resp3;
     }

@@ -94,6 +94,7 @@ public final class ScriptEngine {
             throw new StoppedException();
         } finally {
             machine.release();
+            redis.end();
             globals.set("KEYS", none);
             globals.set("ARGV", none);
         }

@@ -4,7 +4,7 @@ package io.ringkv.script;
 public final class StoppedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    StoppedException() {
+    public StoppedException() {
         super("the script was told to stop");
     }
 }

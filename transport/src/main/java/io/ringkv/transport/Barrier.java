@@ -18,7 +18,7 @@ final class Barrier {
 
     /** Returns whether the request may begin. If not, it is kept for {@link #release}, and none may be read before. */
     boolean lets(Request request, boolean othersAreOpen) {
-        Verb verb = isAboutAllKeys(request.verb()) ? request.verb() : null;
+        Verb verb = needsOrder(request.verb()) ? request.verb() : null;
         if (othersAreOpen && verb != open) {
             waiting = request;
             return false;
@@ -27,8 +27,12 @@ final class Barrier {
         return true;
     }
 
-    private static boolean isAboutAllKeys(Verb verb) {
-        return verb == Verb.SCAN || verb == Verb.COUNT || verb == Verb.DELETE_ALL;
+    /** A change of the users goes to a coordinator, and would be passed in the same way. */
+    private static boolean needsOrder(Verb verb) {
+        return switch (verb) {
+            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER -> true;
+            default -> false;
+        };
     }
 
     boolean holdsOne() {

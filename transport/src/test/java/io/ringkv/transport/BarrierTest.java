@@ -32,6 +32,13 @@ class BarrierTest {
     }
 
     @Test
+    void a_list_of_the_users_waits_for_their_change() {
+        Request change = Request.builder(Verb.SET_USER).argument("a").build();
+        assertThat(barrier.lets(change, false)).isTrue();
+        assertThat(barrier.lets(Request.of(Verb.LIST_USERS), true)).isFalse();
+    }
+
+    @Test
     void the_deletes_of_all_databases_begin_together_and_a_count_waits_for_them() {
         assertThat(barrier.lets(Request.of(Verb.DELETE_ALL), false)).isTrue();
         assertThat(barrier.lets(Request.of(Verb.DELETE_ALL), true)).isTrue();

@@ -1,13 +1,13 @@
 package io.ringkv.protocol.access;
 
-import java.util.Set;
+import java.util.List;
 
 /**
  * The commands of Redis that {@link AclTable} lacks. Rules may name them, so that rules can be copied from Redis. Such a rule
  * is kept, and takes effect once the command exists.
  */
 final class MissingCommands {
-    private static final Set<String> NAMES = Set.of("""
+    private static final List<String> NAMES = List.of("""
             acl|load acl|log acl|save bgrewriteaof bgsave bitcount bitfield bitfield_ro bitop bitpos blmove blmpop blpop
             brpop brpoplpush bzmpop bzpopmax bzpopmin client|caching client|getredir client|help client|kill client|list
             client|no-evict client|no-touch client|pause client|reply client|tracking client|trackinginfo client|unblock

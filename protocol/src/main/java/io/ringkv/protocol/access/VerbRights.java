@@ -69,7 +69,7 @@ final class VerbRights {
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
             case EVAL -> request.has(Option.READ_ONLY) ? "eval_ro" : "eval";
             case SCRIPT -> "script|load";
-            case COUNT -> "dbsize";
+            case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";
             case BACKUP -> "backup";
             case FOLLOW -> "follow";
             case DELETE_ALL -> "flushall";

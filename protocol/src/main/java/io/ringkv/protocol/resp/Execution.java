@@ -131,8 +131,16 @@ final class Execution implements Answer {
 
     private void write(Iterator<@Nullable Reply> all, RespWriter to) {
         to.array(parts.size());
+        int start = to.position();
         for (Part part : parts) {
-            boolean written = part.requests().isEmpty() && part.answer().write(Reply.ok(), to);
+            // Some commands, such as COMMAND, have a long answer that no reply has counted.
+            boolean written = to.position() - start > REPLY_BYTES_MAX
+                    && part.requests().stream().noneMatch(Request::changes);
+            if (written) {
+                to.error(Answers.error(TOO_LONG));
+            } else if (part.requests().isEmpty()) {
+                written = part.answer().write(Reply.ok(), to);
+            }
             for (int i = 0; i < part.requests().size(); i++) {
                 Reply reply = all.next();
                 written = written || part.answer().write(reply, to);

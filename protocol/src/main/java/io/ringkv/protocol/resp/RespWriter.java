@@ -16,6 +16,11 @@ final class RespWriter {
     private ByteBuf out = io.netty.buffer.Unpooled.EMPTY_BUFFER;
     private boolean resp3;
 
+    /** Returns a position that grows with each written byte. */
+    int position() {
+        return out.writerIndex();
+    }
+
     RespWriter to(ByteBuf newOut, boolean version3) {
         out = newOut;
         resp3 = version3;

@@ -435,4 +435,12 @@ class RespCodecTest {
         send("RESET");
         assertThat(codec.heldBytes()).isZero();
     }
+
+    @Test
+    void aTransactionStopsWritingLongLocalAnswersAtItsLimit() {
+        send("MULTI", "COMMAND\r\n".repeat(4_000) + "EXEC");
+        assertThat(answers(RespCodecTest::itsKey).substring(16_830_000))
+                .doesNotContain("getrange")
+                .endsWith("ask for less in one transaction\r\n");
+    }
 }

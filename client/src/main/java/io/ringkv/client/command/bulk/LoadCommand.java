@@ -77,10 +77,9 @@ public final class LoadCommand implements Callable<Integer> {
 
     @Option(
             names = EntryFields.IGNORE,
-            paramLabel = "NAME",
-            split = ",",
+            paramLabel = "NAME,...",
             description = "Fields of jsonl or csv to ignore, such as a ttl that would be refused.")
-    private List<String> ignored = new ArrayList<>();
+    private @Nullable String ignored;
 
     @Mixin
     private RedisOptions redis = new RedisOptions();
@@ -101,11 +100,18 @@ public final class LoadCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--skip counts keys, and a file of Redis commands has none to count; leave it out");
         }
-        if (!ignored.isEmpty() && (format == FileFormat.resp || format == FileFormat.lines)) {
+        if (ignored != null && (format == FileFormat.resp || format == FileFormat.lines)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     EntryFields.IGNORE + " is about jsonl and csv, and " + format
                             + " has no fields; leave it out");
+        }
+        List<String> names = ignored == null ? List.of() : List.of(ignored.split(",", -1));
+        if (names.contains("")) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    EntryFields.IGNORE + " has an empty name; separate the names by commas, as in "
+                            + EntryFields.IGNORE + "=ttl,db");
         }
         LoadProgress progress = new LoadProgress(options(), format == FileFormat.resp, skip);
         try (InputStream in = new BufferedInputStream(input());
@@ -114,7 +120,7 @@ public final class LoadCommand implements Callable<Integer> {
                         () -> options().say("interrupted; " + progress.whatNext()))) {
             Objects.requireNonNull(interruption);
             format.refuseOtherContent(in);
-            load(in, client.database(options().database()), progress);
+            load(in, client.database(options().database()), names, progress);
         } catch (IOException e) {
             throw progress.failure(
                     progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
@@ -129,10 +135,10 @@ public final class LoadCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void load(InputStream in, RingKvClient client, LoadProgress progress)
+    private void load(InputStream in, RingKvClient client, List<String> names, LoadProgress progress)
             throws IOException {
         EntryLoad entries = new EntryLoad(client, options().time(), progress);
-        EntryFields fields = new EntryFields(options().database(), ignored, progress::warnOnce);
+        EntryFields fields = new EntryFields(options().database(), names, progress::warnOnce);
         switch (format()) {
             case jsonl -> entries.load(new JsonEntries(in, fields), skip);
             case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
@@ -149,7 +155,7 @@ public final class LoadCommand implements Callable<Integer> {
     /** A Redis comes without a file, and so without what describes one. */
     private boolean fromRedis() {
         boolean chosen =
-                redis.chosen(!file.isEmpty() || given != null || skip != 0 || !ignored.isEmpty());
+                redis.chosen(!file.isEmpty() || given != null || skip != 0 || ignored != null);
         if (!chosen && file.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 /** Executes a file of Redis commands, as {@code redis-cli --pipe} does. The codec of the server translates them. */
 final class RedisCommands implements RequestsUnderWay.Taker {
     private static final byte[] DISCARD = "DISCARD\n".getBytes(StandardCharsets.US_ASCII);
+    private static final String ABORTED = "*-1\r\n";
     private static final String QUEUED = "+QUEUED\r\n";
     /** How the codec refuses a transaction that it cannot execute atomically. */
     private static final Pattern NOT_ATOMIC =
@@ -145,6 +146,12 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     }
 
     private void complete(long number, String reply, int exitCode) {
+        if (reply.equals(ABORTED)) {
+            throw progress.failure(
+                    number,
+                    exitCode,
+                    "a watched key has changed, so this transaction is not executed");
+        }
         String error = firstError(reply);
         if (error != null) {
             throw progress.failure(

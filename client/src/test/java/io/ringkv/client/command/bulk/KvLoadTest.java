@@ -52,6 +52,12 @@ class KvLoadTest extends InProcessKv {
         if (refusesNext.getAndSet(false)) {
             return Reply.error(ErrorCode.OVERLOADED, "nothing was applied");
         }
+        if (request.verb() == Verb.WATCH) {
+            return Reply.ok().with("place", "1.1");
+        }
+        if (request.parts().stream().anyMatch(part -> part.verb() == Verb.WATCH)) {
+            return Reply.conflict();
+        }
         applied.add(request.verb()
                 + (request.hasKey() ? " " + new String(request.key(), UTF_8) : "")
                 + (request.value() == null
@@ -113,6 +119,11 @@ class KvLoadTest extends InProcessKv {
                         "a.resp",
                         "MULTI\nSET a x\nINCR a\nEXEC\n",
                         "command 4: a command of this transaction failed",
+                        1),
+                arguments(
+                        "a.resp",
+                        "WATCH a\nSET a 1\nMULTI\nSET a 2\nEXEC\n",
+                        "command 5: a watched key has changed",
                         1),
                 arguments("a.resp", "HSET k" + LOUD + " f 1\nSET a 1\n", "k\\x1b]0;title\\x07", 0),
                 arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),

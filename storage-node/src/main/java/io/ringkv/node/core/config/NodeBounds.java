@@ -17,6 +17,7 @@ import io.ringkv.protocol.Limits;
  *     limit, sessions that do not settle their requests can add no more; at twice the limit, no session can
  * @param storeReserveBytes room that puts to this node's own slots leave free in a store in memory, for the largest
  *     value and for values from other primaries
+ * @param scriptBytes memory of one script; its reply and the rows that it reads take up to twice as much again
  * @param limits limits of one connection, enforced by the codec and advertised by HELLO
  */
 public record NodeBounds(
@@ -29,6 +30,7 @@ public record NodeBounds(
         int openOperationsMax,
         int slotRequestIdsMax,
         long storeReserveBytes,
+        long scriptBytes,
         Limits limits) {
 
     /** The defaults are made for a heap of this size. */
@@ -67,6 +69,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 0,
+                scriptBytesIn(USUAL_HEAP_BYTES),
                 Limits.DEFAULT);
     }
 
@@ -79,9 +82,7 @@ public record NodeBounds(
         return Math.max(2 * (heldValuesBytes - aboveUsual), limits.valueBytesMax());
     }
 
-    /** Returns the memory of one script. Its reply and the rows that it reads take up to twice as much again. */
-    public long scriptBytes() {
-        long heapBytes = heldValuesBytes * (USUAL_HEAP_BYTES / DEFAULT.heldValuesBytes);
+    private static long scriptBytesIn(long heapBytes) {
         return Math.max(4L << 20, Math.min(64L << 20, (heapBytes - (48L << 20)) / 3));
     }
 
@@ -112,6 +113,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
+                scriptBytesIn(heapBytes),
                 configured);
     }
 
@@ -132,6 +134,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 reserveBytes,
+                scriptBytes,
                 limits);
     }
 
@@ -146,6 +149,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
+                scriptBytes,
                 limits);
     }
 }

@@ -100,12 +100,16 @@ final class Groups {
     private record WithinBounds(GroupRows group, Effort effort) implements Effort {
         @Override
         public boolean isOver() {
-            return effort.isOver() || isTooLarge(group);
+            return effort.isOver();
         }
 
         @Override
         public void gave(long bytes) {
             effort.gave(bytes);
+            // The engine asks only after thousands of steps, in which a script can write gigabytes.
+            if (isTooLarge(group)) {
+                throw new StoppedException();
+            }
         }
     }
 
