@@ -46,6 +46,9 @@ class ClassArchiveTest {
         Path sync = Files.createDirectory(home.resolve("tools")).resolve("sync");
         Files.writeString(sync, "#!/bin/sh\nls '" + home + "/cds' >'" + home + "/synced'\n");
         assertThat(sync.toFile().setExecutable(true)).isTrue();
+        // At its low priority, the dump would hardly run on a busy machine.
+        Path nice = Files.writeString(sync.resolveSibling("nice"), "#!/bin/sh\nexec \"$@\"\n");
+        assertThat(nice.toFile().setExecutable(true)).isTrue();
         String tools = "PATH='" + sync.getParent() + "':$PATH; export PATH; ";
         String killed =
                 "sh bin/kv get k --server 127.0.0.1:1 --timeout 30s & c=$!; sleep 2; kill $c;"
