@@ -1,6 +1,5 @@
 package io.ringkv.badinput;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.server.CoordinatorCommand;
@@ -12,6 +11,7 @@ import io.ringkv.transport.process.ServerMain;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

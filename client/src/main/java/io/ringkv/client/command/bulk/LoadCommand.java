@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -135,7 +134,8 @@ public final class LoadCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void load(InputStream in, RingKvClient client, List<String> names, LoadProgress progress)
+    private void load(
+            InputStream in, RingKvClient client, List<String> names, LoadProgress progress)
             throws IOException {
         EntryLoad entries = new EntryLoad(client, options().time(), progress);
         EntryFields fields = new EntryFields(options().database(), names, progress::warnOnce);
