@@ -298,7 +298,7 @@ final class Calls implements Links.Listener {
         boolean silent = link.lastHeard < call.triedAt();
         link.forget(call);
         lost(now, call, link.address());
-        if (silent && link.state == Link.State.READY) {
+        if (silent && link.state == Link.State.READY && !link.awaitsPasswordHash()) {
             links.fail(now, link, Network.NO_ANSWER);
         }
     }

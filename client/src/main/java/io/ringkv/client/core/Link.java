@@ -55,6 +55,11 @@ final class Link {
         return failures == 0 ? state != State.CLOSED : problem.equals(Network.NO_ANSWER);
     }
 
+    /** Whether the server may be hashing a password, during which it reads no other request of this connection. */
+    boolean awaitsPasswordHash() {
+        return sent.values().stream().anyMatch(call -> call.request().verb().secret());
+    }
+
     /** Returns why no reply has come from this address. */
     String whyUnreachable() {
         String why = maybeSlow() ? Network.NO_ANSWER : problem;

@@ -311,6 +311,19 @@ class ClientCoreTest {
     }
 
     @Test
+    void aServerThatHashesAPasswordIsNotTakenForSilent() {
+        Route server = Route.to(HostAndPort.parse("c:1"));
+        timeout = 30 * SECOND;
+        submit(Request.builder(Verb.SET_USER).argument("app").build(), server, false);
+        servers.pass(100);
+        servers.silent.add("c:1");
+        timeout = 3 * SECOND;
+        submit(Request.of(Verb.LIST_USERS), server, false);
+        servers.pass(5_000);
+        assertThat(outcomes).hasSize(1).doesNotContain("unknown");
+    }
+
+    @Test
     void aSilentServerIsTriedUntilTheTimeout() {
         timeout = 40 * SECOND;
         servers.silent.add("c:1");
