@@ -25,6 +25,7 @@
     <module>bom</module>
     <module>hashing</module>
     <module>protocol</module>
+    <module>redis</module>
     <module>transport</module>
     <module>http</module>
     <module>coordinator</module>
@@ -187,6 +188,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-redis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,6 +36,11 @@
       </dependency>
       <dependency>
         <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-redis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
         <artifactId>ringkv-hashing</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -20,6 +20,10 @@
       <artifactId>ringkv-protocol</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-redis</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>

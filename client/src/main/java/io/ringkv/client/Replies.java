@@ -1,5 +1,7 @@
 package io.ringkv.client;
 
+import io.ringkv.redis.TextReplies;
+
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
@@ -62,6 +64,10 @@ final class Replies {
         return new KeyPage(
                 block == null ? List.of() : ListedKeys.decode(block),
                 Optional.ofNullable(reply.field("cursor")).map(asked::from));
+    }
+
+    static CommandReply command(Reply reply) {
+        return CommandReply.parse(good(TextReplies.withStatus(reply)).block());
     }
 
     static long number(Reply reply, String name) {

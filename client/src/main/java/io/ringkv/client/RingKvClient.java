@@ -1,5 +1,7 @@
 package io.ringkv.client;
 
+import io.ringkv.redis.CallRequests;
+
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.client.core.HostAndPort;
@@ -290,6 +292,22 @@ public final class RingKvClient implements AutoCloseable {
     private Request changes(String prefix) {
         Request.Builder follow = Request.builder(Verb.FOLLOW);
         return (prefix.isEmpty() ? follow : follow.argument(prefix)).build().in(database);
+    }
+
+    /** Runs a Redis command whose words are UTF-8, such as {@code call("SET", "a", "b", "NX")}; see {@link #call(List, Duration)}. */
+    public CompletableFuture<CommandReply> call(String... command) {
+        return call(Arrays.stream(command).map(RingKvClient::utf8).toList(), DEFAULT_TIMEOUT);
+    }
+
+    /**
+     * Runs a Redis command, its name first. A command that writes keys is retried with a request id, so it takes effect at most
+     * once, and its reply may have up to 64 KiB. An error reply fails the future with a {@link KvException}.
+     *
+     * @throws IllegalArgumentException for a command such as {@code MULTI} or {@code SELECT}, because all threads share the
+     *     connections; use {@link #apply}, a script or {@link #database} instead
+     */
+    public CompletableFuture<CommandReply> call(List<byte[]> command, Duration timeout) {
+        return request(CallRequests.forSharedConnection(List.copyOf(command)), timeout).thenApply(Replies::command);
     }
 
     private static byte[] utf8(String text) {

@@ -1,5 +1,9 @@
 package io.ringkv.process;
 
+import io.ringkv.redis.command.Flag;
+
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.RedisCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Verb;
@@ -25,7 +29,7 @@ import java.util.stream.IntStream;
 
 /**
  * Many connections send every Redis command and every verb at its limits to a node with the smallest heap. The lists come from
- * {@code COMMAND} and {@link Verb}, so additions are covered. The node may refuse or close, but must go on.
+ * the command table and {@link Verb}, so additions are covered. The node may refuse or close, but must go on.
  */
 @Tag("process")
 class MemoryBudgetTest {
@@ -100,18 +104,20 @@ class MemoryBudgetTest {
 
     @Test
     void every_redis_command_with_a_large_argument_and_with_many() throws Exception {
-        List<RedisCommands.Command> commands = new ArrayList<>(RedisCommands.of(node.port()));
+        List<Command> commands = new ArrayList<>(RedisCommands.TABLE.commands());
+        commands.removeIf(command -> command.name().equals("quit"));
         // Reads come first, while the large values are there.
-        commands.sort(Comparator.comparing(RedisCommands.Command::writes));
+        commands.sort(Comparator.comparing(command -> command.has(Flag.WRITE)));
         fill(KEYS.subList(0, LARGE_KEYS), LARGE);
-        for (RedisCommands.Command command : commands) {
-            int least = Math.abs(command.arity()) - 1;
-            for (List<String> name :
-                    command.arity() == 1 ? List.<List<String>>of() : command.forms()) {
-                List<String> arguments =
-                        new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
-                arguments.add(LARGE);
-                fromAll(name + " with a large argument", command(name, arguments));
+        for (Command command : commands) {
+            for (Command form : command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
+                List<String> name = List.of(form.title().split(" "));
+                if (form.arity() != name.size()) {
+                    int least = Math.abs(form.arity()) - name.size();
+                    List<String> arguments = new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
+                    arguments.add(LARGE);
+                    fromAll(name + " with a large argument", command(name, arguments));
+                }
             }
             if (command.arity() < 0) {
                 List<String> name = List.of(command.name());
@@ -138,6 +144,8 @@ class MemoryBudgetTest {
     void lists_transactions_and_scripts_with_long_replies() throws Exception {
         fill(KEYS.subList(0, LARGE_KEYS), LARGE);
         fill(KEYS.subList(0, 2_000).stream().map(key -> key + "y".repeat(1_000)).toList(), "v");
+        fromAll("MGET of one slot", RespWire.command(List.of("MGET", "k0", "k0", "k0", "k0", "k0", "k0", "k0", "k0")));
+        fromAll("typed MGET", "MGET k0 k1 k2 k3\n");
         fromAll("KEYS", RespWire.command(List.of("KEYS", "*")));
         fromAll("SCAN", "SCAN --values --limit=1000\n");
         fromAll("DELETE_ALL", "DELETE_ALL k1y\n");

@@ -1,5 +1,8 @@
 package io.ringkv.process;
 
+
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.RedisCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -32,7 +35,7 @@ import java.util.regex.Pattern;
 
 /**
  * Walks every verb with each of its options, every Redis command and every HTTP route, as users who may not read or may
- * not write one key. The lists come from {@link Verb}, {@code COMMAND} and the manual, so additions are covered.
+ * not write one key. The lists come from {@link Verb}, the command table and the manual, so additions are covered.
  */
 @Tag("process")
 class PermissionsTest {
@@ -77,7 +80,7 @@ class PermissionsTest {
             Await.until(line, Tool.PATIENCE, () -> admin.ask(line).isOk());
         }
         commands =
-                RedisCommands.of(PORT).stream().map(RedisCommands.Command::name).toList();
+                RedisCommands.TABLE.commands().stream().map(Command::name).filter(name -> !name.equals("quit")).toList();
         assertThat(admin.ask("AUTH admin x").isOk()).isTrue();
         assertThat(admin.ask("SET_USER default off").isOk()).isTrue();
     }
@@ -110,7 +113,7 @@ class PermissionsTest {
         return new RequestDecoder(Limits.DEFAULT).next(bytes) instanceof Request;
     }
 
-    /** Sends each verb, and each Redis command in scripts, in a transaction and by itself. */
+    /** Sends each verb, and each Redis command typed, in scripts, in a transaction and by itself. */
     private static void forEveryRequest(String user, Check check) throws IOException {
         String login = user.equals("default") ? "PING" : "AUTH " + user + " x";
         for (Verb verb : Verb.values()) {
@@ -120,6 +123,12 @@ class PermissionsTest {
         }
         try (RespWire wire = new RespWire(PORT)) {
             for (String command : commands) {
+                StringBuilder typed = new StringBuilder(login + "\n");
+                for (String arguments : ARGUMENTS) {
+                    String call = "CALL " + command + " " + arguments + "\n";
+                    typed.append(call).append(call.replace("CALL", "CALL --resp=2")).append("BATCH --count=1\n").append(call);
+                }
+                check.of("CALL " + command, replies(PORT, typed.toString()));
                 for (String arguments : ARGUMENTS) {
                     String line = (command + " " + arguments).strip();
                     String script =

@@ -1,5 +1,7 @@
 package io.ringkv.process;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
@@ -50,6 +52,12 @@ class RespInProcessTest {
     @ValueSource(ints = {2, 3})
     void commands_get_the_replies_of_redis(int version) throws IOException {
         RespTable.check(version == 2 ? PORT : REDIS_PORT, "commands", version);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MULTI, 2", "MULTI, 3", "SCRIPT, 2", "SCRIPT, 3"})
+    void commands_get_the_same_replies_in_a_transaction_and_from_a_script(RespTable.Mode mode, int version) throws IOException {
+        RespTable.check(PORT, "commands", version, mode);
     }
 
     @Test

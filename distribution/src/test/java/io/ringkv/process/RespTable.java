@@ -1,5 +1,7 @@
 package io.ringkv.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.assertj.core.api.SoftAssertions;
 
 import java.io.IOException;
@@ -26,6 +28,13 @@ final class RespTable {
                     .map(word -> word.equals("\"\"") ? "" : unescaped(word))
                     .toList();
         }
+    }
+
+    /** How the command of a row is sent. */
+    enum Mode {
+        PLAIN,
+        MULTI,
+        SCRIPT
     }
 
     private RespTable() {}
@@ -69,6 +78,10 @@ final class RespTable {
 
     /** Runs all commands of a section in their order, after deleting every key that they could name. */
     static void check(int port, String section, int version) throws IOException {
+        check(port, section, version, Mode.PLAIN);
+    }
+
+    static void check(int port, String section, int version, Mode mode) throws IOException {
         List<Row> rows = rows(section);
         SoftAssertions all = new SoftAssertions();
         all.assertThat(rows).isNotEmpty();
@@ -78,17 +91,19 @@ final class RespTable {
                     .flatMap(row -> row.words().stream().skip(1))
                     .filter(word -> !word.isEmpty())
                     .toList()));
+            WrappedCommands wrapped = new WrappedCommands(wire, mode, version);
             wire.ask(delete);
             if (version == 3) {
                 all.assertThat(wire.ask("HELLO", "3")).startsWith("%7\r\n");
             }
             for (Row row : rows) {
                 String expected = version == 3 ? row.version3() : row.version2();
-                String answer = wire.ask(row.words());
+                String answer = wrapped.run(row.words(), expected);
                 all.assertThat(sinceThen(row, answer, expected) ? expected : answer)
                         .as(row.line())
                         .isEqualTo(expected);
             }
+            all.assertThat(wrapped.count()).as("rows in this mode").isGreaterThan(mode == Mode.PLAIN ? 0 : rows.size() / 2);
         }
         all.assertAll();
     }

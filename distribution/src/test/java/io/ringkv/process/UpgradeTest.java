@@ -1,5 +1,6 @@
 package io.ringkv.process;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Reply;
@@ -65,15 +66,21 @@ class UpgradeTest {
             throws IOException {
         Machines machines = new Machines(Release.V0_2_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines);
-                Writers writers = new Writers(cluster.nodes(), 4, 400)) {
+                Writers writers = new Writers(cluster.nodes(), 4, 400); RedisCounter counter = new RedisCounter(cluster.nodes())) {
             writers.awaitMore(500);
             for (RealServer server : cluster.all()) {
                 assertThat(version(server)).isEqualTo(Release.V0_2_0.version());
                 machines.upgrade(server);
                 cluster.awaitHealthy();
                 assertThat(version(server)).isNotEqualTo(Release.V0_2_0.version());
+                if (server == cluster.nodes().get(0)) {
+                    // Two thirds of the keys still have a primary that cannot execute a forwarded command.
+                    RespTable.check(server.port(), "commands", 2);
+                }
+                counter.awaitMore(100);
                 writers.awaitMore(300);
             }
+            counter.check();
             writers.close();
             assertThat(writers.check()).isEqualTo(400);
         }

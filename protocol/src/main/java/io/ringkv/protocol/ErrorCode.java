@@ -63,7 +63,10 @@ public enum ErrorCode {
     /** The server takes no connection without TLS. */
     TLS_REQUIRED(ErrorClass.AUTH),
     /** The verb needs a role, a secret or a right that this connection does not have. */
-    NOT_AUTHORIZED(ErrorClass.AUTH);
+    NOT_AUTHORIZED(ErrorClass.AUTH),
+
+    /** A Redis command replied with an error, which is the text. */
+    COMMAND_FAILED(ErrorClass.FATAL);
 
     private final ErrorClass errorClass;
 

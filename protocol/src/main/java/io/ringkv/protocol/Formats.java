@@ -9,13 +9,21 @@ public final class Formats {
     public static final int FIRST = 1;
 
     /** The newest format that this build knows. Format 2 has keys that expire, counters, appended text, lists of
-     * keys, operations on several keys, databases and users. Format 3 has ACL rules that name any command of Redis. */
+     * keys, operations on several keys, databases and users. Format 3 has ACL rules that name any command of Redis, and
+     * forwards Redis commands to their primary as they are. */
     public static final int NEWEST = 3;
 
     private Formats() {}
 
     /** Returns the format that a request about keys needs. */
     public static int neededBy(Request request) {
+        Invocation command = request.invocation();
+        if (command != null) {
+            return command.format();
+        }
+        if (request.verb() == Verb.BATCH) {
+            return request.parts().stream().mapToInt(Formats::neededBy).reduce(2, Math::max);
+        }
         if (request.optionCount() > 0 && request.database() > 0) {
             return 2;
         }
@@ -33,7 +41,6 @@ public final class Formats {
                     RENAME,
                     EVAL,
                     SCRIPT,
-                    BATCH,
                     WATCH -> 2;
             case PUT, DELETE ->
                 request.optionCount() > 0

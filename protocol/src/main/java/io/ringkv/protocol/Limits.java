@@ -21,6 +21,12 @@ public record Limits(
     /** The largest value that an operator may allow. A longer announced block closes the connection. */
     public static final int VALUE_BYTES_CEILING = 64 << 20;
 
+    /** The most keys or requests in one atomic operation. A replica applies them without yielding. */
+    public static final int OPERATION_KEYS_MAX = 4096;
+
+    /** The most bytes that one atomic operation writes or returns, unless two values are larger. */
+    public static final int OPERATION_BYTES_MAX = 16 << 20;
+
     public static final Limits DEFAULT = new Limits(8 << 10, 1 << 10, 1 << 20, 1024, 1024, 8 << 20);
 
     private static final int BLOCK_BYTES_CEILING = 1 << 30;
@@ -67,6 +73,11 @@ public record Limits(
      */
     public long replyBytesMax() {
         return (long) valueBytesMax + pipelineBytesMax;
+    }
+
+    /** Returns the most bytes of one atomic operation, which always has space for two values. */
+    public long operationBytesMax() {
+        return Math.max(OPERATION_BYTES_MAX, 2L * valueBytesMax);
     }
 
     private static void require(int value, int max, String name) {

@@ -60,7 +60,7 @@ public enum Option {
     RIGHTS(OptionKind.TEXT),
     /** The version of the users that the sender enforces. */
     USERS(OptionKind.NUMBER),
-    /** The version of RESP in which a script's reply is written. */
+    /** The version of RESP in which the reply of a script or a Redis command is written. */
     RESP(OptionKind.NUMBER),
     REQUEST_ID(OptionKind.TEXT),
     /** Requests of the request id's session up to this number will not, or cannot, be repeated. */

@@ -95,6 +95,9 @@ final class OptionSet {
             TRACE,
             REQUEST_ID,
             SETTLED);
+    static final OptionSet CALL =
+            of(Option.RESP, DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, REQUEST_ID, SETTLED);
+
     static final OptionSet WATCH = of(DB, Option.SINCE, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT =
             of(DB, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.OWN, Option.SAMPLE, SLOT);

@@ -5,6 +5,9 @@ package io.ringkv.protocol;
  * subscribed get it. Immutable. A receiver skips events that it does not know.
  */
 public record Push(Line line) implements Incoming, Lined {
+    /** The event that carries the replies to {@link Verb#FORWARD}. Like other replies, these are bounded by their requests. */
+    public static final String FORWARDED_REPLIES = "REPLIES";
+
     public Push {
         if (line.words().isEmpty() || !Fields.isName(line.word(0))) {
             throw new IllegalArgumentException("a push starts with the name of its event: " + line);

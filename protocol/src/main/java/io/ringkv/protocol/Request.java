@@ -1,5 +1,7 @@
 package io.ringkv.protocol;
 
+import java.util.Objects;
+import java.util.Locale;
 import io.ringkv.hashing.Slots;
 
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ public final class Request implements Inbound {
     private final byte[][] arguments;
     private final byte @Nullable [] value;
     private final List<Request> parts;
+    private final @Nullable Invocation invocation;
 
     private Request(
             @Nullable String tag,
@@ -30,13 +33,15 @@ public final class Request implements Inbound {
             Options options,
             byte[][] arguments,
             byte @Nullable [] value,
-            List<Request> parts) {
+            List<Request> parts,
+            @Nullable Invocation invocation) {
         this.tag = tag;
         this.verb = verb;
         this.options = options;
         this.arguments = arguments;
         this.value = value;
         this.parts = parts;
+        this.invocation = invocation;
     }
 
     /** Returns a request that consists of a verb alone. */
@@ -47,7 +52,32 @@ public final class Request implements Inbound {
     /** Returns a request about one key, without options. */
     public static Request of(Verb verb, byte[] key, byte @Nullable [] value) {
         requireShape(verb, 1, value);
-        return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of());
+        return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of(), null);
+    }
+
+    /** Returns a {@link Verb#CALL} request without options. */
+    public static Request call(Invocation invocation) {
+        return new Request(null, Verb.CALL, Options.NONE, NO_ARGUMENTS, null, List.of(), invocation);
+    }
+
+    /** Returns this {@link Verb#CALL} request with the command that its arguments or its block spell. */
+    public Request resolved(Invocation command) {
+        return new Request(tag, verb, options, NO_ARGUMENTS, null, parts, command);
+    }
+
+    /** Returns the command of a resolved {@link Verb#CALL} request; null for any other request. */
+    public @Nullable Invocation invocation() {
+        return invocation;
+    }
+
+    /** Returns the name for metrics and the slow log: that of the Redis command, or else of the verb. */
+    public String name() {
+        return invocation == null ? verb.name() : invocation.name().toUpperCase(Locale.ROOT);
+    }
+
+    /** Whether the request takes the write path. */
+    public boolean writes() {
+        return invocation == null ? verb.writes() : invocation.writes();
     }
 
     private static void requireShape(Verb verb, int arguments, byte @Nullable [] value) {
@@ -71,7 +101,10 @@ public final class Request implements Inbound {
 
     /** True if the request has a key, as always for a verb whose shape demands one. */
     public boolean hasKey() {
-        return verb.shape().keyed() ? arguments.length > 0 : !parts.isEmpty();
+        if (invocation != null) {
+            return !invocation.keys().isEmpty();
+        }
+        return verb.shape().keyed() ? arguments.length > 0 : !parts.isEmpty() && parts.get(0).hasKey();
     }
 
     /** Returns the key: the first argument of a verb with a key. The key of a batch is that of its first request. */
@@ -82,7 +115,7 @@ public final class Request implements Inbound {
         if (!hasKey()) {
             throw new IllegalStateException(verb + " has no key here");
         }
-        return arguments[0];
+        return invocation == null ? arguments[0] : invocation.keys().get(0);
     }
 
     /** Returns the database of the keys, 0 to 15. */
@@ -93,6 +126,24 @@ public final class Request implements Inbound {
     /** Returns the slot of the key. */
     public int slot() {
         return Slots.of(database(), key());
+    }
+
+    /** Returns all keys of a data request, including those of a batch. A script may use others in the same slot. */
+    public List<byte[]> keys() {
+        if (parts.isEmpty()) {
+            return invocation == null ? arguments() : invocation.keys();
+        }
+        return parts.stream().flatMap(part -> part.keys().stream()).toList();
+    }
+
+    /** Whether all {@link #keys} are in this slot. */
+    public boolean isIn(int slot) {
+        for (byte[] key : keys()) {
+            if (!Slots.has(slot, key)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the same request for the keys of a database, unless it names one, or is not about keys. */
@@ -122,7 +173,7 @@ public final class Request implements Inbound {
 
     /** Returns the bytes of the value, or of all values of a batch. */
     public long valueBytes() {
-        long bytes = value == null ? 0 : value.length;
+        long bytes = invocation != null ? invocation.size() : value == null ? 0 : value.length;
         for (int i = 0; i < parts.size(); i++) {
             bytes += parts.get(i).valueBytes();
         }
@@ -182,12 +233,12 @@ public final class Request implements Inbound {
 
     public Request withTag(@Nullable String newTag) {
         return new Request(
-                newTag == null ? null : Tags.check(newTag), verb, options, arguments, value, parts);
+                newTag == null ? null : Tags.check(newTag), verb, options, arguments, value, parts, invocation);
     }
 
     /** Returns this request, which has no options, with those of another one; the verb must know them. */
     public Request withOptionsOf(Request other) {
-        return new Request(tag, verb, other.options, arguments, value, parts);
+        return new Request(tag, verb, other.options, arguments, value, parts, invocation);
     }
 
     /** Returns a builder that starts with all parts of this request. */
@@ -199,6 +250,7 @@ public final class Request implements Inbound {
         builder.count = arguments.length;
         builder.value = value;
         builder.parts = parts;
+        builder.invocation = invocation;
         return builder;
     }
 
@@ -210,7 +262,8 @@ public final class Request implements Inbound {
                 && options.equals(that.options)
                 && Arrays.deepEquals(arguments, that.arguments)
                 && Arrays.equals(value, that.value)
-                && parts.equals(that.parts);
+                && parts.equals(that.parts)
+&& Objects.equals(invocation, that.invocation);
     }
 
     @Override
@@ -223,7 +276,7 @@ public final class Request implements Inbound {
         return switch (verb) {
             case BATCH -> parts.stream().anyMatch(Request::changes);
             case EVAL -> !has(Option.READ_ONLY);
-            default -> verb.writes() || verb.changesCluster() && !onlyShows();
+            default -> writes() || verb.changesCluster() && !onlyShows();
         };
     }
 
@@ -241,9 +294,9 @@ public final class Request implements Inbound {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(tag == null ? "" : "@" + tag + " ");
-        text.append(verb).append(options);
+        text.append(verb).append(options).append(invocation == null ? "" : " " + invocation);
         for (int i = 0; i < arguments.length; i++) {
-            text.append(' ').append(verb.secret() ? "***" : argument(i));
+            text.append(' ').append(verb.secret() || verb == Verb.CALL && i > 0 ? "***" : argument(i));
         }
         parts.forEach(part -> text.append(" (").append(part).append(')'));
         return text.append(value == null ? "" : " [" + value.length + " bytes]").toString();
@@ -261,6 +314,7 @@ public final class Request implements Inbound {
         private Options options = Options.NONE;
         private byte @Nullable [] value;
         private List<Request> parts = List.of();
+        private @Nullable Invocation invocation;
 
         private Builder(Verb verb) {
             this.verb = verb;
@@ -321,7 +375,7 @@ public final class Request implements Inbound {
             requireShape(verb, count, value);
             byte[][] exact =
                     count == arguments.length ? arguments : Arrays.copyOf(arguments, count);
-            return new Request(tag, verb, options, exact, value, parts);
+            return new Request(tag, verb, options, exact, value, parts, invocation);
         }
 
         private Builder put(Option option, @Nullable String text) {

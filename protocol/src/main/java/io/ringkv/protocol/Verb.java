@@ -97,7 +97,11 @@ public enum Verb {
     DIGEST(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
     FETCH_SLOT(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
     SYNC_SLOT(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
-    GOSSIP(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW);
+    GOSSIP(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
+    FORWARD(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
+
+    /** A Redis command. Whether it reads or writes depends on the command; see {@link Request#writes}. */
+    CALL(CLIENT, STORAGE, WRITES, Shape.message(Integer.MAX_VALUE), OptionSet.CALL, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

@@ -1,5 +1,7 @@
 package io.ringkv.protocol;
 
+
+
 /**
  * The words about a verb, for HELP on a connection and offline: its syntax, what it does, and one example with its
  * reply. Every syntax error quotes the syntax. A verb without help does not compile.
@@ -315,6 +317,12 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "Runs a script for a Redis client; the block is its command in RESP.",
                         "EVAL --length=48 {cart:1}",
                         "OK acks=2/3 len=4");
+            case CALL ->
+                help(
+                        "CALL [--db=n] [--resp=2|3] [--request-id=id] [--length=n] command argument...",
+                        "Runs a Redis command; HELP CALL lists them. Most also work without CALL.",
+                        "CALL EXPIRE user:alice 60",
+                        "OK value=1");
             case SCRIPT ->
                 help(
                         "SCRIPT LOAD --length=n | SCRIPT EXISTS sha1... | SCRIPT FLUSH | SCRIPT KILL",
@@ -436,6 +444,12 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "SYNC_SLOT --slot=n --term=n --length=n",
                         "Hands a piece of a slot's rows to a replica.",
                         "SYNC_SLOT --slot=4489 --term=17 --length=0",
+                        "OK");
+            case FORWARD ->
+                help(
+                        "FORWARD --epoch=n --pos=n --length=n",
+                        "Carries client requests to the primary of their keys; the replies come as a push.",
+                        "FORWARD --epoch=17 --pos=812 --length=230",
                         "OK");
             case GOSSIP ->
                 help(

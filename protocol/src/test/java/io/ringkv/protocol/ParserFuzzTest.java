@@ -1,5 +1,6 @@
 package io.ringkv.protocol;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -13,7 +14,6 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.resp.ScriptCall;
 import io.ringkv.protocol.value.DecimalNumber;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
@@ -96,10 +96,6 @@ class ParserFuzzTest {
                         ListedKeys.encode(List.of(
                                 ListedKey.of(key), new ListedKey(key, new Version(1, 2), 3, key))),
                         ListedKeys::decode),
-                Parser.ofBytes(
-                        "script call",
-                        new ScriptCall(false, key, List.of(key), List.of(key)).encode(),
-                        ScriptCall::decode),
                 Parser.ofBytes(
                         "glob", bytes("k[^a-c\\]]*\\??"), glob -> new Glob(glob).matches(key)),
                 Parser.ofBytes("decimal", bytes("-12.5e3"), number -> {

@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import io.ringkv.simulation.client.RespAsker;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
@@ -197,9 +199,11 @@ public final class Simulation {
         for (int i = 0; i < MOVERS && !evicts; i++) {
             SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.stream("moves" + i);
-            Asker asker = i % 2 == 0
-                    ? new LibraryAsker(host, network, cluster, random)
-                    : new RandomNodeAsker(host, network, cluster, workload.againPercent(), random);
+            Asker asker = switch (i % 3) {
+                case 0 -> new LibraryAsker(host, network, cluster, random);
+                case 1 -> new RandomNodeAsker(host, network, cluster, workload.againPercent(), random);
+                default -> new RespAsker(host, network, cluster.nodes(), random);
+            };
             movers.add(new SimMover(
                     FIRST_MOVER + i, world, asker, keys.get(0), database, this::record));
             host.boot(asker);

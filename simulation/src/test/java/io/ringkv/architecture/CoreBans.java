@@ -1,5 +1,6 @@
 package io.ringkv.architecture;
 
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -82,7 +83,7 @@ final class CoreBans {
 
     static final ArchRule RULE = ArchRuleDefinition.classes()
             .that()
-            .resideInAnyPackage("io.ringkv..core..", "io.ringkv.hashing..", "io.ringkv.protocol..")
+            .resideInAnyPackage("io.ringkv..core..", "io.ringkv.hashing..", "io.ringkv.protocol..", "io.ringkv.redis..")
             .should(useNothingBanned());
 
     private CoreBans() {}

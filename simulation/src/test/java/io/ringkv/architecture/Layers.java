@@ -1,5 +1,6 @@
 package io.ringkv.architecture;
 
+
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -29,18 +30,19 @@ final class Layers {
     static final List<ArchRule> RULES = List.of(
             moduleSees("hashing"),
             moduleSees("protocol", "hashing"),
-            moduleSees("transport", "protocol"),
+            moduleSees("redis", "hashing", "protocol"),
+            moduleSees("transport", "protocol", "redis"),
             moduleSees("http", "protocol", "transport"),
             moduleSees("coordinator", "hashing", "protocol", "transport", "http"),
             moduleSees("script"),
-            moduleSees("node", "hashing", "protocol", "script", "transport", "http"),
-            moduleSees("client", "hashing", "protocol", "transport"),
+            moduleSees("node", "hashing", "protocol", "redis", "script", "transport", "http"),
+            moduleSees("client", "hashing", "protocol", "redis", "transport"),
             moduleSees("grpc", "protocol", "transport", "client"),
             moduleSees(
                     "simulation",
                     "hashing",
                     "protocol",
-                    "transport.text",
+                    "redis", "transport.text",
                     "coordinator",
                     "node",
                     "client"),

@@ -20,6 +20,7 @@ class LayersTest {
             .importClasses(
                     io.ringkv.hashing.Trespasser.class,
                     io.ringkv.protocol.Trespasser.class,
+                    io.ringkv.redis.wire.Trespasser.class,
                     io.ringkv.script.Trespasser.class,
                     io.ringkv.transport.Trespasser.class,
                     io.ringkv.http.Trespasser.class,

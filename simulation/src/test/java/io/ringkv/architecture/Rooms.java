@@ -1,5 +1,6 @@
 package io.ringkv.architecture;
 
+
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -36,7 +37,8 @@ record Rooms(String root, List<String> names, List<String> open) {
                             "coordinator",
                             "gossip",
                             "replica",
-                            "request",
+                            "forward",
+"request",
                             "primary",
                             "sweep",
                             "takeover",
@@ -82,8 +84,8 @@ record Rooms(String root, List<String> names, List<String> open) {
                     "io.ringkv.node",
                     List.of("port", "store", "directory", "core", "server"),
                     List.of("port", "store", "core", "server")),
-            new Rooms(
-                    "io.ringkv.simulation",
+            new Rooms("io.ringkv.redis", List.of("wire", "command", "types", "session", "server", "upgrade"), List.of("wire", "command", "session", "upgrade")),
+            new Rooms("io.ringkv.simulation",
                     List.of(
                             "settings",
                             "history",

@@ -19,5 +19,7 @@ public interface Trespasser {
 
     void sees(io.ringkv.client.command.cluster.Cluster closed);
 
+    void sees(io.ringkv.redis.types.StringCommands closed);
+
     void sees(io.ringkv.simulation.world.World closed);
 }

@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import io.ringkv.redis.command.ScriptCall;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,7 +14,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.resp.ScriptCall;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,11 @@
 package io.ringkv.simulation;
 
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.hashing.Slots;
+
+import io.ringkv.redis.RespCodec;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -9,9 +15,6 @@ import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.resp.RespClient;
-import io.ringkv.protocol.resp.RespCodec;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
@@ -35,8 +38,7 @@ class RedisRepliesScenarioTest {
 
     /** Sends one command through the codec of a node's Redis port. */
     private String redis(SimHost node, String command) {
-        RespCodec codec = new RespCodec(
-                new RespClient(1, "test"), Login.ofServer(), Limits.DEFAULT, any -> true, false);
+        RespCodec codec = RespCodec.forClient(Limits.DEFAULT, () -> 0);
         ByteBuf in = Unpooled.copiedBuffer(command + "\r\n", StandardCharsets.US_ASCII);
         Script.Connection connection = script.connect(node);
         int[] sent = {0};
@@ -101,5 +103,23 @@ class RedisRepliesScenarioTest {
         script.seconds(0.5);
         script.cluster().coordinators().all().forEach(SimHost::resume);
         assertThat(redis(asked, "INCR counter")).isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void a_slot_does_not_keep_the_settled_request_ids_of_keys_that_are_written_once() {
+        SimHost node = nodes.get(0);
+        String session = script.session() + "-a-";
+        for (int i = 1; i <= 50; i++) {
+            Request.Builder call = Request.builder(Verb.CALL)
+                    .option(Option.REQUEST_ID, session + i)
+                    .argument("INCR")
+                    .argument("{t}" + i);
+            Reply reply = script.ask(node, (i == 1 ? call : call.option(Option.SETTLED, i - 1)).build());
+            assertThat(reply.block()).asString().isEqualTo(":1\r\n");
+        }
+        script.seconds(1);
+        int slot = Slots.of("{t}".getBytes(StandardCharsets.US_ASCII));
+        assertThat(script.listOf("{t}")).allSatisfy(replica -> assertThat(script.cluster().core(replica).requestIds(slot)).isEqualTo(1));
+        assertThat(script.broken()).isEmpty();
     }
 }

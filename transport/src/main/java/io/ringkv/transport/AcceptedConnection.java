@@ -1,5 +1,9 @@
 package io.ringkv.transport;
 
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.TextCodec;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,10 +16,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.codec.LineCodec;
 import io.ringkv.protocol.codec.PushEncoder;
-import io.ringkv.protocol.resp.RespClient;
-import io.ringkv.protocol.resp.RespCodec;
 import io.ringkv.transport.tls.CertifiedUser;
 import io.ringkv.transport.tls.TlsDoor;
 
@@ -81,7 +82,7 @@ final class AcceptedConnection extends Connection {
         this.admission = new Admission(owner.users());
         this.secretRequests = owner.secretRequests();
         this.protocol = new SpokenProtocol(
-                new LineCodec(admission.login(), limits, unfinished::tryHold),
+                new TextCodec(new ClientState(id, clientAddress, false), admission.login(), limits, unfinished::tryHold, System::currentTimeMillis),
                 () -> respCodec(false),
                 owner.clientCounts());
         this.pipeline = new Pipeline(limits, owner.crowd(), this::write);
@@ -105,11 +106,10 @@ final class AcceptedConnection extends Connection {
 
     private RespCodec respCodec(boolean ofClusterNode) {
         return new RespCodec(
-                new RespClient(id(), clientAddress),
+                new ClientState(id(), clientAddress, ofClusterNode),
                 admission.login(),
                 limits,
-                unfinished::tryHold,
-                ofClusterNode);
+                unfinished::tryHold, System::currentTimeMillis);
     }
 
     /**
@@ -376,7 +376,7 @@ final class AcceptedConnection extends Connection {
         if (closing() || to == null) {
             return;
         }
-        if (backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
+        if (!push.event().equals(Push.FORWARDED_REPLIES) && backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
             closeNow("it does not read the pushes that it subscribed to");
         } else {
             PushEncoder.encode(push, out(to));

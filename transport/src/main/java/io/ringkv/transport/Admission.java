@@ -1,5 +1,7 @@
 package io.ringkv.transport;
 
+import io.ringkv.redis.VerbPermissions;
+
 import io.netty.channel.Channel;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -77,6 +79,6 @@ final class Admission {
 
     /** Takes changed users. Returns false if the user is gone, or may no longer follow. */
     boolean adopt(Users users) {
-        return login.adopt(users) && (followed == null || login.refusal(followed) == null);
+        return login.adopt(users) && (followed == null || VerbPermissions.refusal(login, followed) == null);
     }
 }

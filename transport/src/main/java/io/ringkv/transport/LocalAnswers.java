@@ -1,5 +1,8 @@
 package io.ringkv.transport;
 
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.RedisCommands;
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -91,6 +94,10 @@ final class LocalAnswers {
         }
         String name = request.argument(0);
         Verb verb = Verb.named(name);
+        Command command = verb == null || !verb.supported() ? RedisCommands.TABLE.named(name) : null;
+        if (command != null) {
+            return help(command);
+        }
         if (verb == null) {
             Verb meant = Verb.nearest(name);
             return Reply.error(
@@ -104,6 +111,18 @@ final class LocalAnswers {
         items.add(Item.of("DOES").withText(help.summary()));
         items.add(Item.of("EXAMPLE").withText(help.example()));
         help.reply().lines().forEach(line -> items.add(Item.of("REPLY").withText(line)));
+        if (verb == Verb.CALL) {
+            RedisCommands.TABLE.commands().forEach(each -> items.add(Item.of("COMMAND", each.title()).withText(each.summary())));
+        }
+        return Reply.ok().withItems(items);
+    }
+
+    private static Reply help(Command command) {
+        List<Item> items = new ArrayList<>();
+        for (Command each : command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
+            items.add(Item.of("SYNTAX").withText(each.syntax()));
+            items.add(Item.of("DOES").withText(each.summary()));
+        }
         return Reply.ok().withItems(items);
     }
 

@@ -1,5 +1,7 @@
 package io.ringkv.transport;
 
+import io.ringkv.redis.VerbPermissions;
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
@@ -69,7 +71,7 @@ final class OwnRequests {
 
     private static void judge(
             Request request, Login login, Consumer<Login> allowed, Consumer<Reply> refused) {
-        Reply refusal = login.refusal(request);
+        Reply refusal = VerbPermissions.refusal(login, request);
         if (refusal == null) {
             allowed.accept(login);
         } else {

@@ -1,5 +1,9 @@
 package io.ringkv.transport;
 
+import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespValue;
+
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
@@ -20,6 +24,9 @@ final class RequestCounts {
 
     private final @Nullable OfVerb[] all = new @Nullable OfVerb[Verb.values().length];
 
+    /** The counts of Redis commands, and again those of the verbs. A command shares those of a verb with its name. */
+    private final Map<String, OfVerb> byName = new LinkedHashMap<>();
+
     /** @param ready verbs whose counts are told from the start, so that their first request is seen as a change */
     RequestCounts(Verb... ready) {
         for (Verb verb : ready) {
@@ -37,16 +44,24 @@ final class RequestCounts {
     private OfVerb of(Verb verb) {
         OfVerb counts = all[verb.ordinal()];
         if (counts == null) {
-            counts = new OfVerb();
+            counts = named(lower(verb));
             all[verb.ordinal()] = counts;
         }
         return counts;
     }
 
-    void answered(Verb verb, Reply reply, long tookNanos) {
-        OfVerb counts = of(verb);
+    private OfVerb named(String name) {
+        return byName.computeIfAbsent(name, any -> new OfVerb());
+    }
+
+    void answered(Request request, Reply reply, long tookNanos) {
+        Invocation command = request.invocation();
+        OfVerb counts = command == null ? of(request.verb()) : named(command.name());
         Status status = reply.status();
         ErrorClass error = status == Status.ERR ? reply.errorClass() : null;
+        if (error == null && command != null && RespValue.errorIn(reply.block()) != null) {
+            error = ErrorClass.FATAL;
+        }
         if (error == null) {
             counts.statuses[status.ordinal()]++;
         } else {
@@ -63,13 +78,7 @@ final class RequestCounts {
 
     List<LoopFigures.OfCommand> read() {
         List<LoopFigures.OfCommand> read = new ArrayList<>();
-        for (Verb verb : Verb.values()) {
-            OfVerb counts = all[verb.ordinal()];
-            if (counts != null) {
-                read.add(new LoopFigures.OfCommand(
-                        lower(verb), outcomes(counts), counts.buckets.clone(), counts.nanos));
-            }
-        }
+        byName.forEach((name, counts) -> read.add(new LoopFigures.OfCommand(name, outcomes(counts), counts.buckets.clone(), counts.nanos)));
         return read;
     }
 

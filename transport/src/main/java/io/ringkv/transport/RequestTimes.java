@@ -1,5 +1,6 @@
 package io.ringkv.transport;
 
+
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
@@ -72,7 +73,7 @@ final class RequestTimes {
         if (request.verb().isData()) {
             latencies.add(now, took);
             if (!ofServer) {
-                counts.answered(request.verb(), reply, took);
+                counts.answered(request, reply, took);
             }
         }
         if (log.isSlow(took)) {

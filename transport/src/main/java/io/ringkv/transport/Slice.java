@@ -1,5 +1,6 @@
 package io.ringkv.transport;
 
+
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -49,7 +50,7 @@ final class Slice {
 
     private static boolean isQuick(Inbound found) {
         return found instanceof Request request
-                && (request.verb() == Verb.GET || request.verb() == Verb.PUT);
+                && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
     }
 
     /** @param ofServer what servers send finishes requests that are open already, so a full turn does not hold it up */

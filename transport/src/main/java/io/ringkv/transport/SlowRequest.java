@@ -1,5 +1,6 @@
 package io.ringkv.transport;
 
+
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -29,7 +30,7 @@ record SlowRequest(
 
     static SlowRequest of(Request request, long tookNanos, String status, String from) {
         return new SlowRequest(
-                request.verb().name(),
+                request.name(),
                 request.hasKey() ? Shown.of(request.key()) : null,
                 System.currentTimeMillis() - tookNanos / 1_000_000,
                 tookNanos / 1_000,

@@ -1,5 +1,10 @@
 package io.ringkv.transport;
 
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.TextCodec;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -10,9 +15,7 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.ClientCodec;
-import io.ringkv.protocol.codec.LineCodec;
 import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.resp.RespCodec;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,10 +43,10 @@ final class SpokenProtocol {
     private boolean lacksTls;
 
     /** @param resp makes the codec for a client that turns out to speak RESP */
-    SpokenProtocol(LineCodec lines, Supplier<RespCodec> resp, ClientCounts counts) {
+    SpokenProtocol(TextCodec text, Supplier<RespCodec> resp, ClientCounts counts) {
         this.counts = counts;
         counts.connected();
-        this.codec = lines;
+        this.codec = text;
         this.resp = resp;
     }
 
@@ -63,7 +66,7 @@ final class SpokenProtocol {
 
     /** Speaks as servers do among themselves. */
     void isOfServer(Limits limits) {
-        codec = new LineCodec(limits);
+        codec = new TextCodec(new ClientState(0, "", false), Login.ofServer(), limits, any -> true, System::currentTimeMillis);
         isCounted = false;
         counts.wasServer();
     }
@@ -90,7 +93,7 @@ final class SpokenProtocol {
                 bytes.skipBytes(1);
             } else {
                 isKnown = true;
-                if (RespCodec.isFirst(first)) {
+                if (RespCodec.startsWith(first)) {
                     codec = resp.get();
                 }
             }

@@ -1,5 +1,7 @@
 package io.ringkv.client.command;
 
+import io.ringkv.client.command.keys.CallCommand;
+
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -89,6 +91,7 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
             ExpireCommand.class,
             PersistCommand.class,
             BatchCommand.class,
+            CallCommand.class,
             ScanCommand.class,
             CountCommand.class,
             ExportCommand.class,

@@ -1,5 +1,9 @@
 package io.ringkv.client.command;
 
+import java.util.ArrayList;
+import io.ringkv.client.command.keys.CallCommand;
+
+import io.ringkv.redis.RedisCommands;
 import io.ringkv.client.command.help.ServerPrograms;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -31,7 +35,7 @@ import java.util.Set;
 /** Runs the commands of {@link Kv}: parses them, refuses what they would ignore, and turns failures into exit codes. */
 public final class KvCommands implements Commands {
     /** Names that users try for a list of all keys. */
-    private static final Set<String> LISTS = Set.of("list", "ls", "keys");
+    private static final Set<String> LISTS = Set.of("list", "ls");
 
     /** The commands about keys, which may name a database. */
     private static final Set<String> OF_KEYS = Set.of(
@@ -44,6 +48,7 @@ public final class KvCommands implements Commands {
             "incr",
             "append",
             "batch",
+            "call",
             "scan",
             "count",
             "export",
@@ -86,7 +91,7 @@ public final class KvCommands implements Commands {
                 return ExitCode.USAGE;
             }
         }
-        int exitCode = execute(streams, setting, args);
+        int exitCode = execute(streams, setting, withCall(args));
         boolean unwritten = streams.out().checkError() && !Output.readerLeft(streams.out());
         if (unwritten && exitCode == ExitCode.OK) {
             streams.err()
@@ -95,6 +100,20 @@ public final class KvCommands implements Commands {
             return ExitCode.USAGE;
         }
         return exitCode;
+    }
+
+    /** Inserts {@code call} before the name of a Redis command that stands where a command of kv should. */
+    private String[] withCall(String... args) {
+        int first = 0;
+        while (first < args.length && args[first].startsWith("-")) {
+            first += args[first].contains("=") || args[first].equals("--tls") ? 1 : 2;
+        }
+        if (first >= args.length || byName().containsKey(args[first]) || !RedisCommands.has(args[first])) {
+            return args;
+        }
+        List<String> words = new ArrayList<>(List.of(args));
+        words.add(first, CallCommand.NAME);
+        return words.toArray(String[]::new);
     }
 
     private int execute(Streams streams, Setting setting, String... args) {

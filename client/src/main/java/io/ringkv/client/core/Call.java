@@ -1,5 +1,6 @@
 package io.ringkv.client.core;
 
+
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -129,6 +130,7 @@ final class Call {
     boolean needsId() {
         return asked.identified()
                 && request.verb().supports(Option.REQUEST_ID)
+&& (request.verb() != Verb.CALL || request.hasKey() && request.writes())
                 && !request.has(Option.REQUEST_ID);
     }
 

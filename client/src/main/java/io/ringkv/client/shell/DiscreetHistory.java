@@ -1,5 +1,7 @@
 package io.ringkv.client.shell;
 
+import java.util.List;
+
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Verb;
 
@@ -29,7 +31,8 @@ final class DiscreetHistory extends DefaultHistory {
     static boolean tellsSecret(String line) {
         String[] words = line.strip().split("\\s+", -1);
         Stream<String> first = Arrays.stream(words).limit(2);
-        return first.map(Verb::named).anyMatch(verb -> verb != null && verb.secret())
+        RedisVocabulary redis = RedisVocabulary.of(List.of(words).subList(words.length > 1 && words[0].startsWith("@") ? 1 : 0, words.length));
+        return redis != null && redis.isSecret() || first.map(Verb::named).anyMatch(verb -> verb != null && verb.secret())
                 || Arrays.stream(words).anyMatch(DiscreetHistory::isSecretOption)
                 || REDIS.matcher(line).find()
                 || USERS.matcher(line).find();

@@ -1,5 +1,6 @@
 package io.ringkv.client.shell;
 
+
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Verb;
@@ -77,6 +78,7 @@ public final class Vocabulary {
         boolean upper = !begun.isEmpty() && begun.equals(begun.toUpperCase(Locale.ROOT));
         List<String> all = new ArrayList<>(verbs(upper));
         commands.keySet().stream().filter(word -> !all.contains(word)).forEach(all::add);
+        RedisVocabulary.names(upper).stream().filter(word -> !all.contains(word)).forEach(all::add);
         return all;
     }
 
@@ -88,6 +90,10 @@ public final class Vocabulary {
     }
 
     private List<String> following(String first, String last, List<String> typed) {
+        RedisVocabulary redis = RedisVocabulary.of(typed);
+        if (redis != null) {
+            return last.startsWith("--") ? options(Verb.CALL, last) : redis.complete(keys);
+        }
         Verb verb = Verb.named(first);
         List<String> ofCommand = commands.get(first);
         String before = typed.get(typed.size() - 2);
@@ -195,6 +201,10 @@ public final class Vocabulary {
     /** Returns the arguments that are missing after this line; empty if there are none, or the verb is unknown. */
     String hint(String line) {
         List<String> words = untagged(Arrays.asList(line.stripLeading().split(" +", -1)));
+        RedisVocabulary redis = RedisVocabulary.of(words);
+        if (redis != null) {
+            return redis.hint().isEmpty() || line.endsWith(" ") ? redis.hint() : " " + redis.hint();
+        }
         Verb verb = Verb.named(words.get(0));
         if (verb == null) {
             return "";

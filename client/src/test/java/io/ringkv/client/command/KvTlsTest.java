@@ -160,10 +160,10 @@ class KvTlsTest extends InProcessKv {
             assertThat(askAs("app", secure)).containsExactly(LARGE, LARGE);
             for (String nobody : List.of("idle", "ghost")) {
                 assertThat(askAs(nobody, secure))
-                        .allMatch(text -> text.contains("user default lacks the right +get"));
+                        .allMatch(text -> text.contains("user default lacks the permission +get"));
             }
             assertThat(askTrusting(secure))
-                    .allMatch(text -> text.contains("user default lacks the right +get"));
+                    .allMatch(text -> text.contains("user default lacks the permission +get"));
         }
     }
 

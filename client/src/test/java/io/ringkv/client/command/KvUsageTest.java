@@ -1,5 +1,6 @@
 package io.ringkv.client.command;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -113,8 +114,8 @@ class KvUsageTest extends InProcessKv {
 
     @Test
     void whatThisBuildDoesNotHaveIsRejectedAndNoWrongUsage() {
-        assertThat(kv("--command", "MGET a")).isEqualTo(4);
-        assertThat(err()).contains("MGET is part of the protocol, but this build does not have it");
+        assertThat(kv("--command", "MDELETE a")).isEqualTo(4);
+        assertThat(err()).contains("MDELETE is part of the protocol, but this build does not have it");
     }
 
     @Test
@@ -184,7 +185,7 @@ class KvUsageTest extends InProcessKv {
         out.reset();
         assertThat(kv("help", "LIST_NODES")).isZero();
         assertThat(out()).startsWith("LIST_NODES\n").contains("example:").contains("answers:");
-        assertThat(kv("help", "mget")).isZero();
+        assertThat(kv("help", "mdelete")).isZero();
         assertThat(out()).contains("this build lacks it");
         assertThat(kv("help", "nodez")).isEqualTo(2);
         assertThat(err()).contains("did you mean nodes?");
@@ -228,7 +229,7 @@ class KvUsageTest extends InProcessKv {
 
     @Test
     void whoLooksForAListOfKeysIsToldTheCommand() {
-        assertThat(kv("keys")).isEqualTo(2);
+        assertThat(kv("list")).isEqualTo(2);
         assertThat(err()).contains("there is no such command; kv scan lists keys");
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.client.shell;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -22,13 +23,26 @@ class VocabularyTest {
     }
 
     @Test
+    void redisCommandsAreCompletedFromTheirDeclarations() {
+        vocabulary.remember("user:1");
+        assertThat(complete("MSE")).containsExactly("MSET", "MSETNX");
+        assertThat(complete("CALL EXPIREA")).containsExactly("EXPIREAT");
+        assertThat(complete("config g")).containsExactly("get");
+        assertThat(complete("MSET a 1 u")).containsExactly("user:1");
+        assertThat(complete("SET a 1 K")).containsExactly("KEEPTTL");
+        assertThat(vocabulary.hint("SETEX a ")).isEqualTo("seconds value");
+        assertThat(DiscreetHistory.tellsSecret("CALL acl setuser ada >secret")).isTrue();
+        assertThat(DiscreetHistory.tellsSecret("ACL LIST")).isFalse();
+    }
+
+    @Test
     void verbsAreCompletedInTheCaseOfTheirFirstLetters() {
-        assertThat(complete("get")).containsExactly("get_nodes_for_key", "get_view", "get");
+        assertThat(complete("get")).startsWith("get_nodes_for_key", "get_view", "get");
         assertThat(complete("GET_V")).containsExactly("GET_VIEW");
         assertThat(complete("@7 PU")).containsExactly("PUT");
         assertThat(complete("no")).containsExactly("nodes");
         assertThat(complete("REPL")).as("between nodes only").isEmpty();
-        assertThat(complete("MGE")).as("of a later version").isEmpty();
+        assertThat(complete("MDEL")).as("of a later version").isEmpty();
     }
 
     @Test

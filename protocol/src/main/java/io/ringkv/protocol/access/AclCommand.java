@@ -3,32 +3,19 @@ package io.ringkv.protocol.access;
 import java.util.List;
 
 /**
- * A command as the rules of users name it.
+ * A command as ACL rules see it.
  *
- * @param number its place in the {@link AclTable}
- * @param name in lower case; that of a subcommand is {@code config|get}
- * @param categories without their {@code @}
- * @param uses what it does with each of its keys: {@code r}, {@code w}, {@code rw}, or {@code -} if it only asks about
- *     the key; the last one is that of all further keys
- * @param open everybody who has logged in may run it, because clients do so when they connect
+ * @param name in lower case; a subcommand is written {@code config|get}
+ * @param categories without the leading {@code @}
+ * @param unrestricted whether every authenticated user may run it, because clients send it when they connect
  */
-public record AclCommand(
-        int number, String name, List<String> categories, List<String> uses, boolean open) {
-
-    boolean reads(int key) {
-        return use(key).contains("r");
-    }
-
-    boolean writes(int key) {
-        return use(key).contains("w");
-    }
-
-    private String use(int key) {
-        return uses.isEmpty() ? "" : uses.get(Math.min(key, uses.size() - 1));
-    }
-
-    /** Whether it is this command, or one of its subcommands. */
-    boolean belongsTo(String command) {
-        return name.equals(command) || name.startsWith(command + "|");
+public record AclCommand(String name, List<String> categories, boolean unrestricted) {
+    /** Whether a rule for this command or {@code @category} applies. A rule for a command covers its subcommands. */
+    boolean matches(String target) {
+        if (target.startsWith("@")) {
+            return categories.contains(target.substring(1));
+        }
+        return name.startsWith(target)
+                && (name.length() == target.length() || name.charAt(target.length()) == '|');
     }
 }

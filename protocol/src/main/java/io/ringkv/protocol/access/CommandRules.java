@@ -1,75 +1,75 @@
 package io.ringkv.protocol.access;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 
-/** The commands that a user may run, with the rules that led to them. Immutable. */
+/** A user's {@code +command} and {@code -command} rules. The last rule that matches a command decides. Immutable. */
 final class CommandRules {
-    static final CommandRules NONE = new CommandRules(false, List.of(), new BitSet());
-    static final CommandRules ALL = new CommandRules(true, List.of(), all());
+    static final CommandRules NONE = new CommandRules(false, List.of());
+    static final CommandRules ALL = new CommandRules(true, List.of());
 
     private static final String EVERYTHING = "@all";
 
-    /** Whether the rules begin with everything, and so hold for commands of later versions. */
-    private final boolean fromAll;
-
-    private final List<String> rules;
-    private final BitSet allowed;
-
-    private CommandRules(boolean fromAll, List<String> rules, BitSet allowed) {
-        this.fromAll = fromAll;
-        this.rules = rules;
-        this.allowed = allowed;
+    /** @param target a command, a subcommand or a category with its {@code @}, in lower case */
+    private record Rule(boolean allows, String target) {
+        @Override
+        public String toString() {
+            return (allows ? "+" : "-") + target;
+        }
     }
 
-    private static BitSet all() {
-        BitSet all = new BitSet();
-        all.set(0, AclTable.all().size());
-        return all;
+    /** Whether a command that no rule matches is allowed. */
+    private final boolean allowedByDefault;
+
+    private final List<Rule> rules;
+
+    private CommandRules(boolean allowedByDefault, List<Rule> rules) {
+        this.allowedByDefault = allowedByDefault;
+        this.rules = rules;
     }
 
     boolean allow(AclCommand command) {
-        return allowed.get(command.number());
+        for (int i = rules.size() - 1; i >= 0; i--) {
+            if (command.matches(rules.get(i).target)) {
+                return rules.get(i).allows;
+            }
+        }
+        return allowedByDefault;
     }
 
     boolean allowAll() {
-        return fromAll && rules.isEmpty();
+        return allowedByDefault && rules.isEmpty();
     }
 
-    boolean namesMissingCommand() {
-        return rules.stream().anyMatch(rule -> MissingCommands.has(rule.substring(1)));
+    boolean needFormat3() {
+        return rules.stream().anyMatch(rule -> !rule.target.startsWith("@") && AclNames.format(rule.target) == 3);
     }
 
-    /** @param rule begins with a plus or a minus */
+    /** @param rule starts with a plus or a minus */
     CommandRules with(String rule) throws BadRuleException {
-        boolean adds = rule.charAt(0) == '+';
-        String what = rule.substring(1).toLowerCase(java.util.Locale.ROOT);
-        if (what.equals(EVERYTHING)) {
-            return adds ? ALL : NONE;
+        boolean allows = rule.charAt(0) == '+';
+        String target = rule.substring(1).toLowerCase(Locale.ROOT);
+        if (target.equals(EVERYTHING)) {
+            return allows ? ALL : NONE;
         }
-        List<AclCommand> meant = what.startsWith("@")
-                ? AclTable.ofCategory(what.substring(1))
-                : AclTable.all().stream().filter(one -> one.belongsTo(what)).toList();
-        boolean known = what.startsWith("@")
-                ? AclTable.categories().contains(what.substring(1))
-                : !meant.isEmpty() || MissingCommands.has(what);
+        boolean known = target.startsWith("@")
+                ? AclNames.CATEGORIES.contains(target.substring(1))
+                : AclNames.isCommand(target);
         if (!known) {
             throw new BadRuleException(rule, "Unknown command or category name in ACL");
         }
-        BitSet next = (BitSet) allowed.clone();
-        meant.forEach(command -> next.set(command.number(), adds));
-        List<String> kept = new ArrayList<>(rules);
-        // Of several rules about the same command, only the last one has an effect.
-        kept.removeIf(
-                earlier -> earlier.substring(1).equals(what) || earlier.startsWith(what + "|", 1));
-        kept.add(rule.charAt(0) + what);
-        return new CommandRules(fromAll, List.copyOf(kept), next);
+        List<Rule> next = new ArrayList<>(rules);
+        // The new rule overrides these. Dropping them bounds the list by the number of names.
+        next.removeIf(earlier -> earlier.target.equals(target) || earlier.target.startsWith(target + "|"));
+        next.add(new Rule(allows, target));
+        return new CommandRules(allowedByDefault, List.copyOf(next));
     }
 
-    /** Returns rules that lead to the same commands. */
+    /** Returns the rules as {@code ACL SETUSER} takes them. */
     String text() {
-        String first = (fromAll ? "+" : "-") + EVERYTHING;
-        return rules.isEmpty() ? first : first + " " + String.join(" ", rules);
+        StringBuilder text = new StringBuilder(new Rule(allowedByDefault, EVERYTHING).toString());
+        rules.forEach(rule -> text.append(' ').append(rule));
+        return text.toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.access;
 
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -100,7 +101,7 @@ public final class Login {
         return waitsForUsers()
                 && request.verb().role() != Verb.Role.NODE
                 && !isIntroduction(request)
-                && (request.verb() == Verb.AUTH || !VerbRights.needNoLogin(request.verb()));
+                && (request.verb() == Verb.AUTH || !needsNoLogin(request.verb()));
     }
 
     /** A leader asks this of a coordinator before it adds it, and sends no secret to an address that a client has named. */
@@ -126,35 +127,22 @@ public final class Login {
         return free;
     }
 
-    /** Returns the answer to a request of KVP that the user may not make; null if it is allowed. */
-    public @Nullable Reply refusal(Request request) {
-        if (free || VerbRights.needNoLogin(request.verb())) {
-            return null;
-        }
+    /** Whether a connection may send the verb before it has logged in. */
+    public static boolean needsNoLogin(Verb verb) {
+        return switch (verb) {
+            case HELLO, AUTH, HELP, QUIT, STATUS -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns the error for a request of the text protocol while the connection {@linkplain #isKnown has no user}. */
+    public @Nullable Reply refusalWithoutUser(Request request) {
         if (!users.areKnown()) {
             return isIntroduction(request) ? null : Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
         }
-        if (!known) {
-            return Reply.error(
-                    ErrorCode.NOT_LOGGED_IN,
-                    "log in first, with AUTH USER PASSWORD, kv --user or HTTP's Basic; nothing was applied");
-        }
-        Denial denial = VerbRights.denial(user, request);
-        return denial == null ? null : refusal(denial);
-    }
-
-    private Reply refusal(Denial denial) {
-        String name = denial.command().name();
         return Reply.error(
-                ErrorCode.NOT_AUTHORIZED,
-                denial.key() == null
-                        ? "user " + user.name() + " lacks the right +" + name
-                                + "; nothing was applied. An administrator can give it with SET_USER "
-                                + user.name() + " +" + name
-                        : "no key pattern of user " + user.name()
-                                + " allows this with the key, or with every key of the prefix; nothing was"
-                                + " applied. An administrator can add one with SET_USER "
-                                + user.name() + " ~PATTERN");
+                ErrorCode.NOT_LOGGED_IN,
+                "log in first, with AUTH USER PASSWORD, kv --user or HTTP's Basic; nothing was applied");
     }
 
     /** Has a script take the user's rights along, because the node that runs it judges the commands in it. */

@@ -1,6 +1,6 @@
 package io.ringkv.protocol.access;
 
-import org.jspecify.annotations.Nullable;
+
 
 import java.util.ArrayList;
 import java.util.List;
@@ -46,68 +46,34 @@ public record User(
 
     /** Returns the format that a member must know in order to read the rules. */
     public int format() {
-        return commands.namesMissingCommand() ? 3 : 2;
+        return commands.needFormat3() ? 3 : 2;
     }
 
     boolean canLogIn() {
         return on && (nopass || !passwords.isEmpty());
     }
 
-    boolean may(AclCommand command) {
-        return commands.allow(command);
+    public boolean may(AclCommand command) {
+        return command.unrestricted() || commands.allow(command);
     }
 
-    private boolean mayUseAllKeys() {
+    public boolean mayUseAllKeys() {
         return keys.contains(KeyPattern.ALL);
     }
 
-    /**
-     * Returns why a command is refused; null if it is allowed.
-     *
-     * @param alsoReads whether the command answers with a value that it replaces
-     */
-    public @Nullable Denial denial(AclCommand command, List<byte[]> used, boolean alsoReads) {
-        if (!command.open() && !commands.allow(command)) {
-            return new Denial(command, null);
-        }
-        for (int i = 0; i < used.size() && !mayUseAllKeys(); i++) {
-            boolean reads = alsoReads || command.reads(i);
-            if (!covers(used.get(i), reads, command.writes(i))) {
-                return new Denial(command, used.get(i));
-            }
-        }
-        return null;
-    }
-
-    /** Returns why the keys with a prefix may not be shown with their values; null if that is allowed. */
-    @Nullable
-    Denial denialOfValues(AclCommand get, byte[] prefix) {
-        return denialOfAll(get, prefix, true, false);
-    }
-
-    /** Returns why the keys with a prefix may not be deleted; null if that is allowed. */
-    @Nullable
-    Denial denialOfDeletes(AclCommand delete, byte[] prefix) {
-        return denialOfAll(delete, prefix, false, true);
-    }
-
-    private @Nullable Denial denialOfAll(
-            AclCommand command, byte[] prefix, boolean reads, boolean writes) {
-        if (!commands.allow(command)) {
-            return new Denial(command, null);
-        }
-        return keys.stream().anyMatch(one -> one.coversAllWith(prefix, reads, writes))
-                ? null
-                : new Denial(command, prefix);
-    }
-
-    private boolean covers(byte[] key, boolean reads, boolean writes) {
+    /** Whether one of the user's key patterns grants this access to the key. */
+    public boolean mayUse(byte[] key, boolean reads, boolean writes) {
         for (KeyPattern pattern : keys) {
             if (pattern.covers(key, reads, writes)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Whether one of the user's key patterns grants this access to every key with the prefix. */
+    public boolean mayUsePrefix(byte[] prefix, boolean reads, boolean writes) {
+        return keys.stream().anyMatch(pattern -> pattern.coversAllWith(prefix, reads, writes));
     }
 
     /** Returns "on" or "off", and "nopass" if any password is right. */

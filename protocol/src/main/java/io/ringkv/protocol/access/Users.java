@@ -1,5 +1,6 @@
 package io.ringkv.protocol.access;
 
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,7 @@ public final class Users {
 
     /** Whether anybody can log in who may change users. */
     public boolean canBeChanged() {
-        AclCommand change = AclTable.get("acl|setuser");
+        AclCommand change = new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
         return byName.values().stream().anyMatch(user -> user.canLogIn() && user.may(change));
     }
 

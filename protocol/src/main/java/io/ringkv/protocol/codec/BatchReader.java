@@ -16,11 +16,8 @@ import java.util.List;
 
 /** Gathers the requests that follow a BATCH line into one request. If one of them is refused, all are. */
 final class BatchReader {
-    /** A replica applies a batch without a pause, and each row takes it some microseconds. */
-    private static final int REQUESTS_MAX = 4096;
-
-    private static final long BYTES_MAX = 16 << 20;
     private static final int REQUEST_BYTES = 256;
+    private static final int ARGUMENT_BYTES = 24;
     private static final List<Option> OF_THE_WHOLE = List.of(
             Option.DB,
             Option.LEVEL,
@@ -40,7 +37,7 @@ final class BatchReader {
     private long bytes;
 
     BatchReader(Limits limits) {
-        bytesMax = Math.max(BYTES_MAX, 2L * limits.valueBytesMax());
+        bytesMax = limits.operationBytesMax();
     }
 
     /** Returns the memory of an incomplete batch. */
@@ -76,12 +73,12 @@ final class BatchReader {
 
     private @Nullable Inbound begin(Request request) {
         expected = request.longOption(Option.COUNT, 0);
-        if (expected < 1 || expected > REQUESTS_MAX) {
+        if (expected < 1 || expected > Limits.OPERATION_KEYS_MAX) {
             // The next lines would be taken for requests of their own.
             Reply wrong = Reply.error(
                     expected < 1 ? ErrorCode.SYNTAX : ErrorCode.TOO_LARGE,
                     "BATCH needs --count= with the number of requests that follow, 1 to "
-                            + REQUESTS_MAX + "; the connection closes and nothing was applied");
+                            + Limits.OPERATION_KEYS_MAX + "; the connection closes and nothing was applied");
             return Refusal.of(wrong.withTag(request.tag()), true);
         }
         batch = request;
@@ -90,6 +87,9 @@ final class BatchReader {
 
     private void add(Request part) {
         bytes += REQUEST_BYTES + part.valueBytes() + (part.hasKey() ? part.key().length : 0);
+        for (int i = 1; i < part.argumentCount(); i++) {
+            bytes += ARGUMENT_BYTES + part.argumentBytes(i);
+        }
         if (!part.verb().isData() || part.verb() == Verb.BATCH) {
             refuse(notInBatch(part.verb().name()));
         } else if (OF_THE_WHOLE.stream().anyMatch(part::has)) {

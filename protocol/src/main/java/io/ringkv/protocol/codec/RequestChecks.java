@@ -48,7 +48,16 @@ final class RequestChecks {
             return syntax(verb, "--key-length announces the key, but it is typed as well");
         }
         String problem = shape.problem(arguments, blocks.hasValue() || hasRest);
-        return problem != null ? syntax(verb, problem) : checkSizes(blocks, limits);
+        if (problem != null) {
+            return syntax(verb, problem);
+        }
+        if (verb != Verb.CALL || typed > 0) {
+            return checkSizes(blocks, limits);
+        }
+        // The block is a whole command in RESP, which may have several values.
+        return blocks.hasValue()
+                ? checkValue(blocks.value(), limits.withValueBytesMax((int) Math.min(limits.operationBytesMax(), limits.blockBytesMax())))
+                : syntax(verb, "a command is missing");
     }
 
     private static @Nullable Reply checkSizes(BlockLengths blocks, Limits limits) {

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.codec;
 
+import java.util.function.Predicate;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.ByteProcessor;
 import io.ringkv.protocol.ErrorCode;
@@ -40,7 +41,7 @@ public final class RequestDecoder {
     private byte @Nullable [] value;
 
     public RequestDecoder(Limits limits) {
-        this(limits, bytes -> true);
+        this(limits, bytes -> true, name -> false);
     }
 
     /**
@@ -48,11 +49,12 @@ public final class RequestDecoder {
      *
      * @param mayHold whether {@link #heldBytes} may become so much; if not, the request is refused and the connection
      *     closes
+     * @param isRedisCommand whether a line that starts with this word, which is no verb, is a {@code CALL} of it
      */
-    public RequestDecoder(Limits limits, LongPredicate mayHold) {
+    public RequestDecoder(Limits limits, LongPredicate mayHold, Predicate<String> isRedisCommand) {
         blocks = new BlockReader(size -> mayHold.test(heldBesideBlock() + size));
         finder = new LineFinder(limits.lineBytesMax());
-        line = new RequestLine(limits);
+        line = new RequestLine(limits, isRedisCommand);
         batch = new BatchReader(limits);
     }
 

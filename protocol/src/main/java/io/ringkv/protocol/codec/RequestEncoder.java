@@ -1,5 +1,6 @@
 package io.ringkv.protocol.codec;
 
+import io.ringkv.protocol.Invocation;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -30,7 +31,14 @@ public final class RequestEncoder {
             WordWriter.ascii(out, " --");
         }
         options(request, out);
-        if (request.parts().isEmpty()) {
+        Invocation command = request.invocation();
+        if (command != null) {
+            WordWriter.ascii(out, " --length=");
+            WordWriter.number(out, RespArray.length(command.words()));
+            WordWriter.lineEnd(out);
+            RespArray.write(command.words(), out);
+            WordWriter.lineEnd(out);
+        } else if (request.parts().isEmpty()) {
             arguments(request, out);
         } else {
             WordWriter.lineEnd(out);

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.codec;
 
+import java.util.function.Predicate;
 import static io.ringkv.protocol.ErrorCode.SYNTAX;
 import static io.ringkv.protocol.ErrorCode.TOO_LARGE;
 import static io.ringkv.protocol.ErrorCode.UNKNOWN_COMMAND;
@@ -28,6 +29,7 @@ final class RequestLine {
     private static final int ARGUMENT_BYTES = 64;
 
     private final Limits limits;
+    private final Predicate<String> isRedisCommand;
     private final Words words = new Words();
     private final BlockLengths blocks;
     private final RequestOptions options;
@@ -40,7 +42,8 @@ final class RequestLine {
     private int length;
     private boolean hasRest;
 
-    RequestLine(Limits limits) {
+    RequestLine(Limits limits, Predicate<String> isRedisCommand) {
+        this.isRedisCommand = isRedisCommand;
         this.limits = limits;
         blocks = new BlockLengths(limits);
         options = new RequestOptions(words, blocks);
@@ -168,6 +171,12 @@ final class RequestLine {
         }
         words.bare();
         verb = Verb.find(words.bytes(), words.wordFrom(), words.wordTo());
+        if ((verb == null || !verb.supported()) && isRedisCommand.test(words.text())) {
+            verb = Verb.CALL;
+            request = Request.builder(verb).tag(tag).argument(words.copy());
+            arguments = 1;
+            return;
+        }
         if (verb == null) {
             fail(
                     UNKNOWN_COMMAND,

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.value;
 
+import java.nio.charset.StandardCharsets;
 /** A whole number as a value has it: 64 bits, no plus sign, no leading zero, no spaces, and no {@code -0}. */
 public final class WholeNumber {
     private WholeNumber() {}
@@ -38,5 +39,15 @@ public final class WholeNumber {
             value = 10 * value - (text[i] - '0');
         }
         return negative ? value : -value;
+    }
+
+    /** Whether the sum does not fit into 64 bits. */
+    public static boolean overflows(long left, long right) {
+        long sum = left + right;
+        return ((left ^ sum) & (right ^ sum)) < 0;
+    }
+
+    public static byte[] text(long number) {
+        return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.access;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +17,7 @@ class UserRulesTest {
         User user = UserRules.apply(
                 User.named("a"), List.of("+@all", "-debug", "+xinfo", "-config|rewrite"));
         assertThat(user.commandRules()).isEqualTo("+@all -debug +xinfo -config|rewrite");
-        assertThat(user.may(AclTable.get("config|get"))).isTrue();
+        assertThat(user.may(new AclCommand("config|get", List.of("admin", "slow"), false))).isTrue();
         assertThat(user.format()).isEqualTo(3);
     }
 
@@ -73,35 +74,4 @@ class UserRulesTest {
                 });
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
-            ~a:* +@read           ; get      ; a:1     ; true
-            ~a:* +@read           ; get      ; b:1     ; false
-            ~a:* +@read           ; mget     ; a:1 b:1 ; false
-            ~a:* +@read           ; set      ; a:1     ; false
-            %R~a:* +@all          ; get      ; a:1     ; true
-            %R~a:* +@all          ; set      ; a:1     ; false
-            %R~a:* +@all          ; incr     ; a:1     ; false
-            %R~a:* +@all          ; exists   ; a:1     ; true
-            %W~a:* +@all          ; set      ; a:1     ; true
-            %W~a:* +@all          ; append   ; a:1     ; true
-            %W~a:* +@all          ; get      ; a:1     ; false
-            %R~a:* %W~b:* +@all   ; copy     ; a:1 b:1 ; true
-            %R~a:* %W~b:* +@all   ; copy     ; b:1 a:1 ; false
-            -@all                 ; ping     ;         ; true
-            -@all                 ; get      ; a:1     ; false
-            +config|get           ; config|get ;       ; true
-            +config|get           ; config|set ;       ; false
-            +@all -@admin         ; drain    ;         ; false
-            """)
-    void commands_and_keys_are_judged(String rules, String command, String keys, boolean allowed)
-            throws BadRuleException {
-        List<byte[]> used = keys == null
-                ? List.of()
-                : java.util.Arrays.stream(keys.split(" "))
-                        .map(key -> key.getBytes(java.nio.charset.StandardCharsets.UTF_8))
-                        .toList();
-        Denial denial = apply(rules).denial(AclTable.get(command), used, false);
-        assertThat(denial == null).isEqualTo(allowed);
-    }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.codec;
 
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -78,7 +79,7 @@ final class Messages {
                 option(request, option);
             }
         }
-        int arguments = shape.min() + random.nextInt(Math.min(3, shape.max() - shape.min() + 1));
+        int arguments = verb == Verb.CALL ? 1 + random.nextInt(3) : shape.min() + random.nextInt(Math.min(3, shape.max() - shape.min() + 1));
         for (int i = 0; i < arguments; i++) {
             byte[] word = bytes(40);
             request.argument(shape.keyed() && word.length == 0 ? new byte[] {7} : word);

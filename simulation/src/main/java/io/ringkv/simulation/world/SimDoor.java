@@ -1,5 +1,7 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.redis.VerbPermissions;
+
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -42,6 +44,6 @@ final class SimDoor {
                 return Reply.ok();
             }
         }
-        return login.refusal(request);
+        return VerbPermissions.refusal(login, request);
     }
 }

@@ -1,5 +1,9 @@
 package io.ringkv.simulation.world;
 
+import java.util.function.Consumer;
+import java.util.Objects;
+import io.ringkv.redis.RespCodec;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Inbound;
@@ -72,6 +76,21 @@ public final class SimNetwork {
     /** Returns the network as one process sees it. */
     public Network of(SimHost host) {
         return new HostNetwork(host);
+    }
+
+    /** Opens a connection that speaks RESP. The receiver consumes as many of the arriving bytes as it can use. */
+    public long connectResp(SimHost from, SimHost to, Consumer<ByteBuf> receiver) {
+        long connection = of(from).connect(to.name(), to.port());
+        Objects.requireNonNull(ends.get(connection)).redisClient = receiver;
+        return connection;
+    }
+
+    /** Sends bytes on a connection from {@link #connectResp}. */
+    public void send(long connection, ByteBuf bytes) {
+        End end = ends.get(connection);
+        if (end != null && end.other != end) {
+            end.send(bytes);
+        }
     }
 
     // ---- faults
@@ -161,6 +180,14 @@ public final class SimNetwork {
         final SimDoor door;
         long deliverNotBefore;
 
+        /** Takes the bytes that arrive at a Redis client's end; null for every other end. */
+        @Nullable
+        Consumer<ByteBuf> redisClient;
+
+        /** The codec at the server's end of a Redis client's connection; null for every other end. */
+        @Nullable
+        RespCodec resp;
+
         End(SimHost owner, boolean initiator) {
             this.door = new SimDoor(users.getOrDefault(owner.name(), Users.NONE));
             this.id = nextEnd++;
@@ -211,9 +238,17 @@ public final class SimNetwork {
         void answer(long sequence, Reply reply) {
             order.answer(sequence, reply, (which, ready) -> {
                 ByteBuf bytes = Unpooled.buffer();
-                ReplyEncoder.encode(ready, bytes);
+                if (resp == null) {
+                    ReplyEncoder.encode(ready, bytes);
+                } else {
+                    resp.write(ready, bytes);
+                }
                 send(bytes);
             });
+            if (resp != null) {
+                // The reply may let the codec read on, or send the rest of a transaction.
+                world.after(0, () -> owner.deliver(this::decode));
+            }
         }
 
         private @Nullable Incoming nextReply() {
@@ -224,8 +259,27 @@ public final class SimNetwork {
             }
         }
 
+        private void decodeResp(RespCodec codec, Actor actor) {
+            while (open && !codec.waits()) {
+                Inbound in = codec.next(received);
+                if (in == null) {
+                    return;
+                }
+                long sequence = order.arrived(null);
+                if (in instanceof Request request) {
+                    actor.request(owner.clock(), id, sequence, request);
+                } else {
+                    answer(sequence, Reply.ok());
+                }
+            }
+        }
+
         private void decode(Actor actor) {
-            if (initiator) {
+            if (redisClient != null) {
+                redisClient.accept(received);
+            } else if (resp != null) {
+                decodeResp(resp, actor);
+            } else if (initiator) {
                 for (Incoming in = nextReply(); in != null && open; in = nextReply()) {
                     if (in instanceof Reply reply) {
                         actor.reply(owner.clock(), id, reply);
@@ -244,7 +298,7 @@ public final class SimNetwork {
                             answer(sequence, refusal);
                             continue;
                         }
-                        if (request.verb().isData()) {
+                        if (request.verb().isData() && request.hasKey()) {
                             asked.put(sequence, invariants.asked(request));
                         }
                         actor.request(owner.clock(), id, sequence, request);
@@ -289,6 +343,9 @@ public final class SimNetwork {
             }
             End theirs = new End(to, false);
             theirs.other = mine;
+            if (mine.redisClient != null) {
+                theirs.resp = RespCodec.forClient(LIMITS, () -> world.now() / 1_000_000);
+            }
             mine.other = theirs;
             ends.put(theirs.id, theirs);
             to.deliver(actor -> actor.accepted(to.clock(), theirs.id, true));

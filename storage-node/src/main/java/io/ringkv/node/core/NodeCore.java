@@ -1,5 +1,7 @@
 package io.ringkv.node.core;
 
+
+
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -81,8 +83,11 @@ public final class NodeCore implements Actor, DiskEvents {
 
     @Override
     public void push(long now, long connection, Push push) {
+        Peer peer = parts.peers.byConnection(connection);
         if (parts.coordinator.owns(connection)) {
             parts.coordinator.push(now, push);
+        } else if (peer != null) {
+            parts.frameSender.replies(now, peer, push);
         }
     }
 
@@ -97,6 +102,7 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.handshakes.disconnected(connection);
             parts.reports.disconnected(connection);
             parts.pieces.disconnected(connection);
+            parts.frameReceiver.disconnected(connection);
             parts.data.abandon(connection);
             parts.scans.disconnected(connection);
             parts.backups.disconnected(connection);
@@ -196,6 +202,11 @@ public final class NodeCore implements Actor, DiskEvents {
         return parts.repair.differing();
     }
 
+    /** The number of request ids that the slot keeps in rows of their own. */
+    public long requestIds(int slot) {
+        return parts.slots.get(slot).sessions().ids();
+    }
+
     public NodeBacklog backlog() {
         return NodeBacklog.of(parts.answers, parts.data.reads(), parts.reports, parts.peers);
     }
@@ -277,5 +288,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.handOver.yielding().endTurn(now);
         parts.promotion.yielding().endTurn(now);
         parts.departure.endTurn(now);
+        parts.frameSender.endTurn();
+        parts.frameReceiver.endTurn();
     }
 }

@@ -1,5 +1,8 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.forward.FrameReceiver;
+import io.ringkv.node.core.forward.FrameSender;
+
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.CoordinatorReferral;
@@ -101,6 +104,8 @@ final class NodeParts {
     final SlotTable slots;
     final GrantedLeases leases;
     final Answers answers;
+    final FrameSender frameSender;
+    final FrameReceiver frameReceiver;
     final Scans scans;
     final Backups backups;
     final Follows follows;
@@ -117,7 +122,9 @@ final class NodeParts {
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, network, views, ports.journal());
-        answers = new Answers(network, new Traces(ports.journal()));
+        frameSender = new FrameSender(peers);
+        frameReceiver = new FrameReceiver(network);
+        answers = new Answers(network, frameReceiver, new Traces(ports.journal()));
         AgreedClock clock = new AgreedClock(ports.clock());
         AskedSlots asked = new AskedSlots();
         RoleTable roleTable = new RoleTable();
@@ -132,7 +139,7 @@ final class NodeParts {
                 room,
                 uses,
                 views,
-                peers,
+                peers, frameSender,
                 answers,
                 clock,
                 asked);
@@ -277,6 +284,7 @@ final class NodeParts {
         views.listen((now, before, view) -> reports.viewAdopted());
         views.listen((now, before, view) -> data.viewAdopted(now));
         views.listen(uses::adopted);
+        peers.listen(frameSender);
         peers.listen(roleKeeper);
         peers.listen(data.scripts());
     }

@@ -1,5 +1,8 @@
 package io.ringkv.node.core;
 
+import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.Verb;
+
 import io.ringkv.node.core.serving.ScriptKill;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -18,6 +21,10 @@ final class RequestRouter {
     void request(long now, long connection, long sequence, Request request) {
         if (request.verb().isData()) {
             parts.data.admit(now, connection, sequence, request);
+            return;
+        }
+        if (request.verb() == Verb.FORWARD) {
+            forwarded(now, connection, sequence, request);
             return;
         }
         parts.data.routeArrivals(now);
@@ -67,6 +74,14 @@ final class RequestRouter {
                                 .with("node", parts.config.id())
                                 .with("cluster-port", parts.config.clusterPort()));
             default -> parts.network.answer(connection, sequence, simple(request));
+        }
+    }
+
+    private void forwarded(long now, long connection, long sequence, Request frame) {
+        if (parts.handshakes.inboundPeer(connection) == null) {
+            parts.network.answer(connection, sequence, NodesOnly.refusal(frame.verb()));
+        } else {
+            parts.frameReceiver.receive(now, connection, sequence, frame, parts.data::admit);
         }
     }
 

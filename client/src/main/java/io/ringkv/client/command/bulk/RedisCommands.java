@@ -1,5 +1,8 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.wire.RespValue;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
@@ -11,11 +14,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.resp.RespClient;
-import io.ringkv.protocol.resp.RespCodec;
 
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,19 +28,13 @@ import java.util.regex.Pattern;
 
 /** Executes a file of Redis commands, as {@code redis-cli --pipe} does. The codec of the server translates them. */
 final class RedisCommands implements RequestsUnderWay.Taker {
-    private static final byte[] DISCARD = "DISCARD\n".getBytes(StandardCharsets.US_ASCII);
     private static final String ABORTED = "*-1\r\n";
     private static final String QUEUED = "+QUEUED\r\n";
     /** How the codec refuses a transaction that it cannot execute atomically. */
     private static final Pattern NOT_ATOMIC =
             Pattern.compile("-CROSSSLOT |-EXECABORT Transaction discarded: FLUSH");
 
-    private final RespCodec codec = new RespCodec(
-            new RespClient(1, ""),
-            Login.ofServer(),
-            Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
-            held -> true,
-            false);
+    private final RespCodec codec = RespCodec.forClient(Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING), System::currentTimeMillis);
     private final RingKvClient client;
     private final LoadProgress progress;
     private final RequestsUnderWay inFlight;
@@ -69,18 +62,13 @@ final class RedisCommands implements RequestsUnderWay.Taker {
                     number + 1, ExitCode.REJECTED, String.valueOf(malformed.getMessage()));
         }
         inFlight.finish();
-        if (isInTransaction()) {
+        if (codec.isInTransaction()) {
             throw progress.failure(
                     number - queued.size(),
                     ExitCode.REJECTED,
                     "this MULTI has no EXEC, so the " + queued.size()
                             + " commands after it are not executed");
         }
-    }
-
-    private boolean isInTransaction() {
-        return codec.next(Unpooled.wrappedBuffer(DISCARD)) != null
-                && firstError(translate(Reply.ok())) == null;
     }
 
     private void execute(byte[] command, long number) {
@@ -152,7 +140,7 @@ final class RedisCommands implements RequestsUnderWay.Taker {
                     exitCode,
                     "a watched key has changed, so this transaction is not executed");
         }
-        String error = firstError(reply);
+        String error = RespValue.parse(reply.getBytes(StandardCharsets.ISO_8859_1)).firstError();
         if (error != null) {
             throw progress.failure(
                     number,
@@ -170,23 +158,5 @@ final class RedisCommands implements RequestsUnderWay.Taker {
         ByteBuf out = Unpooled.buffer();
         codec.write(reply, out);
         return out.toString(StandardCharsets.ISO_8859_1);
-    }
-
-    /** Returns the first error of a reply, also from the array that EXEC returns; null if there is none. */
-    private static @Nullable String firstError(String reply) {
-        int at = 0;
-        while (at < reply.length()) {
-            int end = reply.indexOf("\r\n", at);
-            char type = reply.charAt(at);
-            String rest = reply.substring(at + 1, end);
-            if (type == '-') {
-                return new String(
-                                rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
-                        .strip();
-            }
-            int length = type == '$' || type == '=' ? Integer.parseInt(rest) : -1;
-            at = end + 2 + (length < 0 ? 0 : length + 2);
-        }
-        return null;
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.LargeValues;
@@ -10,7 +11,6 @@ import io.ringkv.protocol.Verb;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
@@ -52,8 +52,7 @@ public final class RequestsUnderWay {
      */
     public void send(RingKvClient client, Request request) {
         boolean aboutAnyKey = !request.hasKey() || request.verb() == Verb.EVAL;
-        List<ByteBuffer> keys = new ArrayList<>();
-        addKeys(request, keys);
+        List<ByteBuffer> keys = request.keys().stream().map(ByteBuffer::wrap).toList();
         while (aboutAnyKey ? !open.isEmpty() : !Collections.disjoint(openKeys, keys)) {
             takeOldest();
         }
@@ -66,11 +65,6 @@ public final class RequestsUnderWay {
                 : open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
             takeOldest();
         }
-    }
-
-    private static void addKeys(Request request, List<ByteBuffer> keys) {
-        request.arguments().forEach(key -> keys.add(ByteBuffer.wrap(key)));
-        request.parts().forEach(part -> addKeys(part, keys));
     }
 
     /** Waits for all replies. */

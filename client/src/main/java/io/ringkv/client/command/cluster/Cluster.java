@@ -1,5 +1,6 @@
 package io.ringkv.client.command.cluster;
 
+
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.KvException;
@@ -180,6 +181,10 @@ public final class Cluster implements AutoCloseable {
                     errorClass, code == null ? "" : code, reply.text() + " (" + code + ")");
         }
         return reply;
+    }
+
+    public int database() {
+        return database;
     }
 
     public View view() {

@@ -1,5 +1,8 @@
 package io.ringkv.client.command.help;
 
+
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.RedisCommands;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Option;
@@ -16,8 +19,8 @@ import java.util.stream.Collectors;
 
 /** The texts of {@code help} in lines and in the shell. They need no server. */
 public final class Help {
-    /** Commands that make no sense as a line. */
-    private static final Set<String> NO_LINES = Set.of("shell", "quickstart", "completion");
+    /** Commands that make no sense as a line. A line that starts with {@code call} is the verb. */
+    private static final Set<String> NO_LINES = Set.of("shell", "quickstart", "completion", "call");
 
     private Help() {}
 
@@ -50,6 +53,7 @@ public final class Help {
                 delete KEY        removes the key
                 status            shows the cluster's health; nodes: lists its members
                 explain KEY       shows where a key is stored, and why
+                SET KEY VALUE NX  runs a Redis command; help call lists them
                 doctor            finds problems, and says what to do
                 help COMMAND      shows a command's options, with an example
                 help all          shows everything that you can type
@@ -76,6 +80,10 @@ public final class Help {
     /** @throws CommandException if there is no such verb */
     public static String of(String name) {
         Verb verb = Verb.named(name);
+        Command command = RedisCommands.TABLE.named(name);
+        if (command != null && (verb == null || !verb.supported())) {
+            return of(command);
+        }
         if (verb == null) {
             Verb nearest = Verb.nearest(name);
             throw new CommandException(
@@ -87,6 +95,19 @@ public final class Help {
         return help.syntax() + "\n  " + help.summary() + "\n"
                 + (verb.supported() ? "" : "  It is of a later version; this build lacks it.\n")
                 + "  example: " + help.example().replace("\n", "\n           ") + "\n"
-                + "  answers: " + help.reply().replace("\n", "\n           ") + "\n";
+                + "  answers: " + help.reply().replace("\n", "\n           ") + "\n"
+                + (command == null ? "" : "\nThe Redis command of this name:\nCALL " + of(command))
+                + (verb == Verb.CALL ? "\n" + redisCommands() : "");
+    }
+
+    private static String of(Command command) {
+        return (command.subcommands().isEmpty() ? List.of(command) : command.subcommands())
+                .stream().map(each -> each.syntax() + "\n  " + each.summary() + "\n").collect(Collectors.joining());
+    }
+
+    private static String redisCommands() {
+        return RedisCommands.TABLE.commands().stream()
+                .map(command -> String.format(Locale.ROOT, "%-18s %s%n", command.title(), command.summary()))
+                .collect(Collectors.joining());
     }
 }

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.help;
 
+
+import io.ringkv.redis.RedisCommands;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -75,7 +77,7 @@ public final class HelpCommand implements Callable<Integer> {
         if (command != null) {
             out.print(command.getUsageMessage());
         }
-        if (Verb.named(asked) != null) {
+        if (Verb.named(asked) != null || RedisCommands.has(asked)) {
             out.print((command == null ? "" : "\nAs a line of the protocol:\n") + Help.of(asked));
         } else if (command == null) {
             throw unknown(asked, parent);

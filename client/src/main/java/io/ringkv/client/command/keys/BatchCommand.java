@@ -1,5 +1,7 @@
 package io.ringkv.client.command.keys;
 
+
+import io.ringkv.redis.RedisCommands;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.command.cluster.Cluster;
@@ -81,7 +83,7 @@ public final class BatchCommand implements Callable<Integer> {
             lines.append('\n').append(request);
         }
         ByteBuf bytes = Unpooled.copiedBuffer(lines.append('\n'), StandardCharsets.UTF_8);
-        Inbound found = new RequestDecoder(Limits.DEFAULT).next(bytes);
+        Inbound found = new RequestDecoder(Limits.DEFAULT, any -> true, RedisCommands::has).next(bytes);
         if (found instanceof Request batch) {
             return batch;
         }

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.line;
 
+
+import io.ringkv.redis.RedisCommands;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
@@ -44,7 +46,7 @@ final class AnnouncedBlocks {
      * check.
      */
     static RequestDecoder decoder(Limits limits) {
-        RequestDecoder decoder = new RequestDecoder(limits);
+        RequestDecoder decoder = new RequestDecoder(limits, any -> true, RedisCommands::has);
         decoder.next(Unpooled.wrappedBuffer(new byte[] {'Q', 'U', 'I', 'T', '\n'}));
         return decoder;
     }

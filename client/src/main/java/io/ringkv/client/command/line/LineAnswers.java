@@ -1,5 +1,6 @@
 package io.ringkv.client.command.line;
 
+
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.admin.RemoveCommand;
 import io.ringkv.client.command.cluster.Cluster;
@@ -40,6 +41,7 @@ final class LineAnswers {
     private final Person person;
     private final Supplier<String> place;
     private final Commands commands;
+    private final RedisLines redis;
     private PrintStream out;
     private ReplyWriter writer;
     private @Nullable String lastKey;
@@ -70,6 +72,7 @@ final class LineAnswers {
         this.person = person;
         this.place = place;
         this.commands = commands;
+        this.redis = new RedisLines(cluster);
         this.out = streams.out();
         this.screen = streams.screen();
         this.writer = new ReplyWriter(out, screen);
@@ -113,6 +116,10 @@ final class LineAnswers {
     @Nullable
     String lastKey() {
         return lastKey;
+    }
+
+    boolean isInTransaction() {
+        return redis.isInTransaction();
     }
 
     boolean quit() {
@@ -167,6 +174,9 @@ final class LineAnswers {
                         ExitCode.USAGE,
                         request.verb() + " is for connections; kv does it by itself");
             }
+            case CALL -> {
+                return print(request, redis.run(request));
+            }
             case FOLLOW -> {
                 return fail(
                         ExitCode.USAGE, "FOLLOW needs a connection of its own; write: kv follow");
@@ -175,6 +185,7 @@ final class LineAnswers {
                 if (request.verb().role() == Verb.Role.NODE) {
                     return fail(ExitCode.USAGE, request.verb() + " is for nodes only; see: help");
                 }
+                redis.checkVerb(request);
                 confirm(request);
                 int code = print(request, cluster.askWithFallback(request.withTag(null)));
                 lastKey = request.arguments().isEmpty() || !request.hasKey()
@@ -211,7 +222,7 @@ final class LineAnswers {
         if (toProgram && noValue && !format.forPrograms()) {
             return fail(code, "there is no " + Visible.key(request.argument(0)));
         }
-        boolean bare = typed && toProgram && reply.status() == Status.VALUE;
+        boolean bare = typed && toProgram && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
         writer.write(
                 request,
                 reply.withTag(request.tag()),

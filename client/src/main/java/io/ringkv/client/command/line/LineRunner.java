@@ -1,5 +1,6 @@
 package io.ringkv.client.command.line;
 
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.ringkv.client.KvException;
@@ -70,7 +71,15 @@ final class LineRunner {
                     ExitCode.USAGE,
                     "BATCH needs its requests on the next lines; pipe them into kv, or use: kv batch");
         }
+        failIfInTransaction();
         return answers.exitCode();
+    }
+
+    /** Reports input that has ended between {@code MULTI} and {@code EXEC}. */
+    void failIfInTransaction() {
+        if (answers.isInTransaction()) {
+            fail("the input ended before the EXEC of a MULTI, so nothing of that transaction was applied");
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.line;
 
+
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.transport.process.FileProblem;
@@ -60,6 +61,7 @@ final class PipedLines {
                 runner.fail("the input ended before the last request of a BATCH, so nothing was"
                         + " applied for it");
             }
+            runner.failIfInTransaction();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.output;
 
+
 import io.ringkv.transport.text.Utf8;
 
 import java.io.IOException;
@@ -13,6 +14,9 @@ import java.util.Map;
 
 /** Writes maps, lists, numbers, booleans and text as JSON (RFC 8259), on one line. */
 public final class Json {
+    /** Stands for JSON's null. */
+    static final Object NULL = new Object();
+
     private static final int PIECE_CHARS = 8_192;
 
     private Json() {}
@@ -46,6 +50,8 @@ public final class Json {
                 separator = ",";
             }
             out.write(list.isEmpty() ? "[]" : "]");
+        } else if (NULL.equals(value)) {
+            out.write("null");
         } else if (value instanceof Number || value instanceof Boolean) {
             out.write(value.toString());
         } else {

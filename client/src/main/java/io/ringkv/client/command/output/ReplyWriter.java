@@ -1,5 +1,8 @@
 package io.ringkv.client.command.output;
 
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.protocol.Verb;
+
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -30,13 +33,35 @@ public final class ReplyWriter {
     }
 
     public void write(Request request, Reply reply, OutputFormat format) {
+        RespValue ofCommand = redisReply(request, reply);
         switch (format) {
-            case table -> table(reply);
+            case table -> {
+                if (ofCommand == null) {
+                    table(reply);
+                } else {
+                    RedisOutput.lines(ofCommand).forEach(line -> out.print(line + "\n"));
+                }
+            }
             case json, jsonl -> out.print(Json.write(document(request, reply)) + "\n");
             case csv -> csv(document(request, reply));
-            case raw -> raw(reply);
+            case raw -> {
+                if (ofCommand == null) {
+                    raw(reply);
+                } else {
+                    RedisOutput.writeRaw(ofCommand, out);
+                }
+            }
         }
         out.flush();
+    }
+
+    /** Returns the reply to a Redis command; null if the request is a verb. */
+    private static @Nullable RespValue redisReply(Request request, Reply reply) {
+        if (request.verb() != Verb.CALL) {
+            return null;
+        }
+        byte[] resp = reply.block();
+        return resp == null ? RespValue.NIL : RespValue.parse(resp);
     }
 
     /** Writes a reply as the protocol does, but only the bytes of a value and a line end. */
@@ -109,7 +134,7 @@ public final class ReplyWriter {
         }
         List<String> cells = new ArrayList<>();
         for (Object cell : document.values()) {
-            cells.add(cell instanceof Map || cell instanceof List ? Json.write(cell) : cell + "");
+            cells.add(cell instanceof Map || cell instanceof List || Json.NULL.equals(cell) ? Json.write(cell) : cell + "");
         }
         String line = Csv.line(cells) + "\n";
         out.print(screen ? Visible.of(line) : line);
@@ -121,6 +146,11 @@ public final class ReplyWriter {
             document.put("key", Json.bytes(request.key()));
         }
         document.put("status", reply.line().words().get(0));
+        RespValue ofCommand = redisReply(request, reply);
+        if (ofCommand != null) {
+            document.put("value", RedisOutput.document(ofCommand));
+            return document;
+        }
         add(document, reply.fields(), "value", reply.block());
         if (!reply.items().isEmpty()) {
             document.put(

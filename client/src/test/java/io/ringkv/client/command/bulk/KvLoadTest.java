@@ -1,5 +1,7 @@
 package io.ringkv.client.command.bulk;
 
+
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -65,9 +67,8 @@ class KvLoadTest extends InProcessKv {
                         : "=" + new String(request.requiredValue(), UTF_8)));
         Reply reply = Reply.ok();
         for (Request part : request.parts()) {
-            Reply own = part.verb() == Verb.PUT
-                    ? Reply.ok()
-                    : Reply.error(ErrorCode.NOT_A_NUMBER, "no");
+            boolean isSet = part.name().equals("SET");
+            Reply own = Reply.ok().withBlock((isSet ? "+OK\r\n" : "-ERR no\r\n").getBytes(UTF_8));
             reply = reply.withItem(new Item(own.line()));
         }
         return reply;

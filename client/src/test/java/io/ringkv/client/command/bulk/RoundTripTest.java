@@ -1,5 +1,8 @@
 package io.ringkv.client.command.bulk;
 
+
+import io.ringkv.protocol.value.WholeNumber;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -113,6 +116,12 @@ class RoundTripTest extends InProcessKv {
             case PUT -> {
                 loaded.add(entry(request));
                 yield Reply.ok();
+            }
+            case CALL -> {
+                // SET key value PXAT time
+                List<byte[]> words = request.invocation().words();
+                loaded.add(new ListedKey(words.get(1), Version.NONE, WholeNumber.parse(words.get(4)), words.get(2)));
+                yield Reply.ok().withBlock("+OK\r\n".getBytes(UTF_8));
             }
             case SCAN -> Reply.value(ListedKeys.encode(stored));
             case BACKUP ->

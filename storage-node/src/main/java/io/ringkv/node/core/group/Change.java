@@ -1,5 +1,8 @@
 package io.ringkv.node.core.group;
 
+import io.ringkv.protocol.value.ExpiryCondition;
+import io.ringkv.protocol.value.ValueRange;
+
 import io.ringkv.node.core.request.Condition;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -13,7 +16,6 @@ import io.ringkv.protocol.value.WholeNumber;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -38,8 +40,6 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     private static final Reply DELETED = WRITTEN.with("existed", "1");
     private static final Reply NOTHING_TO_DELETE = Reply.ok().with("existed", "0");
 
-    /** What {@code EXPIRE --has} can ask of the expiry that a key has. */
-    private static final List<String> CONDITIONS = List.of("none", "some", "sooner", "later");
 
     private static final byte[] NO_VALUE = {};
     private static final byte[] ZERO = {'0'};
@@ -132,27 +132,15 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                     ErrorCode.BAD_ARGUMENT, "EXPIRE needs --ttl=1h, or --until=ms since 1970");
         }
         String has = request.option(Option.HAS);
-        List<String> conditions = has == null ? List.of() : List.of(has.split(",", -1));
-        if (!CONDITIONS.containsAll(conditions)) {
-            return refused(
-                    ErrorCode.BAD_ARGUMENT,
-                    "--has names one or several of none, some, sooner and later, with commas");
+        boolean holds = true;
+        for (String name : has == null ? new String[0] : has.split(",", -1)) {
+            ExpiryCondition condition = ExpiryCondition.named(name);
+            if (condition == null) {
+                return refused(ErrorCode.BAD_ARGUMENT, "--has names one or several of none, some, sooner and later, with commas");
+            }
+            holds &= condition.holds(live.expiryMs(), wanted);
         }
-        return conditions.stream().allMatch(one -> has(one, live, wanted))
-                ? writes(live.value(), wanted, WRITTEN)
-                : nothing(Condition.conflict(live.version()));
-    }
-
-    /** A key that does not expire counts as one that expires later than any other. */
-    private static boolean has(String expiry, Row live, long wanted) {
-        boolean some = live.expiryMs() != Row.NEVER;
-        return switch (expiry) {
-            case "none" -> !some;
-            case "some" -> some;
-            case "sooner" -> some && live.expiryMs() < wanted;
-            case "later" -> !some || live.expiryMs() > wanted;
-            default -> false;
-        };
+        return holds ? writes(live.value(), wanted, WRITTEN) : nothing(Condition.conflict(live.version()));
     }
 
     private static Change sum(@Nullable String by, @Nullable Row live) {
@@ -182,9 +170,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     }
 
     private static byte @Nullable [] wholeSum(long one, long other) {
-        long sum = one + other;
-        boolean overflows = ((one ^ sum) & (other ^ sum)) < 0;
-        return overflows ? null : Long.toString(sum).getBytes(StandardCharsets.US_ASCII);
+        return WholeNumber.overflows(one, other) ? null : WholeNumber.text(one + other);
     }
 
     private static Change appended(Request request, @Nullable Row live, int valueBytesMax) {
@@ -193,14 +179,12 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         if (request.has(Option.AT) && text.length == 0) {
             return nothing(Reply.ok().with("bytes", old.length));
         }
-        long at = request.longOption(Option.AT, old.length);
-        if (at > valueBytesMax - text.length) {
+        byte[] value = ValueRange.overwrite(old, request.longOption(Option.AT, old.length), text, valueBytesMax);
+        if (value == null) {
             return refused(
                     ErrorCode.OUT_OF_RANGE,
                     "the value would be longer than " + valueBytesMax + " bytes");
         }
-        byte[] value = Arrays.copyOf(old, Math.max(old.length, (int) at + text.length));
-        System.arraycopy(text, 0, value, (int) at, text.length);
         return writes(value, expiryOf(live), WRITTEN.with("bytes", value.length));
     }
 

@@ -1,13 +1,9 @@
 package io.ringkv.node.core.group;
 
+import java.util.Arrays;
+
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.request.Condition;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Status;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -114,9 +110,11 @@ public final class GroupRows {
     }
 
     public List<Written> written() {
-        return written.stream()
-                .map(one -> new Written(one.key, one.before, Objects.requireNonNull(one.now)))
-                .toList();
+        List<Written> rows = new ArrayList<>(written.size());
+        for (Entry entry : written) {
+            rows.add(new Written(entry.key, entry.before, Objects.requireNonNull(entry.now)));
+        }
+        return rows;
     }
 
     /** Returns the keys that were read or written, without some of those that were only read if there were many. */
@@ -182,15 +180,11 @@ public final class GroupRows {
         return entry;
     }
 
-    private static boolean isBlind(Request request) {
-        return request.verb() == Verb.PUT
-                && !request.has(Option.IF)
-                && !request.has(Option.GET)
-                && !request.has(Option.KEEP_TTL);
-    }
-
     /** Reads the old rows that nothing has asked for. Call it once everything is decided. */
     public void readReplaced() {
+        if (unseen.isEmpty()) {
+            return;
+        }
         List<@Nullable Row> found =
                 rows.findReplaced(unseen.stream().map(entry -> entry.key).toList());
         for (int i = 0; i < unseen.size(); i++) {
@@ -247,69 +241,45 @@ public final class GroupRows {
                 || WatchedPlace.isUnchanged(place.purged(), entry(key).now, since);
     }
 
-    /** Carries out one request, and returns its reply. */
-    public Reply run(Request request) {
+    /** Returns the key's row as the operation sees it; null if the key is absent. */
+    @Nullable
+    Row find(byte[] key) {
         if (bytesRead > READ_BYTES_MAX) {
             forgetWhatWasOnlyRead();
         }
-        if (request.verb() == Verb.WATCH) {
-            highest = place.lastSequence();
-            return Reply.ok().with("place", new Version(place.term(), highest));
-        }
-        if (!request.verb().writes()) {
-            return ReadReply.of(request.verb(), entry(request.key()).now, nowMs);
-        }
-        if (isBlind(request)) {
-            Change change = Change.of(request, null, nowMs, valueBytesMax);
-            return change.effect() == Change.Effect.WRITES
-                    ? carryOut(change, unseen(request.key()))
-                    : change.reply();
-        }
-        boolean renames = request.verb() == Verb.RENAME;
-        boolean copies = renames || request.verb() == Verb.COPY;
-        Row source = copies ? live(entry(request.key())) : null;
-        Entry entry = entry(copies ? request.arguments().get(1) : request.key());
-        if (copies && source == null) {
-            return Reply.notFound();
-        }
-        Row live = live(entry);
-        if (!Condition.holds(request.option(Option.IF), entry.now)) {
-            Reply conflict = Condition.conflict(Condition.present(entry.now));
-            return live != null && request.has(Option.GET)
-                    ? conflict.withBlock(live.value())
-                    : conflict;
-        }
-        if (source != null) {
-            Entry from = entry(request.key());
-            if (renames && from == entry) {
-                // Nothing changes, so those who watch the key must not be told of a change.
-                return Reply.ok().with("v", source.version());
-            }
-            if (renames) {
-                delete(from);
-            }
-            write(entry, source.value(), source.expiryMs());
-            return Reply.ok().with("v", place(entry));
-        }
-        return carryOut(Change.of(request, live, nowMs, valueBytesMax), entry);
+        return live(entry(key));
     }
 
-    private Reply carryOut(Change change, Entry entry) {
-        switch (change.effect()) {
-            case WRITES -> write(entry, change.value(), change.expiryMs());
-            case DELETES -> delete(entry);
-            case NOTHING -> {
-                return change.reply();
-            }
-        }
-        return change.replyAt(place(entry));
+    /** Writes a value without reading the old one. Returns the key's new version. */
+    Version put(byte[] key, byte[] value, long expiryMs) {
+        Entry entry = unseen(key);
+        write(entry, value, expiryMs);
+        return place(entry);
     }
 
-    /** Whether the request was refused, so that a batch without {@code --each} is refused too. */
-    public static boolean isRefused(Request request, Reply reply) {
-        boolean copies = request.verb() == Verb.RENAME || request.verb() == Verb.COPY;
-        return reply.isError()
-                || reply.status() == Status.CONFLICT
-                || copies && reply.status() == Status.NOT_FOUND;
+    /** Deletes a key that exists. Returns the version of the tombstone. */
+    Version delete(byte[] key) {
+        Entry entry = entry(key);
+        delete(entry);
+        return place(entry);
+    }
+
+    /** Copies or renames a key that exists, and returns the version of the destination. */
+    Version copy(byte[] source, byte[] destination, boolean deletesSource) {
+        Row row = Objects.requireNonNull(find(source));
+        if (deletesSource && Arrays.equals(source, destination)) {
+            // Nothing changes, so WATCH must not see a change.
+            return row.version();
+        }
+        if (deletesSource) {
+            delete(source);
+        }
+        return put(destination, row.value(), row.expiryMs());
+    }
+
+    /** Returns the slot's last log position. The reply then waits until that position is committed (rule G7). */
+    Version watch() {
+        highest = place.lastSequence();
+        return new Version(place.term(), highest);
     }
 }

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.node.core.forward.FrameReceiver;
+
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -12,13 +14,15 @@ import io.ringkv.protocol.actor.Network;
  */
 public final class Answers {
     private final Network network;
+    private final FrameReceiver frames;
     private final Traces traces;
     private long epoch;
     private long open;
     private long openBytes;
     private long heldBytes;
 
-    public Answers(Network network, Traces traces) {
+    public Answers(Network network, FrameReceiver frames, Traces traces) {
+        this.frames = frames;
         this.network = network;
         this.traces = traces;
     }
@@ -71,7 +75,20 @@ public final class Answers {
             full = reply.with("epoch", epoch);
         }
         traces.answered(operation, full);
-        network.answer(operation.connection(), operation.sequence(), full);
+        send(operation.connection(), operation.sequence(), full);
+    }
+
+    /** Replies to a request that is too malformed to become an operation. */
+    public void reject(long connection, long sequence, Reply error) {
+        send(connection, sequence, error);
+    }
+
+    private void send(long connection, long sequence, Reply reply) {
+        if (FrameReceiver.isFramed(sequence)) {
+            frames.reply(connection, sequence, reply);
+        } else {
+            network.answer(connection, sequence, reply);
+        }
     }
 
     /** @param retryAfter when the client may try again */

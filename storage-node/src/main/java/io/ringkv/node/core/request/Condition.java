@@ -1,5 +1,8 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -32,5 +35,11 @@ public final class Condition {
     /** Returns the answer to a write whose condition does not hold. It names the present version, if there is one. */
     public static Reply conflict(@Nullable Version present) {
         return present == null ? Reply.conflict() : Reply.conflict().with("v", present);
+    }
+
+    /** Returns the conflict for a request, with the current value if the request has {@code --get}. */
+    public static Reply conflict(Request request, @Nullable Row newest) {
+        Version present = present(newest);
+        return newest != null && present != null && request.has(Option.GET) ? conflict(present).withBlock(newest.value()) : conflict(present);
     }
 }

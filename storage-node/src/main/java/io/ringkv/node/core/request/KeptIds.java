@@ -1,5 +1,8 @@
 package io.ringkv.node.core.request;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.ReplicatedRecord;
@@ -51,6 +54,21 @@ public final class KeptIds {
             ofKeys.remove(key);
         }
         return settled;
+    }
+
+    /** Returns the key that has waited longest if its oldest id is settled. Otherwise that key goes to the end of the queue. */
+    public @Nullable Key nextSettled(Predicate<RememberedId> isSettled) {
+        if (ids == 0) {
+            return null;
+        }
+        Key oldest = ofKeys.keySet().iterator().next();
+        Deque<RememberedId> kept = Objects.requireNonNull(ofKeys.get(oldest));
+        if (isSettled.test(kept.element())) {
+            return oldest;
+        }
+        ofKeys.remove(oldest);
+        ofKeys.put(oldest, kept);
+        return null;
     }
 
     /** Forgets ids whose rows are gone, since their sessions began before the slot's floor. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.request;
 
+
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -42,6 +43,6 @@ public record Operation(
     }
 
     public boolean isWrite() {
-        return request.verb().writes();
+        return request.writes();
     }
 }

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.command.ScriptCall;
+
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
@@ -9,7 +11,6 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.resp.ScriptCall;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;

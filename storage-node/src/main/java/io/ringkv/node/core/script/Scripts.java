@@ -1,18 +1,20 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.hashing.Slots;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.node.core.group.RowKeyspace;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptExecutor;
+
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.group.GroupRows;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.resp.ScriptCall;
-import io.ringkv.protocol.resp.ScriptedCommands;
 import io.ringkv.script.Commands;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptEngine;
@@ -39,7 +41,7 @@ public final class Scripts {
     private static final Reply NO_SCRIPT =
             Reply.error(ErrorCode.NO_SCRIPT, "no script has this digest; send the script itself");
 
-    private final ScriptedCommands commands;
+    private final CommandExecutor executor;
     private final long bytesMax;
     /** The compiled scripts by their sources, the one that was used longest ago first. */
     private final Map<ByteBuffer, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
@@ -48,7 +50,7 @@ public final class Scripts {
     private @Nullable ScriptEngine engine;
 
     public Scripts(NodeBounds bounds) {
-        commands = new ScriptedCommands(bounds.limits());
+        executor = new CommandExecutor(bounds.limits());
         bytesMax = bounds.scriptBytes();
     }
 
@@ -80,6 +82,12 @@ public final class Scripts {
         }
     }
 
+    /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
+    public Reply call(Request request, GroupRows rows) {
+        boolean resp3 = request.longOption(Option.RESP, 2) == 3;
+        return Reply.ok().withBlock(executor.execute(Args.of(request), new RowKeyspace(rows), resp3));
+    }
+
     private ScriptEngine engine() {
         ScriptEngine made = engine;
         if (made == null) {
@@ -93,17 +101,17 @@ public final class Scripts {
      * Returns the script's reply. It is an error only if nothing may be written. Throws {@link StoppedException} if the
      * effort was over before the script ended. The rows may then have a part of what it was about to write.
      */
-    public Reply run(Request request, int slot, GroupRows rows, Effort effort) {
+    public Reply run(Request request, GroupRows rows, Effort effort) {
         ScriptCall call = ScriptCall.decode(request.requiredValue());
         if (call.digest()) {
             return NO_SCRIPT;
         }
         try {
-            commands.runAs(userOf(request));
+            User user = userOf(request);
             Script script = compile(call.script(), effort);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
-            Calls calls = new Calls(slot, rows, readOnly, effort);
+            Calls calls = new Calls(new ScriptExecutor(RedisCommands.TABLE, executor, new RowKeyspace(rows), rows.place().slot(), readOnly, user), effort);
             byte[] reply = engine().run(
                             script,
                             call.keys(),
@@ -132,46 +140,17 @@ public final class Scripts {
         return ("-" + line + "\r\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    private final class Calls implements Commands {
-        private final int slot;
-        private final GroupRows rows;
-        private final boolean readOnly;
-        private final Effort effort;
-
-        Calls(int slot, GroupRows rows, boolean readOnly, Effort effort) {
-            this.slot = slot;
-            this.rows = rows;
-            this.readOnly = readOnly;
-            this.effort = effort;
-        }
-
+    private record Calls(ScriptExecutor commands, Effort effort) implements Commands {
         @Override
         public byte[] call(List<byte[]> command, boolean resp3) {
             byte[] reply =
-                    commands.call(Slots.databaseOf(slot), command, resp3, readOnly, this::answer);
+                    commands.call(command, resp3);
             long bytes = reply.length;
             for (byte[] argument : command) {
                 bytes += argument.length;
             }
             effort.gave(bytes);
             return reply;
-        }
-
-        private Reply answer(Request request) {
-            if (request.verb() == Verb.INFO) {
-                return Reply.ok().withItem(Item.of("clock", Long.toString(rows.nowMs())));
-            }
-            if (!request.verb().isData()) {
-                return Reply.error(
-                        ErrorCode.UNSUPPORTED,
-                        "a script reads and writes single keys, and not lists of all keys");
-            }
-            return request.arguments().stream().allMatch(key -> Slots.has(slot, key))
-                    ? rows.run(request)
-                    : Reply.error(
-                            ErrorCode.CROSS_SLOT,
-                            "Script attempted to access keys that do not hash to the same slot; give"
-                                    + " them a common {tag}, and name one as KEYS[1]");
         }
 
         @Override

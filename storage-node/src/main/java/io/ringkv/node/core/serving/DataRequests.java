@@ -1,5 +1,9 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.redis.CallRequests;
+import io.ringkv.node.core.forward.FrameSender;
+import io.ringkv.redis.wire.RespException;
+
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
@@ -98,6 +102,7 @@ public final class DataRequests implements Counted {
             LastUses uses,
             ViewKeeper views,
             Peers peers,
+            FrameSender frames,
             Answers answers,
             AgreedClock clock,
             AskedSlots asked) {
@@ -115,7 +120,7 @@ public final class DataRequests implements Counted {
         this.held = new HeldSlots();
         Scripts scripts = new Scripts(config.bounds());
         this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
-        this.forwarding = new Forwarding(answers, refused -> held.addFirst(latest, refused));
+        this.forwarding = new Forwarding(answers, frames, refused -> held.addFirst(latest, refused));
         this.reads = new ReadConfirmation(peers, answers, config, views::epoch, again::add);
         this.longOnes = new LongOperations(
                 background, config.bounds(), rows, views, answers, new LongOnes());
@@ -173,13 +178,15 @@ public final class DataRequests implements Counted {
     }
 
     public void admit(long now, long connection, long sequence, Request given) {
-        Request request = given;
-        Reply malformed = null;
+        Request request;
         try {
-            request = Groups.isGroup(given) ? scriptTable.withSources(given) : given;
+            request = Groups.isGroup(given) ? scriptTable.withSources(CallRequests.resolve(given, config.bounds().limits())) : given;
         } catch (IllegalArgumentException e) {
-            malformed =
-                    Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied");
+            answers.reject(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
+            return;
+        } catch (RespException e) {
+            answers.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            return;
         }
         int slot = request.slot();
         long timeout = Math.min(
@@ -203,11 +210,11 @@ public final class DataRequests implements Counted {
             redirects.refuseAtTheEnd(operation);
             return;
         }
-        if (Groups.isGroup(request) && !Groups.isOfOneSlot(request, operation.slot())) {
+        if (Groups.isGroup(request) && !request.isIn(slot)) {
             answers.answer(operation, CROSS_SLOT);
             return;
         }
-        Reply refusal = malformed == null ? refusalOfFormat(request) : malformed;
+        Reply refusal = refusalOfFormat(request);
         if (refusal != null) {
             answers.answer(operation, refusal);
             return;
@@ -216,14 +223,14 @@ public final class DataRequests implements Counted {
             overloaded(operation, "too many requests are open on this node");
             return;
         }
-        if (request.valueBytes() > 0 && answers.openBytes() > config.bounds().openValuesBytes()) {
+        if (request.writes() && request.valueBytes() > 0 && answers.openBytes() > config.bounds().openValuesBytes()) {
             overloaded(operation, "too many values wait to be written on this node");
             return;
         }
         // Others may take long or be answered at once, which their connection must learn before it
         // reads on.
         boolean canWait =
-                level == null && (request.verb() == Verb.GET || request.verb() == Verb.PUT);
+                level == null && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
         if (!arrivals.add(operation) || !canWait) {
             routeArrivals(now);
         }
@@ -291,7 +298,7 @@ public final class DataRequests implements Counted {
                 && !operation.isWrite()
                 && holdsCopy(slots.get(operation.slot()), assignment)) {
             answers.answer(
-                    operation, show(now, operation, rows.find(operation.slot(), operation.key())));
+                    operation, operation.verb() == Verb.CALL ? writes.groups().readReplica(now, operation, config.rules()) : show(now, operation, rows.find(operation.slot(), operation.key())));
             return;
         }
         boolean here = assignment.primary().equals(config.id());
@@ -355,9 +362,11 @@ public final class DataRequests implements Counted {
         Row row = writes.newest(now, operation, role);
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
-            return;
+        } else if (operation.verb() == Verb.CALL) {
+            writes.groups().read(now, operation, role);
+        } else {
+            reads.add(operation, role, Writes.sequenceIn(role, row), show(now, operation, row));
         }
-        reads.add(operation, role, Writes.sequenceIn(role, row), show(now, operation, row));
     }
 
     /** Tells the newest place of the slot once it is committed (rule G7). */
@@ -389,7 +398,7 @@ public final class DataRequests implements Counted {
                 && settled.has(now, assignment.term())) {
             redirects.redirect(operation, assignment);
         } else {
-            forwarding.forward(now, operation, primary, views.epoch());
+            forwarding.forward(now, operation, primary, views.view());
         }
     }
 

@@ -1,5 +1,9 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.redis.upgrade.Format2Bridge;
+import io.ringkv.node.core.forward.FrameSender;
+import io.ringkv.protocol.view.View;
+
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.request.Operation;
@@ -7,7 +11,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
@@ -50,18 +53,16 @@ final class Forwarding {
     }
 
     private final Answers answers;
+    private final FrameSender frames;
     private final Consumer<Deque<Operation>> again;
     private final @Nullable Flight[] flights = new Flight[SlotSet.SLOTS];
     private int flightCount;
     private long count;
-    private long lastMillis = -1;
-    private long lastEpoch = -1;
-    /** The newest request that shows only the options. */
-    private Request lastMarks = Request.of(Verb.PING);
 
     /** @param again takes the operations that the other node refused before doing anything, in their order */
-    Forwarding(Answers answers, Consumer<Deque<Operation>> again) {
+    Forwarding(Answers answers, FrameSender frames, Consumer<Deque<Operation>> again) {
         this.answers = answers;
+        this.frames = frames;
         this.again = again;
     }
 
@@ -78,7 +79,7 @@ final class Forwarding {
         return flight != null && (!flight.refused.isEmpty() || !flight.to.id().equals(primary));
     }
 
-    void forward(long now, Operation operation, Peer primary, long epoch) {
+    void forward(long now, Operation operation, Peer primary, View view) {
         count++;
         answers.traces().forwarded(operation, primary.id());
         Flight flight = flights[operation.slot()];
@@ -90,33 +91,22 @@ final class Forwarding {
         flight.open++;
         Client client = flight.clients.computeIfAbsent(operation.connection(), c -> new Client());
         client.open++;
-        long millis = Math.max(1, (operation.deadline() - now) / 1_000_000);
+        int timeoutMs = (int) Math.max(1, (operation.deadline() - now) / 1_000_000);
+        Request request = operation.request();
+        boolean upgrading = view.format() < Format2Bridge.FORMAT_OF_CALLS;
+        Forwarded handler = new Forwarded(operation, flight, client, count, upgrading);
+        if (!upgrading && FrameSender.fits(request)) {
+            frames.send(primary, request, timeoutMs, handler);
+            return;
+        }
+        frames.flush(primary);
         primary.ask(
-                marked(operation.request(), millis, epoch),
-                new Forwarded(operation, flight, client, count));
-    }
-
-    /**
-     * Returns the request with its mark, its remaining time and the view. Most requests have no options, and many in a
-     * row get the same ones.
-     */
-    private Request marked(Request request, long millis, long epoch) {
-        if (request.optionCount() > 0) {
-            return withMarks(request.toBuilder(), millis, epoch);
-        }
-        if (lastMillis != millis || lastEpoch != epoch) {
-            lastMillis = millis;
-            lastEpoch = epoch;
-            lastMarks = withMarks(Request.builder(Verb.WATCH).argument("k"), millis, epoch);
-        }
-        return request.withOptionsOf(lastMarks);
-    }
-
-    private static Request withMarks(Request.Builder request, long millis, long epoch) {
-        return request.option(Option.FORWARDED)
-                .option(Option.TIMEOUT, millis + "ms")
-                .option(Option.EPOCH, epoch)
-                .build();
+                (upgrading ? Format2Bridge.wrap(request) : request).toBuilder()
+                        .option(Option.FORWARDED)
+                        .option(Option.TIMEOUT, timeoutMs + "ms")
+                        .option(Option.EPOCH, view.epoch())
+                        .build(),
+                handler);
     }
 
     private final class Forwarded implements Peer.ReplyHandler {
@@ -124,8 +114,10 @@ final class Forwarding {
         private final Flight flight;
         private final Client client;
         private final long order;
+        private final boolean wrapped;
 
-        Forwarded(Operation operation, Flight flight, Client client, long order) {
+        Forwarded(Operation operation, Flight flight, Client client, long order, boolean wrapped) {
+            this.wrapped = wrapped;
             this.operation = operation;
             this.flight = flight;
             this.client = client;
@@ -138,7 +130,7 @@ final class Forwarding {
                 tryAgain();
             } else {
                 giveUpOvertaken();
-                answers.answer(operation, reply);
+                answers.answer(operation, wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
             }
             landed();
         }

@@ -1,5 +1,9 @@
 package io.ringkv.node.core.serving;
 
+import java.util.Arrays;
+import java.util.Map;
+import io.ringkv.node.core.config.Rules;
+
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -83,12 +87,7 @@ final class GroupWrites {
 
     /** Decides the operation now, or takes the slot for it if it needs longer. */
     void execute(long now, Operation operation, PrimaryRole role) {
-        int slot = operation.slot();
-        GroupRows group = new GroupRows(
-                key -> rows.find(slot, key),
-                SlotPlace.of(role),
-                clock.millis(now),
-                bounds.limits().valueBytesMax());
+        GroupRows group = rowsAt(now, SlotPlace.of(role));
         Groups.Decision decision;
         try {
             decision = Groups.decide(operation.request(), group, scripts, new PartOfTurn());
@@ -103,6 +102,33 @@ final class GroupWrites {
             return;
         }
         write(now, operation, role, decision);
+    }
+
+    private GroupRows rowsAt(long now, SlotPlace place) {
+        return new GroupRows(key -> rows.find(place.slot(), key), place, clock.millis(now), bounds.limits().valueBytesMax());
+    }
+
+    /** Executes a read-only Redis command on the primary. The reply waits for the read confirmation. */
+    void read(long now, Operation operation, PrimaryRole role) {
+        GroupRows group = rowsAt(now, SlotPlace.of(role));
+        Reply reply = scripts.call(operation.request(), group);
+        group.keys().forEach(key -> uses.use(now, key));
+        reads.add(operation, role, deleteExpired(role, group), reply);
+    }
+
+    /** Executes a read-only Redis command on this node's replica, at level one. */
+    Reply readReplica(long now, Operation operation, Rules rules) {
+        return scripts.call(operation.request(), rowsAt(now, new SlotPlace(operation.slot(), 0, 0, Version.NONE, rules)));
+    }
+
+    /**
+     * Deletes the expired values that an operation has found, although the operation itself writes nothing (rule G6). Returns
+     * the sequence that its reply has to wait for.
+     */
+    private long deleteExpired(PrimaryRole role, GroupRows group) {
+        Map<Key, Row> expired = group.expired();
+        expired.forEach((key, row) -> writes.expire(role, key, row));
+        return expired.isEmpty() ? group.highest() : role.lastSequence();
     }
 
     /** Writes what was decided in the background, unless the slot has become unable to take it. */
@@ -121,16 +147,23 @@ final class GroupWrites {
         List<GroupRows.Written> written = List.of();
         long highest = decided.rows().highest();
         if (decided.isRefused() && role.rules().keep(Rule.G2)) {
-            decided.rows().expired().forEach((key, row) -> writes.expire(role, key, row));
-            highest = decided.rows().expired().isEmpty() ? highest : role.lastSequence();
+            highest = deleteExpired(role, decided.rows());
         } else {
             written = decided.rows().written();
         }
         if (id != null && !refusals.admitsId(operation, role)) {
             return;
         }
-        boolean displaces = written.stream()
-                .anyMatch(one -> one.before() != null && one.before().requestId() != null);
+        boolean displaces = false;
+        boolean adds = false;
+        for (GroupRows.Written one : written) {
+            displaces |= one.before() != null && one.before().requestId() != null;
+            adds |= one.row().isPut();
+        }
+        // A command such as EXPIRE or GETEX may or may not need space, which only its result shows.
+        if (adds && refusals.refuseIfFull(operation, role)) {
+            return;
+        }
         if (displaces
                 && refusals.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
             return;
@@ -153,10 +186,24 @@ final class GroupWrites {
             Version place = new Version(role.term(), role.nextSequence());
             RememberedId remembered = new RememberedId(id, place, RequestResult.REPLIED, kept);
             records.add(Writes.note(operation, place, remembered));
+            releaseSettledIds(role, records);
         }
         order.append(role, records);
         Version last = records.get(records.size() - 1).row().version();
         writes.await(role, new PendingWrite(operation, last, last.sequence(), reply));
+    }
+
+    /**
+     * A settled request id is dropped by the next record of its key. Keys that are written only once would keep theirs for the
+     * life of the session, so each new id brings an empty record for one such key.
+     */
+    private void releaseSettledIds(PrimaryRole role, List<ReplicatedRecord> records) {
+        Key key = role.hasKeptIds() ? role.keptIds().nextSettled(requestIds::isSettled) : null;
+        if (key != null && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
+            int slot = role.slotNumber();
+            Row note = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
+            records.add(new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), note, null));
+        }
     }
 
     private ReplicatedRecord record(PrimaryRole role, Key key, @Nullable Row previous, Row row) {

@@ -1,6 +1,9 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.node.core.group.VerbExecutor;
+
 import io.ringkv.node.core.group.GroupRows;
 import io.ringkv.node.core.group.WatchedPlace;
 import io.ringkv.node.core.script.Effort;
@@ -22,19 +25,17 @@ import java.util.List;
  * operation's own rows and engine, so it can also be made outside of the core's turns.
  */
 final class Groups {
-    private static final int ROWS_MAX = 4096;
-    private static final long BYTES_MAX = 16 << 20;
     /** How often the bytes of an operation may be written anew within it. */
     private static final int MADE_MAX = 4;
 
     private static final Reply REPLY_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
-            "the values are longer than " + (BYTES_MAX >> 20)
+            "the values are longer than " + (Limits.OPERATION_BYTES_MAX >> 20)
                     + " MiB together; nothing was written. Read fewer at a time");
 
     private static final Reply TOO_LARGE = Reply.error(
             ErrorCode.TOO_LARGE,
-            "one operation writes up to " + ROWS_MAX + " keys and " + (BYTES_MAX >> 20)
+            "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and " + (Limits.OPERATION_BYTES_MAX >> 20)
                     + " MiB; nothing was written. Split it");
 
     /**
@@ -59,25 +60,10 @@ final class Groups {
     }
 
     static boolean isGroup(Request request) {
-        return request.verb() == Verb.BATCH || request.verb() == Verb.EVAL || takesTwoKeys(request);
-    }
-
-    /** Whether the request has a second key, which must be in the slot of the first. */
-    static boolean takesTwoKeys(Request request) {
-        return request.verb() == Verb.COPY || request.verb() == Verb.RENAME;
-    }
-
-    /** Whether the keys of an operation on several keys are all in this slot. */
-    static boolean isOfOneSlot(Request request, int slot) {
-        if (takesTwoKeys(request) && !Slots.has(slot, request.arguments().get(1))) {
-            return false;
-        }
-        for (Request part : request.parts()) {
-            if (!Slots.has(slot, part.key()) || !isOfOneSlot(part, slot)) {
-                return false;
-            }
-        }
-        return true;
+        return switch (request.verb()) {
+            case BATCH, CALL, EVAL, COPY, RENAME -> true;
+            default -> false;
+        };
     }
 
     /** Throws {@link StoppedException} if the effort was over before everything was decided. */
@@ -114,9 +100,11 @@ final class Groups {
     }
 
     private Reply run(Request request) {
-        Reply reply = request.verb() == Verb.EVAL
-                ? scripts.run(request, group.place().slot(), group, effort)
-                : group.run(request);
+        Reply reply = switch (request.verb()) {
+            case CALL -> scripts.call(request, group);
+            case EVAL -> scripts.run(request, group, effort);
+            default -> VerbExecutor.execute(request, group);
+        };
         return isTooLarge(group) ? TOO_LARGE : reply;
     }
 
@@ -136,10 +124,14 @@ final class Groups {
             Reply reply = run(part);
             byte[] block = reply.block();
             replied += block == null ? 0 : block.length;
-            if (replied > BYTES_MAX) {
+            if (replied > Limits.OPERATION_BYTES_MAX) {
                 return REPLY_TOO_LONG;
             }
-            if (!each && GroupRows.isRefused(part, reply)) {
+            String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
+            if (!each && commandError != null) {
+                return refused(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
+            }
+            if (!each && VerbExecutor.hasFailed(part, reply)) {
                 return refused(reply, items);
             }
             items.add(new Item(reply.line()));
@@ -156,8 +148,8 @@ final class Groups {
     }
 
     private static boolean isTooLarge(GroupRows group) {
-        long most = Math.max(BYTES_MAX, 2L * group.valueBytesMax());
-        return group.count() > ROWS_MAX
+        long most = Math.max(Limits.OPERATION_BYTES_MAX, 2L * group.valueBytesMax());
+        return group.count() > Limits.OPERATION_KEYS_MAX
                 || group.bytes() > most
                 || group.bytesMade() > MADE_MAX * most;
     }

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
+
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -49,10 +52,7 @@ public final class Refusals {
     }
 
     boolean refuseIfImpossible(long now, Operation operation, PrimaryRole role) {
-        if (adds(operation.request())
-                && (diskFull || isOverLimit(role)
-                        ? refuseAsFull(operation)
-                        : refuseIfNoRoom(operation, bounds.storeReserveBytes()))) {
+        if (adds(operation.request()) && refuseIfFull(operation, role)) {
             return true;
         }
         if (!role.followersKeepUp(bounds.peerBacklogBytes() / 2)) {
@@ -78,15 +78,22 @@ public final class Refusals {
         return false;
     }
 
+    /** Refuses the operation if a node of its slot has no space for more values. */
+    boolean refuseIfFull(Operation operation, PrimaryRole role) {
+        return diskFull || isOverLimit(role) ? refuseAsFull(operation) : refuseIfNoRoom(operation, bounds.storeReserveBytes());
+    }
+
     private static boolean returnsValues(Request request) {
         return request.has(Option.GET) || Groups.isGroup(request);
     }
 
     /** Whether the request may need room, as everything does but reads and deletes. */
     private static boolean adds(Request request) {
-        return request.verb() == Verb.BATCH
-                ? request.parts().stream().anyMatch(Refusals::adds)
-                : request.verb().writes() && request.verb() != Verb.DELETE;
+        return switch (request.verb()) {
+            case BATCH -> request.parts().stream().anyMatch(Refusals::adds);
+            case CALL -> Args.of(request).command().has(Flag.DENYOOM);
+            default -> request.writes() && request.verb() != Verb.DELETE;
+        };
     }
 
     /** Whether a node that stores the slot is over its limit, in spite of eviction if there is any. */

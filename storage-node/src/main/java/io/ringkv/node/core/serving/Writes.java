@@ -1,5 +1,6 @@
 package io.ringkv.node.core.serving;
 
+
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.InvariantViolation;
@@ -216,15 +217,7 @@ public final class Writes {
             Operation operation, PrimaryRole role, @Nullable Row previous, @Nullable RequestId id) {
         Version refusedBy = Condition.present(previous);
         if (id == null || refusedBy == null) {
-            Reply conflict = Condition.conflict(refusedBy);
-            boolean shows = refusedBy != null && operation.request().has(Option.GET);
-            changeNothing(
-                    operation,
-                    role,
-                    previous,
-                    id,
-                    RequestResult.CONFLICT,
-                    shows && previous != null ? conflict.withBlock(previous.value()) : conflict);
+            changeNothing(operation, role, previous, id, RequestResult.CONFLICT, Condition.conflict(operation.request(), previous));
         } else if (refusals.admitsId(operation, role)) {
             Version first = refusedFirstBy(operation, role, id, refusedBy);
             remember(operation, role, id, RequestResult.CONFLICT, Condition.conflict(first));

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.node.core.forward.FrameReceiver;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -43,7 +45,7 @@ class SlotReadingTest {
             slot,
             new Assignment(6, "n1", 1, voters, List.of(), false, List.of()),
             voters.get(0),
-            new Answers(new ScriptedNetwork(), new Traces(what -> {})),
+            new Answers(new ScriptedNetwork(), new FrameReceiver(new ScriptedNetwork()), new Traces(what -> {})),
             Rules.ALL,
             busy -> {});
 

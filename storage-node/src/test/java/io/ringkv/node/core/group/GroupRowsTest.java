@@ -1,5 +1,6 @@
 package io.ringkv.node.core.group;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -32,7 +33,7 @@ class GroupRowsTest {
                 2 * VALUE_BYTES);
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
-        rows.run((hasValue ? request.value("new".getBytes(UTF_8)) : request).build());
+        VerbExecutor.execute((hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), rows);
         rows.readReplaced();
         Row before = Objects.requireNonNull(rows.written().get(0).before());
         assertThat(before.bytes()).hasSizeLessThan(100);

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.command.ScriptCall;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -11,7 +13,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.resp.ScriptCall;
 import io.ringkv.script.Script;
 
 import org.junit.jupiter.api.Test;

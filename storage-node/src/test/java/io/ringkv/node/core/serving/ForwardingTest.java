@@ -1,5 +1,9 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.forward.FrameSender;
+
+import io.ringkv.redis.command.ScriptCall;
+
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.TestViews.view;
@@ -15,19 +19,22 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.resp.ScriptCall;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What becomes of a request that was forwarded to the primary when the connection to that breaks. */
+/** How requests are forwarded to the primary, and what their clients are told when the connection to it breaks. */
 class ForwardingTest {
     private static final String KEY = ScriptedNode.KEY;
 
     private static Request.Builder batch(Request.Builder... parts) {
         return Request.builder(Verb.BATCH)
                 .parts(List.of(parts).stream().map(Request.Builder::build).toList());
+    }
+
+    private static Request.Builder call(String command) {
+        return Request.builder(Verb.CALL).argument(command).argument(KEY);
     }
 
     private static Request.Builder script() {
@@ -40,8 +47,7 @@ class ForwardingTest {
     private static List<Reply> answersTo(Request.Builder request) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
         node.client(request);
-        assertThat(node.newestTo("n2", request.build().verb()).has(Option.FORWARDED))
-                .isTrue();
+        assertThat(node.sentTo("n2", FrameSender.fits(request.build()) ? Verb.FORWARD : request.build().verb())).hasSize(1);
         node.breaks(node.to("n2"));
         return node.clientAnswers();
     }
@@ -49,6 +55,7 @@ class ForwardingTest {
     @Test
     void a_read_waits_for_the_next_primary() {
         assertThat(answersTo(get())).isEmpty();
+        assertThat(answersTo(call("STRLEN"))).isEmpty();
     }
 
     @Test
@@ -63,10 +70,42 @@ class ForwardingTest {
 
     @Test
     void what_may_have_written_is_unknown() {
-        for (Request.Builder request : List.of(put("a"), batch(get(), put("a")), script())) {
+        for (Request.Builder request : List.of(put("a"), call("INCR"), batch(get(), put("a")), script())) {
             assertThat(answersTo(request))
                     .singleElement()
                     .matches(answer -> answer.isError(ErrorCode.TIMEOUT));
         }
+    }
+
+    private static ScriptedNode sendInOneTurn(int format, Request.Builder... requests) {
+        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(format));
+        node.turn(() -> {
+            for (int i = 0; i < requests.length; i++) {
+                node.core.request(node.now(), 77, i, requests[i].build());
+            }
+        });
+        return node;
+    }
+
+    @Test
+    void the_requests_of_a_turn_share_one_frame() {
+        ScriptedNode node = sendInOneTurn(Formats.NEWEST, get(), call("INCR"), put("a"));
+        assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(1);
+        assertThat(new String(node.newestTo("n2", Verb.FORWARD).requiredValue(), UTF_8))
+                .contains("*2\r\n$4\r\nINCR\r\n$10\r\n" + KEY + "\r\n");
+    }
+
+    @Test
+    void a_request_in_the_text_protocol_does_not_overtake_a_frame() {
+        ScriptedNode node = sendInOneTurn(Formats.NEWEST, put("a"), script(), get());
+        assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(2);
+    }
+
+    @Test
+    void a_primary_of_the_previous_format_gets_a_command_as_a_script() {
+        ScriptedNode node = sendInOneTurn(2, get(), call("STRLEN"));
+        assertThat(node.sentTo("n2", Verb.FORWARD)).isEmpty();
+        assertThat(node.sentTo("n2", Verb.GET)).hasSize(1);
+        assertThat(node.newestTo("n2", Verb.EVAL).has(Option.READ_ONLY)).isTrue();
     }
 }

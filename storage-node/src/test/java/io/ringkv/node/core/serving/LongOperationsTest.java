@@ -1,5 +1,7 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.redis.command.ScriptCall;
+
 import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +19,6 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.resp.ScriptCall;
 
 import org.junit.jupiter.api.Test;
 

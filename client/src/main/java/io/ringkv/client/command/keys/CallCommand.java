@@ -1,0 +1,64 @@
+package io.ringkv.client.command.keys;
+
+import java.util.ArrayList;
+import io.ringkv.redis.CallRequests;
+import java.util.concurrent.Callable;
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.CommonOptions;
+import io.ringkv.client.command.invocation.ExitCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.client.command.output.OutputFormat;
+import io.ringkv.protocol.Reply;
+import io.ringkv.client.command.output.ReplyWriter;
+import io.ringkv.protocol.Request;
+import java.nio.charset.StandardCharsets;
+import io.ringkv.redis.TextReplies;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import io.ringkv.client.command.cluster.Cluster;
+
+/** {@code kv call}: runs a Redis command. */
+@Command(
+        name = CallCommand.NAME,
+        mixinStandardHelpOptions = true,
+        description = "Runs a Redis command.",
+        footer = {
+            "",
+            "Unless kv has a command of the same name, call can be left out: kv SET a b.",
+            "kv help call lists the Redis commands. A nil reply has the exit code 1.",
+            "",
+            "Example: kv call EXPIRE user:alice 60"
+        })
+public final class CallCommand implements Callable<Integer> {
+    public static final String NAME = "call";
+
+    @ParentCommand
+    private @Nullable CommonOptions options;
+
+    @Parameters(arity = "1..*", paramLabel = "WORD", description = "The name of the command, and its arguments.")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+        CommonOptions common = Objects.requireNonNull(options);
+        Request request = request(words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+        try (Cluster cluster = Cluster.of(common)) {
+            Reply reply = Cluster.good(TextReplies.withStatus(cluster.ask(request)));
+            new ReplyWriter(common.streams().out(), common.setting().screen()).write(request, reply, common.output(OutputFormat.table));
+            return ExitCode.of(reply);
+        }
+    }
+
+    /** Returns the request for a command. Throws a {@link CommandException} if the command needs a connection of its own. */
+    public static Request request(List<byte[]> words) {
+        try {
+            return CallRequests.forSharedConnection(words);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.ringkv.protocol.access;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The command names and categories that ACL rules may use: those of Redis, and RingKV's administrative verbs. Rules are stored
+ * and replicated, so these lists are part of a format and do not follow the command table. A rule for a command that this
+ * build lacks is kept, and takes effect once the command exists.
+ */
+public final class AclNames {
+    /** The categories of Redis 7, in the order of {@code ACL CAT}. */
+    public static final List<String> CATEGORIES = words("""
+            keyspace read write set sortedset list hash string bitmap hyperloglog geo stream pubsub admin fast slow
+            blocking dangerous connection transaction scripting
+            """);
+
+    private static final Set<String> FORMAT_2 = new TreeSet<>(words("""
+            accept_loss acknowledge_loss acl acl|cat acl|deluser acl|dryrun acl|genpass acl|getuser acl|help acl|list
+            acl|setuser acl|users acl|whoami add_coordinator append asking auth backup client client|getname client|id
+            client|info client|setinfo client|setname cluster cluster|countkeysinslot cluster|getkeysinslot cluster|info
+            cluster|keyslot cluster|myid cluster|nodes cluster|shards cluster|slots command command|count command|docs
+            command|getkeys command|info config config|get config|set copy dbsize decr decrby del discard drain echo
+            eval eval_ro evalsha evalsha_ro exec exists expire expireat expiretime flushall flushdb follow get getdel
+            getex getrange getset hello incr incrby incrbyfloat info keys log_level memory memory|usage mget mset msetnx
+            multi object object|encoding object|refcount persist pexpire pexpireat pexpiretime ping psetex pttl quit
+            raise_epoch randomkey readonly readwrite rebalance remove_coordinator remove_node rename renamenx repair
+            reset scan script script|exists script|flush script|kill script|load select set set_replicas setex setnx
+            setrange slowlog slowlog|get slowlog|len strlen substr time touch ttl type unlink unwatch wait watch
+            """));
+
+    private static final Set<String> FORMAT_3 = new TreeSet<>(words("""
+            acl|load acl|log acl|save bgrewriteaof bgsave bitcount bitfield bitfield_ro bitop bitpos blmove blmpop blpop
+            brpop brpoplpush bzmpop bzpopmax bzpopmin client|caching client|getredir client|help client|kill client|list
+            client|no-evict client|no-touch client|pause client|reply client|tracking client|trackinginfo client|unblock
+            client|unpause cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|count-failure-reports
+            cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslots cluster|forget cluster|help
+            cluster|links cluster|meet cluster|myshardid cluster|replicas cluster|replicate cluster|reset
+            cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|slaves command|getkeysandflags
+            command|help command|list config|help config|resetstat config|rewrite debug dump failover fcall fcall_ro
+            function function|delete function|dump function|flush function|help function|kill function|list
+            function|load function|restore function|stats geoadd geodist geohash geopos georadius georadius_ro
+            georadiusbymember georadiusbymember_ro geosearch geosearchstore getbit hdel hexists hexpire hexpireat
+            hexpiretime hget hgetall hgetdel hgetex hincrby hincrbyfloat hkeys hlen hmget hmset hpersist hpexpire
+            hpexpireat hpexpiretime hpttl hrandfield hscan hset hsetex hsetnx hstrlen httl hvals lastsave latency
+            latency|doctor latency|graph latency|help latency|histogram latency|history latency|latest latency|reset lcs
+            lindex linsert llen lmove lmpop lolwut lpop lpos lpush lpushx lrange lrem lset ltrim memory|doctor
+            memory|help memory|malloc-stats memory|purge memory|stats migrate module module|help module|list module|load
+            module|loadex module|unload monitor move object|freq object|help object|idletime pfadd pfcount pfdebug
+            pfmerge pfselftest psubscribe psync publish pubsub pubsub|channels pubsub|help pubsub|numpat pubsub|numsub
+            pubsub|shardchannels pubsub|shardnumsub punsubscribe replconf replicaof restore restore-asking role rpop
+            rpoplpush rpush rpushx sadd save scard script|debug script|help sdiff sdiffstore setbit shutdown sinter
+            sintercard sinterstore sismember slaveof slowlog|help slowlog|reset smembers smismember smove sort sort_ro
+            spop spublish srandmember srem sscan ssubscribe subscribe sunion sunionstore sunsubscribe swapdb sync
+            unsubscribe waitaof xack xadd xautoclaim xclaim xdel xgroup xgroup|create xgroup|createconsumer
+            xgroup|delconsumer xgroup|destroy xgroup|help xgroup|setid xinfo xinfo|consumers xinfo|groups xinfo|help
+            xinfo|stream xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim zadd zcard zcount zdiff zdiffstore
+            zincrby zinter zintercard zinterstore zlexcount zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex
+            zrangebyscore zrangestore zrank zrem zremrangebylex zremrangebyrank zremrangebyscore zrevrange
+            zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion zunionstore
+            """));
+
+    private AclNames() {}
+
+    private static List<String> words(String text) {
+        return List.of(text.strip().split("\\s+"));
+    }
+
+    /** Whether a rule may name this command, or this {@code command|subcommand}, in lower case. */
+    public static boolean isCommand(String name) {
+        return FORMAT_2.contains(name) || FORMAT_3.contains(name);
+    }
+
+    /** Returns the first format whose members know the command. */
+    public static int format(String name) {
+        return FORMAT_2.contains(name) ? 2 : 3;
+    }
+}

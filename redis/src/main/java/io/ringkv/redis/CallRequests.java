@@ -1,0 +1,105 @@
+package io.ringkv.redis;
+
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.protocol.codec.RespArray;
+
+import io.ringkv.redis.command.Args;
+import java.util.ArrayList;
+import io.ringkv.redis.wire.CommandReader;
+import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Limits;
+import java.util.List;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.Verb;
+
+/** Looks up the Redis commands in {@code CALL} requests. On the wire such a command is typed words, or one block in RESP. */
+public final class CallRequests {
+    private CallRequests() {}
+
+    /** Returns the command of a {@code CALL} request, its name first. A block after typed words is the last argument. */
+    public static List<byte[]> words(Request call) throws RespException {
+        Invocation resolved = call.invocation();
+        if (resolved != null) {
+            return resolved.words();
+        }
+        byte[] block = call.value();
+        if (call.argumentCount() > 0) {
+            List<byte[]> words = new ArrayList<>(call.arguments());
+            if (block != null) {
+                words.add(block);
+            }
+            return words;
+        }
+        try {
+            return CommandReader.parse(block == null ? new byte[0] : block);
+        } catch (IllegalArgumentException e) {
+            throw new RespException("ERR " + e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the request with its commands looked up, for a primary to execute. Anything but a {@code CALL} or a batch is
+     * returned unchanged.
+     *
+     * @throws RespException if a command is malformed, is not about keys, or exceeds a limit
+     */
+    public static Request resolve(Request request, Limits limits) throws RespException {
+        if (request.verb() == Verb.CALL) {
+            return request.invocation() == null ? resolve(request, words(request), limits) : request;
+        }
+        if (request.parts().isEmpty() || request.parts().stream().noneMatch(part -> part.verb() == Verb.CALL)) {
+            return request;
+        }
+        List<Request> parts = new ArrayList<>();
+        for (Request part : request.parts()) {
+            parts.add(resolve(part, limits));
+        }
+        Request batch = request.toBuilder().parts(parts).build();
+        if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
+            throw new RespException("ERR the commands of one operation name up to " + 2 * Limits.OPERATION_KEYS_MAX
+                    + " keys; nothing was applied. Split it");
+        }
+        return batch;
+    }
+
+    static Request resolve(Request call, List<byte[]> words, Limits limits) throws RespException {
+        Args args = RedisCommands.TABLE.parse(words);
+        if (!args.command().isData()) {
+            throw new RespException("ERR " + args.command() + " is not a command on keys, so it cannot be part of a BATCH");
+        }
+        requireValueLengths(words, limits);
+        args.validateKeys(limits);
+        args.requireOneOperation(limits);
+        return call.resolved(args);
+    }
+
+    static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).length > Math.max(limits.valueBytesMax(), limits.keyBytesMax())) {
+                throw RespException.valueTooLong();
+            }
+        }
+    }
+
+    /**
+     * Returns the request with which a client sends a command, and gets the reply in RESP. A command that this build does not
+     * know is sent too, because the server may be newer.
+     *
+     * @throws IllegalArgumentException if there is no command, or it would change a connection that other requests share
+     */
+    public static Request forSharedConnection(List<byte[]> words) {
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException("a command needs a name, such as GET");
+        }
+        Command command = RedisCommands.TABLE.find(words);
+        if (command != null && command.has(Flag.STATEFUL)) {
+            throw new IllegalArgumentException(command + " needs a connection of its own, so nothing was sent; use a Redis client, or netcat");
+        }
+        if (command != null && command.accepts(words.size())) {
+            return Request.call(new Args(command, words));
+        }
+        return Request.builder(Verb.CALL).value(RespArray.encode(words)).build();
+    }
+}

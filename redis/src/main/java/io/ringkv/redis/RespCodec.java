@@ -1,0 +1,136 @@
+package io.ringkv.redis;
+
+import io.netty.buffer.ByteBuf;
+import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.wire.CommandReader;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import java.util.List;
+import io.ringkv.protocol.access.Login;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespProtocolException;
+import io.ringkv.redis.session.Session;
+import java.nio.charset.StandardCharsets;
+import io.ringkv.protocol.actor.WallClock;
+
+/** The server's side of a connection that speaks RESP: parses commands for a {@link Session}, and writes their replies. */
+public final class RespCodec implements ClientCodec {
+    private static final byte[] POST = "post".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HOST = "host:".getBytes(StandardCharsets.US_ASCII);
+
+    private final Login login;
+    private final CommandReader reader;
+    private final Session session;
+    private boolean closed;
+
+    /** @param mayHold sets the memory that the connection holds, or returns false if the server cannot spare that much */
+    public RespCodec(ClientState client, Login login, Limits limits, LongPredicate mayHold, WallClock clock) {
+        this.login = login;
+        this.reader = new CommandReader(limits, bytes -> mayHold.test(bytes + sessionBytes()));
+        this.session = new Session(
+                RedisCommands.TABLE, client, login, limits, bytes -> mayHold.test(bytes + reader.heldBytes()), clock);
+    }
+
+    /** Returns a codec for a program that translates commands itself, and leaves permissions and memory to the servers. */
+    public static RespCodec forClient(Limits limits, WallClock clock) {
+        return new RespCodec(new ClientState(1, "", false), Login.ofServer(), limits, any -> true, clock);
+    }
+
+    private long sessionBytes() {
+        return session.heldBytes();
+    }
+
+    /** Whether a connection that starts with this byte speaks RESP. */
+    public static boolean startsWith(byte first) {
+        return first == '*';
+    }
+
+    public boolean isInTransaction() {
+        return session.transaction().isOpen();
+    }
+
+    @Override
+    public @Nullable Inbound next(ByteBuf in) {
+        while (!session.hasRequests()) {
+            if (closed) {
+                in.skipBytes(in.readableBytes());
+                return null;
+            }
+            if (login.waitsForUsers()) {
+                return null;
+            }
+            try {
+                List<byte[]> words = reader.next(in);
+                if (words == null) {
+                    return null;
+                }
+                if (isNamed(words.get(0), POST) || isNamed(words.get(0), HOST)) {
+                    // A web page can make a browser send HTTP here, whose body would run as commands.
+                    close();
+                    return Refusal.raw(new byte[0], true);
+                }
+                if (reader.wasTooLarge()) {
+                    session.reject(RespException.valueTooLong().error());
+                } else {
+                    session.run(words);
+                }
+            } catch (RespProtocolException e) {
+                close();
+                session.replyError("ERR Protocol error: " + e.getMessage(), true);
+            }
+        }
+        return session.poll();
+    }
+
+    private static boolean isNamed(byte[] word, byte[] lowerCase) {
+        boolean same = word.length == lowerCase.length;
+        for (int i = 0; same && i < word.length; i++) {
+            same = Character.toLowerCase(word[i]) == lowerCase[i];
+        }
+        return same;
+    }
+
+    @Override
+    public boolean waits() {
+        return session.waits();
+    }
+
+    @Override
+    public boolean isBetweenCommands() {
+        return !session.hasRequests();
+    }
+
+    @Override
+    public void write(Reply reply, ByteBuf out) {
+        session.write(reply, out);
+    }
+
+    @Override
+    public @Nullable Refusal ended(ByteBuf in) {
+        // Redis does not reply to a truncated command, and its clients expect nothing.
+        return null;
+    }
+
+    @Override
+    public long heldBytes() {
+        return reader.heldBytes() + session.heldBytes();
+    }
+
+    @Override
+    public Refusal closeForWantOfRoom() {
+        close();
+        return session.closeWith("ERR too many incomplete requests and open transactions on this server; nothing was applied");
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        reader.close();
+        session.transaction().discard();
+    }
+}

@@ -1,0 +1,242 @@
+package io.ringkv.redis;
+
+
+import io.ringkv.redis.command.Args;
+import java.util.ArrayDeque;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.command.Command;
+import java.util.Deque;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import java.util.List;
+import io.ringkv.protocol.access.Login;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.session.Session;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.WallClock;
+
+/**
+ * The server's side of a connection that speaks the text protocol. It checks permissions, and runs typed Redis commands in a
+ * {@link Session}, so that they behave as they do in RESP.
+ */
+public final class TextCodec implements ClientCodec {
+    /** The options of a {@code CALL} that apply to each request that its command becomes. */
+    private static final List<Option> INHERITED =
+            List.of(Option.LEVEL, Option.TIMEOUT, Option.TRACE, Option.REQUEST_ID, Option.SETTLED);
+
+    /**
+     * A command in the session.
+     *
+     * @param options the {@code CALL} request without its command
+     * @param raw whether the client wants the reply in RESP
+     */
+    private record TypedCommand(@Nullable String tag, Request options, boolean raw) {}
+
+    /** Marks a request that is not part of a Redis command. */
+    private static final TypedCommand PLAIN = new TypedCommand(null, Request.of(Verb.PING), false);
+
+    private final ClientState client;
+    private final Login login;
+    private final Limits limits;
+    private final LongPredicate mayHold;
+    private final WallClock clock;
+    private final RequestDecoder decoder;
+    private final TypedTransactions transactions = new TypedTransactions();
+
+    /** What each untagged request in flight belongs to. Their replies keep this order, whereas tagged ones may overtake. */
+    private final Deque<TypedCommand> owners = new ArrayDeque<>();
+
+    private TypedCommand current = PLAIN;
+
+    /** Created by the first Redis command. */
+    private @Nullable Session session;
+
+    /** The request that waits until the server knows its users. */
+    private @Nullable Request delayed;
+
+    /** @param mayHold sets the memory that the connection holds, or returns false if the server cannot spare that much */
+    public TextCodec(ClientState client, Login login, Limits limits, LongPredicate mayHold, WallClock clock) {
+        this.client = client;
+        this.login = login;
+        this.limits = limits;
+        this.mayHold = mayHold;
+        this.clock = clock;
+        this.decoder = new RequestDecoder(limits, bytes -> mayHold.test(bytes + sessionBytes()), RedisCommands::has);
+    }
+
+    @Override
+    public @Nullable Inbound next(ByteBuf in) {
+        if (isBetweenCommands()) {
+            Inbound found = delayed == null ? decoder.next(in) : delayed;
+            delayed = null;
+            if (found instanceof Request request) {
+                found = accept(request);
+            }
+            if (found != null) {
+                if (isUntagged(found)) {
+                    owners.add(PLAIN);
+                }
+                return found;
+            }
+        }
+        Inbound ofCommand = session == null ? null : session.poll();
+        if (ofCommand != null) {
+            owners.add(current);
+        }
+        return ofCommand instanceof Request request ? inheritOptions(request) : ofCommand;
+    }
+
+    private static boolean isUntagged(Inbound found) {
+        if (found instanceof Request request) {
+            return request.tag() == null;
+        }
+        Reply reply = ((Refusal) found).reply();
+        return reply != null && reply.tag() == null;
+    }
+
+    /** Returns what the server does for the request; null if the request has to wait, or has gone to the session. */
+    private @Nullable Inbound accept(Request request) {
+        if (login.delays(request)) {
+            delayed = request;
+            return null;
+        }
+        if (!login.isKnown() && request.verb().isData()) {
+            return authorized(request);
+        }
+        boolean inTransaction = session != null && session.transaction().isOpen();
+        try {
+            if (request.verb() == Verb.CALL) {
+                return acceptCall(request, inTransaction);
+            }
+            transactions.checkVerb(request, inTransaction);
+            return authorized(CallRequests.resolve(request, limits));
+        } catch (RespException e) {
+            if (session != null) {
+                session.transaction().markFailed();
+            }
+            return refusal(request, TextReplies.error(e.error()));
+        }
+    }
+
+    private Inbound authorized(Request request) {
+        Reply refusal = VerbPermissions.refusal(login, request);
+        return refusal == null ? login.withRights(request).in(client.database()) : refusal(request, refusal);
+    }
+
+    private static Refusal refusal(Request request, Reply error) {
+        return Refusal.of(error.withTag(request.tag()), false);
+    }
+
+    private @Nullable Inbound acceptCall(Request call, boolean inTransaction) throws RespException {
+        List<byte[]> words = CallRequests.words(call);
+        boolean raw = call.argumentCount() == 0 || call.has(Option.RESP);
+        int database = call.has(Option.DB) ? call.database() : client.database();
+        Command command = RedisCommands.TABLE.find(words);
+        if (raw && !inTransaction && command != null && command.isData() && command.accepts(words.size())
+                && new Args(command, words).isInOneSlot(database)) {
+            // The primary's reply needs no translation, so the request keeps its tag and may overtake others.
+            return authorized(CallRequests.resolve(call, words, limits));
+        }
+        CallRequests.requireValueLengths(words, limits);
+        transactions.checkCommand(command, inTransaction, inTransaction && database != client.database());
+        current = new TypedCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw);
+        run(words, database, call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3());
+        return null;
+    }
+
+    /** Runs a command with the database and the protocol version of its options, which do not outlast it. */
+    private void run(List<byte[]> words, int database, boolean resp3) {
+        if (session == null) {
+            session = new Session(
+                    RedisCommands.TABLE, client, login, limits, bytes -> mayHold.test(bytes + decoder.heldBytes()), clock);
+        }
+        int selected = client.database();
+        boolean selectedResp3 = client.resp3();
+        client.database(database);
+        client.resp3(resp3);
+        session.run(words);
+        if (database != selected) {
+            client.database(selected);
+        }
+        if (resp3 != selectedResp3) {
+            client.resp3(selectedResp3);
+        }
+    }
+
+    private Request inheritOptions(Request request) {
+        if (current.options.optionCount() == 0) {
+            return request;
+        }
+        Request.Builder inheriting = request.toBuilder();
+        for (Option option : INHERITED) {
+            String value = current.options.option(option);
+            if (value != null && request.verb().supports(option)) {
+                inheriting.option(option, value);
+            }
+        }
+        return inheriting.build();
+    }
+
+    @Override
+    public void write(Reply reply, ByteBuf out) {
+        TypedCommand owner = reply.tag() == null ? owners.poll() : null;
+        if (owner == null || owner.options.verb() != Verb.CALL || session == null) {
+            client.recordAcks(reply);
+            ReplyEncoder.encode(reply, out);
+            return;
+        }
+        ByteBuf resp = Unpooled.buffer();
+        if (session.write(reply, resp)) {
+            ReplyEncoder.encode(TextReplies.of(ByteBufUtil.getBytes(resp), owner.raw).withTag(owner.tag), out);
+        }
+    }
+
+    @Override
+    public boolean waits() {
+        return delayed != null && login.waitsForUsers() || session != null && session.waits();
+    }
+
+    @Override
+    public boolean isBetweenCommands() {
+        return session == null || !session.hasRequests();
+    }
+
+    @Override
+    public @Nullable Refusal ended(ByteBuf in) {
+        return decoder.ended(in);
+    }
+
+    private long sessionBytes() {
+        return session == null ? 0 : session.heldBytes();
+    }
+
+    @Override
+    public long heldBytes() {
+        return decoder.heldBytes() + sessionBytes() + (delayed == null ? 0 : delayed.valueBytes());
+    }
+
+    @Override
+    public Refusal closeForWantOfRoom() {
+        return decoder.closeForWantOfRoom();
+    }
+
+    @Override
+    public void close() {
+        decoder.close();
+        if (session != null) {
+            session.transaction().discard();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.ringkv.redis;
+
+
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import io.ringkv.protocol.ErrorCode;
+import java.util.stream.IntStream;
+import io.ringkv.protocol.Item;
+import java.util.List;
+import io.ringkv.protocol.Reply;
+import io.ringkv.redis.wire.RespValue;
+import java.nio.charset.StandardCharsets;
+
+/** Translates the reply of a Redis command into a reply of the text protocol. */
+public final class TextReplies {
+    /** Longer strings become blocks. */
+    private static final int WORD_BYTES_MAX = 200;
+
+    /** A longer array stays in RESP, because an item takes many times the memory of a short element. */
+    private static final int ELEMENTS_MAX = 100_000;
+
+    private TextReplies() {}
+
+    /** @param raw whether the client wants the RESP bytes as a block, unless they are an error */
+    static Reply of(byte[] resp, boolean raw) {
+        String error = RespValue.errorIn(resp);
+        if (error != null) {
+            return error(error);
+        }
+        try {
+            return raw || countLines(resp) > 2 * ELEMENTS_MAX && resp[0] != '$' ? Reply.ok().withBlock(resp) : readable(RespValue.parse(resp));
+        } catch (IllegalArgumentException tooDeeplyNested) {
+            return Reply.ok().withBlock(resp);
+        }
+    }
+
+    private static long countLines(byte[] resp) {
+        return IntStream.range(0, resp.length).filter(i -> resp[i] == '\n').count();
+    }
+
+    /** Returns the reply to a {@code CALL} in RESP as a client reports it: a Redis error is an error, and nil is {@code NOT_FOUND}. */
+    public static Reply withStatus(Reply reply) {
+        byte[] resp = reply.block();
+        String error = RespValue.errorIn(resp);
+        if (error != null) {
+            return error(error);
+        }
+        boolean isNil = resp != null && resp.length > 1 && (resp[0] == '_' || (resp[0] == '$' || resp[0] == '*') && resp[1] == '-');
+        return isNil ? Reply.notFound() : reply;
+    }
+
+    /** Returns the error whose class tells a client the same as the first word of a Redis error. */
+    public static Reply error(String error) {
+        ErrorCode code = switch (error.split(" ", 2)[0]) {
+            case "CLUSTERDOWN" -> ErrorCode.UNAVAILABLE;
+            case "TRYAGAIN" -> ErrorCode.OVERLOADED;
+            case "LOADING" -> ErrorCode.STARTING;
+            case "OOM" -> ErrorCode.DISK_FULL;
+            case "UNKNOWN" -> ErrorCode.TIMEOUT;
+            case "NOAUTH", "WRONGPASS" -> ErrorCode.NOT_LOGGED_IN;
+            case "NOPERM" -> ErrorCode.NOT_AUTHORIZED;
+            default -> ErrorCode.COMMAND_FAILED;
+        };
+        return Reply.error(code, error);
+    }
+
+    private static Reply readable(RespValue value) {
+        return switch (value.type()) {
+            case NIL -> Reply.notFound();
+            case BULK -> Reply.value(value.bytes());
+            case ARRAY -> {
+                List<Item> items = new ArrayList<>();
+                addElements(value, "", items);
+                yield Reply.ok().withItems(items).with("count", value.elements().size());
+            }
+            case INTEGER -> Reply.ok().with("value", value.text());
+            case SIMPLE, ERROR -> {
+                if (value.text().equals("OK")) {
+                    yield Reply.ok();
+                }
+                yield isWord(value.bytes())
+                        ? new Reply(null, List.of(), Item.of("OK", value.text()).line())
+                        : Reply.value(value.bytes());
+            }
+        };
+    }
+
+    /** Adds one item for each element, numbered from 1. The elements of a nested array are numbered like 2.1. */
+    private static void addElements(RespValue array, String prefix, List<Item> items) {
+        for (int i = 0; i < array.elements().size(); i++) {
+            RespValue element = array.elements().get(i);
+            String number = prefix + (i + 1);
+            if (!element.elements().isEmpty()) {
+                addElements(element, number + ".", items);
+                continue;
+            }
+            items.add(switch (element.type()) {
+                case NIL -> Item.of(number).withText("nil");
+                case ARRAY -> Item.of(number).withText("empty array");
+                case ERROR -> Item.of(number).withText(element.text());
+                case SIMPLE, INTEGER, BULK -> isWord(element.bytes())
+                        ? Item.of(number, element.text())
+                        : Item.of(number).withBlock(element.bytes());
+            });
+        }
+    }
+
+    /** Whether the bytes are short, and survive the conversion to a string. */
+    private static boolean isWord(byte[] bytes) {
+        return bytes.length <= WORD_BYTES_MAX
+                && Arrays.equals(bytes, new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
+    }
+}

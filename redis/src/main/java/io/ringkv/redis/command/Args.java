@@ -1,0 +1,199 @@
+package io.ringkv.redis.command;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import io.ringkv.protocol.access.Denial;
+import java.util.stream.IntStream;
+import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Limits;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.hashing.Slots;
+import java.nio.charset.StandardCharsets;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.value.WholeNumber;
+
+/** A command with its arguments, whose number fits its arity. The name is argument 0. Parsing errors have Redis' texts. */
+public final class Args implements Invocation {
+    private final Command command;
+    private final List<byte[]> words;
+    private final List<byte[]> keys;
+    private final long size;
+
+    public Args(Command command, List<byte[]> words) {
+        this.command = command;
+        this.words = words;
+        this.keys = command.keysIn(words);
+        long sum = 0;
+        for (int i = 0; i < words.size(); i++) {
+            sum += words.get(i).length;
+        }
+        this.size = sum;
+    }
+
+    /** Returns the command of a {@code CALL} request that has been resolved. */
+    public static Args of(Request request) {
+        if (request.invocation() instanceof Args args) {
+            return args;
+        }
+        throw new IllegalArgumentException(request.verb() + " carries no resolved command");
+    }
+
+    public Command command() {
+        return command;
+    }
+
+    /** Returns the number of arguments, the name included. */
+    public int count() {
+        return words.size();
+    }
+
+    public byte[] bytes(int i) {
+        return words.get(i);
+    }
+
+    public String text(int i) {
+        return new String(words.get(i), StandardCharsets.UTF_8);
+    }
+
+    /** Returns an argument in lower case, for comparing it with the names of options. */
+    public String option(int i) {
+        return text(i).toLowerCase(Locale.ROOT);
+    }
+
+    public long integer(int i) throws RespException {
+        byte[] text = words.get(i);
+        if (!WholeNumber.isNumber(text)) {
+            throw RespException.notAnInteger();
+        }
+        return WholeNumber.parse(text);
+    }
+
+    /** Parses the number of a database. */
+    public int database(int i) throws RespException {
+        long number = integer(i);
+        if (number < 0 || number >= Slots.DATABASES) {
+            throw new RespException("ERR DB index is out of range");
+        }
+        return (int) number;
+    }
+
+    /** Checks what the arity cannot express: that every key has its value, and a length that can be stored. */
+    public void validateKeys(Limits limits) throws RespException {
+        for (int i = 0; i < command.keySpecs().size(); i++) {
+            KeySpec spec = command.keySpecs().get(i);
+            if (spec.step() > 1 && (count() - spec.first()) % spec.step() != 0) {
+                throw RespException.wrongArity(name());
+            }
+        }
+        for (int i = 0; i < keys.size(); i++) {
+            int length = keys.get(i).length;
+            if (length < 1 || length > limits.keyBytesMax()) {
+                throw new RespException("ERR a key has 1 to " + limits.keyBytesMax() + " bytes, not " + length);
+            }
+        }
+    }
+
+    /** Checks that the command is small enough to be executed atomically. */
+    public void requireOneOperation(Limits limits) throws RespException {
+        if (keys.size() > Limits.OPERATION_KEYS_MAX) {
+            throw new RespException("ERR one command is about up to " + Limits.OPERATION_KEYS_MAX
+                    + " keys of a slot; nothing was done. Split it");
+        }
+        if (size > limits.operationBytesMax()) {
+            throw new RespException("ERR one operation writes up to " + (limits.operationBytesMax() >> 20)
+                    + " MiB; nothing was written. Split it");
+        }
+    }
+
+    /** Whether all keys are in this slot. */
+    public boolean isIn(int slot) {
+        for (int i = 0; i < keys.size(); i++) {
+            if (!Slots.has(slot, keys.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the keys are all in the same slot of a database. */
+    public boolean isInOneSlot(int database) {
+        return keys.size() <= 1 || isIn(Slots.of(database, keys.get(0)));
+    }
+
+    /** Returns why the user may not run the command, or null if it is allowed. */
+    public @Nullable Denial denial(User user) {
+        if (!user.may(command.acl())) {
+            return new Denial(command.acl(), null);
+        }
+        if (user.mayUseAllKeys()) {
+            return null;
+        }
+        boolean alsoReads = hasReadOption();
+        for (KeySpec spec : command.keySpecs()) {
+            List<byte[]> ofSpec = new ArrayList<>();
+            spec.addKeys(words, ofSpec);
+            for (byte[] key : ofSpec) {
+                if (!user.mayUse(key, alsoReads || spec.access().reads(), spec.access().writes())) {
+                    return new Denial(command.acl(), key);
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean hasReadOption() {
+        String readOption = command.readOption();
+        return readOption != null
+                && IntStream.range(Math.abs(command.arity()), count()).anyMatch(i -> option(i).equals(readOption));
+    }
+
+    @Override
+    public String name() {
+        return command.name();
+    }
+
+    @Override
+    public List<byte[]> words() {
+        return words;
+    }
+
+    @Override
+    public List<byte[]> keys() {
+        return keys;
+    }
+
+    @Override
+    public boolean writes() {
+        return command.has(Flag.WRITE) || command.has(Flag.MAY_REPLICATE);
+    }
+
+    @Override
+    public long size() {
+        return size;
+    }
+
+    @Override
+    public int format() {
+        return command.format();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Args that && Arrays.deepEquals(words.toArray(), that.words.toArray());
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.deepHashCode(words.toArray());
+    }
+
+    /** For logs, so it shows only the name and the first key. */
+    @Override
+    public String toString() {
+        return command + (keys.isEmpty() ? "" : " " + new String(keys.get(0), StandardCharsets.UTF_8));
+    }
+}

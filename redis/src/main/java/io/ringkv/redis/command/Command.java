@@ -1,0 +1,173 @@
+package io.ringkv.redis.command;
+
+import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.access.AclNames;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.wire.RespWriter;
+import java.util.Set;
+
+/** A command or subcommand of the table, built from its {@link Declaration}. Immutable. */
+public final class Command {
+    private final Declaration declared;
+    private final CommandGroup group;
+    private final String name;
+    private final String arguments;
+    private final Set<Flag> flags;
+    private final List<KeySpec> keySpecs;
+    private final AclCommand acl;
+    private final int format;
+    private final List<Command> subcommands;
+
+    Command(Declaration declared, CommandGroup group, @Nullable Command parent) {
+        String[] syntax = declared.syntax.split(" ", 2);
+        this.declared = declared;
+        this.group = group;
+        this.name = (parent == null ? "" : parent.name + "|") + syntax[0].toLowerCase(Locale.ROOT);
+        this.arguments = syntax.length == 1 ? "" : syntax[1];
+        this.flags = EnumSet.copyOf(declared.flags);
+        if (parent != null) {
+            flags.addAll(parent.flags);
+        }
+        this.keySpecs = List.copyOf(declared.keySpecs);
+        this.acl = new AclCommand(name, categories(), has(Flag.UNRESTRICTED));
+        this.format = AclNames.format(name);
+        List<Declaration> children = new ArrayList<>(declared.subcommands);
+        if (!children.isEmpty()) {
+            children.add(help());
+        }
+        this.subcommands = children.stream().map(child -> new Command(child, group, this)).toList();
+    }
+
+    private List<String> categories() {
+        List<String> categories = new ArrayList<>();
+        String ofGroup = group.category();
+        if (ofGroup != null) {
+            categories.add(ofGroup);
+        }
+        // What a read-only script reads is authorized command by command.
+        if (has(Flag.READONLY) && group != CommandGroup.SCRIPTING) {
+            categories.add("read");
+        }
+        if (has(Flag.WRITE)) {
+            categories.add("write");
+        }
+        if (has(Flag.ADMIN)) {
+            categories.add("admin");
+        }
+        if (has(Flag.ADMIN) || has(Flag.DANGEROUS)) {
+            categories.add("dangerous");
+        }
+        categories.add(has(Flag.FAST) ? "fast" : "slow");
+        return List.copyOf(categories);
+    }
+
+    private Declaration help() {
+        Declaration help = Declaration.local("HELP", 2, (args, nowMs, out) -> writeHelp(out))
+                .summary("Lists the subcommands.");
+        boolean unrestricted = declared.subcommands.stream().anyMatch(child -> child.flags.contains(Flag.UNRESTRICTED));
+        return unrestricted ? help.flags(Flag.UNRESTRICTED) : help;
+    }
+
+    private void writeHelp(RespWriter out) {
+        out.array(1 + 2 * subcommands.size());
+        out.simple(title() + " <subcommand> [<argument> ...]. Subcommands are:");
+        for (Command subcommand : subcommands) {
+            out.simple(subcommand.declared.syntax);
+            out.simple("    " + subcommand.summary());
+        }
+    }
+
+    /** Returns the name in lower case; a subcommand is written {@code config|get}. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the name as people type it, such as {@code CONFIG GET}. */
+    public String title() {
+        return name.toUpperCase(Locale.ROOT).replace('|', ' ');
+    }
+
+    /** Returns the syntax of what follows the {@link #title}; empty for a command without arguments. */
+    public String arguments() {
+        return arguments;
+    }
+
+    /** Returns the title and the arguments. */
+    public String syntax() {
+        return (title() + " " + (handler() == null ? "subcommand ..." : arguments)).strip();
+    }
+
+    public String summary() {
+        return declared.summary;
+    }
+
+    public CommandGroup group() {
+        return group;
+    }
+
+    public int arity() {
+        return declared.arity;
+    }
+
+    /** Whether the command takes this number of arguments, its name included. */
+    public boolean accepts(int count) {
+        return declared.arity < 0 ? count >= -declared.arity : count == declared.arity;
+    }
+
+    public boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+
+    public List<KeySpec> keySpecs() {
+        return keySpecs;
+    }
+
+    List<byte[]> keysIn(List<byte[]> words) {
+        if (keySpecs.size() == 1 && keySpecs.get(0).last() == keySpecs.get(0).first()) {
+            return List.of(words.get(keySpecs.get(0).first()));
+        }
+        List<byte[]> keys = new ArrayList<>();
+        keySpecs.forEach(spec -> spec.addKeys(words, keys));
+        return keys;
+    }
+
+    /** Returns null if all keys must be in one slot. */
+    public Declaration.@Nullable Merge merge() {
+        return declared.merge;
+    }
+
+    public @Nullable String readOption() {
+        return declared.readOption;
+    }
+
+    /** Returns null for a command that only has subcommands. */
+    public @Nullable Handler handler() {
+        return declared.handler;
+    }
+
+    /** Whether the command runs on the primary of its keys. */
+    public boolean isData() {
+        return declared.handler instanceof Handler.Data;
+    }
+
+    public AclCommand acl() {
+        return acl;
+    }
+
+    int format() {
+        return format;
+    }
+
+    public List<Command> subcommands() {
+        return subcommands;
+    }
+
+    @Override
+    public String toString() {
+        return title();
+    }
+}

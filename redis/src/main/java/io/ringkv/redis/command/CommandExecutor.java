@@ -1,0 +1,76 @@
+package io.ringkv.redis.command;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.ringkv.protocol.Limits;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+import io.netty.buffer.Unpooled;
+
+/** Executes commands, whether they come alone, in a transaction or from a script. It reuses a buffer, so each thread needs its own. */
+public final class CommandExecutor {
+    /** A buffer that has grown beyond this size is dropped after its reply. */
+    private static final int BUFFER_BYTES_KEPT = 64 << 10;
+
+    private final RespWriter writer = new RespWriter();
+    private final Limits limits;
+    private ByteBuf buffer = Unpooled.buffer();
+
+    public CommandExecutor(Limits limits) {
+        this.limits = limits;
+    }
+
+    /** Returns the error for a reply that exceeds the limit of one operation. */
+    public static String replyTooLarge(Limits limits) {
+        return "ERR the values are longer than " + limits.operationBytesMax()
+                + " bytes together; ask for fewer keys at a time";
+    }
+
+    /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */
+    public byte[] execute(Args args, Keyspace keys, boolean resp3) {
+        run(args, keys, keys.nowMs(), writer.to(buffer, resp3), limits);
+        return takeReply();
+    }
+
+    /** Returns an error reply in RESP. */
+    byte[] error(String message) {
+        writer.to(buffer, false).error(message);
+        return takeReply();
+    }
+
+    private byte[] takeReply() {
+        byte[] reply = ByteBufUtil.getBytes(buffer);
+        buffer = buffer.capacity() > BUFFER_BYTES_KEPT ? Unpooled.buffer() : buffer.clear();
+        writer.to(buffer, false);
+        return reply;
+    }
+
+    /** Executes a command with a {@link Handler.Local} function, and writes its reply. */
+    public static void executeLocal(Args args, long nowMs, RespWriter out, Limits limits) {
+        run(args, null, nowMs, out, limits);
+    }
+
+    private static void run(Args args, @Nullable Keyspace keys, long nowMs, RespWriter out, Limits limits) {
+        int start = out.position();
+        out.limit(start + limits.operationBytesMax());
+        try {
+            Handler handler = args.command().handler();
+            if (handler instanceof Handler.Data function && keys != null) {
+                args.validateKeys(limits);
+                function.run(args, keys, out);
+            } else if (handler instanceof Handler.Local function) {
+                function.run(args, nowMs, out);
+            } else {
+                throw new IllegalArgumentException(args.command() + " cannot run here");
+            }
+        } catch (RespException e) {
+            out.truncate(start);
+            out.error(e.error());
+        } catch (RespWriter.ReplyTooLargeException e) {
+            out.truncate(start);
+            out.error(replyTooLarge(limits));
+        }
+        out.limit(Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,125 @@
+package io.ringkv.redis.command;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.wire.RespException;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+/** Looks commands up by name, in any case. */
+public final class CommandTable {
+    /** Redis cuts what it quotes in an error at this length. */
+    private static final int QUOTED_CHARS_MAX = 128;
+
+    private static final int NAME_BYTES_MAX = 32;
+
+    private final List<Command> commands;
+
+    /** A hash table with linear probing, so that a lookup needs no string. It is at most a quarter full. */
+    private final @Nullable Command[] buckets;
+
+    public CommandTable(List<Command> commands) {
+        this.commands = List.copyOf(commands);
+        this.buckets = new @Nullable Command[8 * Integer.highestOneBit(commands.size())];
+        for (Command command : commands) {
+            int bucket = bucketOf(command.name().getBytes(StandardCharsets.US_ASCII));
+            if (buckets[bucket] != null) {
+                throw new IllegalArgumentException(command + " is declared twice");
+            }
+            buckets[bucket] = command;
+        }
+    }
+
+    /** Returns the bucket of the command with this name, or the empty one where it would be. */
+    private int bucketOf(byte[] name) {
+        int hash = 0;
+        for (byte letter : name) {
+            hash = 31 * hash + lower(letter);
+        }
+        int mask = buckets.length - 1;
+        int bucket = (hash ^ hash >>> 16) & mask;
+        for (Command found = buckets[bucket]; found != null && !isNamed(found, 0, name); found = buckets[bucket]) {
+            bucket = (bucket + 1) & mask;
+        }
+        return bucket;
+    }
+
+    private static boolean isNamed(Command command, int from, byte[] word) {
+        String name = command.name();
+        boolean same = name.length() - from == word.length;
+        for (int i = 0; same && i < word.length; i++) {
+            same = name.charAt(from + i) == lower(word[i]);
+        }
+        return same;
+    }
+
+    private static int lower(byte letter) {
+        return letter >= 'A' && letter <= 'Z' ? letter + ('a' - 'A') : letter;
+    }
+
+    /** Returns the commands without their subcommands. */
+    public List<Command> commands() {
+        return commands;
+    }
+
+    /** Returns the commands, each followed by its subcommands. */
+    public Stream<Command> withSubcommands() {
+        return commands.stream().flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()));
+    }
+
+    /** Returns the command or the {@code command|subcommand} of this name, or null. */
+    public @Nullable Command named(String name) {
+        List<byte[]> words = Stream.of(name.split("\\|", 2)).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+        Command command = find(words);
+        return command != null && command.name().length() == name.length() ? command : null;
+    }
+
+    /** Returns the command that a client's words start with, or its subcommand if it has any; null if there is none. */
+    public @Nullable Command find(List<byte[]> words) {
+        Command command = topLevel(words.get(0));
+        if (command == null || command.subcommands().isEmpty() || words.size() == 1) {
+            return command;
+        }
+        for (Command subcommand : command.subcommands()) {
+            if (isNamed(subcommand, command.name().length() + 1, words.get(1))) {
+                return subcommand;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Command topLevel(byte[] name) {
+        return name.length > NAME_BYTES_MAX ? null : buckets[bucketOf(name)];
+    }
+
+    /** @throws RespException if the command is unknown, or has the wrong number of arguments */
+    public Args parse(List<byte[]> words) throws RespException {
+        Command command = find(words);
+        if (command == null) {
+            throw unknown(words);
+        }
+        if (!command.accepts(words.size())) {
+            throw RespException.wrongArity(command.name());
+        }
+        return new Args(command, words);
+    }
+
+    private RespException unknown(List<byte[]> words) {
+        Command container = topLevel(words.get(0));
+        if (container != null) {
+            return new RespException("ERR unknown subcommand '" + cut(words.get(1), QUOTED_CHARS_MAX) + "'. Try "
+                    + container.title() + " HELP.");
+        }
+        StringBuilder arguments = new StringBuilder();
+        for (int i = 1; i < words.size() && arguments.length() < QUOTED_CHARS_MAX; i++) {
+            String quoted = cut(words.get(i), QUOTED_CHARS_MAX - arguments.length());
+            arguments.append('\'').append(quoted).append("' ");
+        }
+        return new RespException("ERR unknown command '" + cut(words.get(0), QUOTED_CHARS_MAX)
+                + "', with args beginning with: " + arguments);
+    }
+
+    private static String cut(byte[] word, int length) {
+        return new String(word, 0, Math.min(word.length, length), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,112 @@
+package io.ringkv.redis.command;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+
+/**
+ * Declares a command. Routing, permissions, {@code COMMAND}, help, completion and metrics are derived from the declaration.
+ *
+ * <p>The syntax is written as in the Redis documentation and starts with the name. The arity counts the name, and for a
+ * subcommand both names; a negative arity is a minimum.
+ */
+public final class Declaration {
+    /** How the replies are merged when a command's keys are in several slots, and it runs once for each slot. */
+    public enum Merge {
+        /** An array with one element for each key, in the order of the keys. */
+        ARRAY,
+
+        /** The sum of the integers. */
+        SUM,
+
+        /** {@code OK} if every part replied so. */
+        ALL_OK
+    }
+
+    final String syntax;
+    final int arity;
+    final @Nullable Handler handler;
+    final Set<Flag> flags = EnumSet.noneOf(Flag.class);
+    final List<KeySpec> keySpecs = new ArrayList<>();
+    final List<Declaration> subcommands = new ArrayList<>();
+    String summary = "";
+
+    @Nullable
+    Merge merge;
+
+    @Nullable
+    String readOption;
+
+    /** @param handler null for a command that only has subcommands */
+    public Declaration(String syntax, int arity, @Nullable Handler handler) {
+        this.syntax = syntax;
+        this.arity = arity;
+        this.handler = handler;
+    }
+
+    public static Declaration read(String syntax, int arity, Handler.Data function) {
+        return new Declaration(syntax, arity, function).flags(Flag.READONLY);
+    }
+
+    public static Declaration write(String syntax, int arity, Handler.Data function) {
+        return new Declaration(syntax, arity, function).flags(Flag.WRITE);
+    }
+
+    public static Declaration local(String syntax, int arity, Handler.Local function) {
+        return new Declaration(syntax, arity, function);
+    }
+
+    /** Declares a command such as {@code CONFIG} that only has subcommands. */
+    public static Declaration container(String name, Declaration... subcommands) {
+        return new Declaration(name, -2, null).subcommands(subcommands);
+    }
+
+    /** Adds subcommands, which inherit this command's flags. {@code HELP} is added automatically. */
+    public Declaration subcommands(Declaration... more) {
+        subcommands.addAll(List.of(more));
+        return this;
+    }
+
+    public Declaration flags(Flag... more) {
+        flags.addAll(List.of(more));
+        return this;
+    }
+
+    /** Declares that one argument is a key. */
+    public Declaration key(int index, KeySpec.Access access) {
+        keySpecs.add(new KeySpec(index, index, 1, access));
+        return this;
+    }
+
+    /** Declares that every argument, or every second one with a step of 2, is a key. */
+    public Declaration keys(int step, KeySpec.Access access) {
+        keySpecs.add(new KeySpec(1, KeySpec.TO_END, step, access));
+        return this;
+    }
+
+    /** Declares that an argument is the number of keys that follow it. */
+    public Declaration countedKeys(int countIndex, KeySpec.Access access) {
+        keySpecs.add(new KeySpec(countIndex + 1, KeySpec.COUNTED, 1, access));
+        return this;
+    }
+
+    /** Lets the {@link #keys} be in several slots. The command is then atomic for each slot. */
+    public Declaration acrossSlots(Merge how) {
+        merge = how;
+        return this;
+    }
+
+    /** Declares an option, in lower case, with which the command also needs read permission on its keys. */
+    public Declaration readsWith(String option) {
+        readOption = option;
+        return this;
+    }
+
+    /** Sets the sentence that help shows. */
+    public Declaration summary(String sentence) {
+        summary = sentence;
+        return this;
+    }
+}

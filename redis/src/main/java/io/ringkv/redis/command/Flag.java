@@ -1,0 +1,35 @@
+package io.ringkv.redis.command;
+
+
+/** A property of a command. {@code COMMAND} reports those up to {@link #NO_AUTH}, which mean what they mean in Redis. */
+public enum Flag {
+    WRITE,
+    READONLY,
+    DENYOOM,
+    ADMIN,
+    NOSCRIPT,
+    MAY_REPLICATE,
+    LOADING,
+    STALE,
+    FAST,
+    NO_AUTH,
+
+    /** The command is in the ACL category {@code @dangerous}. {@link #ADMIN} implies this. */
+    DANGEROUS,
+
+    /** Every authenticated user may run the command, because clients send it when they connect. */
+    UNRESTRICTED,
+
+    /** The command changes the state of its connection, so clients that share connections cannot use it. */
+    STATEFUL,
+
+    /** The command runs immediately between {@code MULTI} and {@code EXEC}, instead of being queued. */
+    NOT_QUEUED,
+
+    /** The arguments may contain a password. */
+    SECRET;
+
+    public boolean isReported() {
+        return compareTo(NO_AUTH) <= 0;
+    }
+}

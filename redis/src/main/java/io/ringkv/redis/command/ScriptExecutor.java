@@ -1,0 +1,65 @@
+package io.ringkv.redis.command;
+
+import io.ringkv.protocol.access.Denial;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.access.User;
+
+/**
+ * Serves {@code redis.call} for one run of a script: checks that the script may use the command, then executes it like any other.
+ *
+ * @param slot the slot that the script runs in
+ * @param user whose permissions the script has; null if it may do everything
+ */
+public record ScriptExecutor(
+        CommandTable table, CommandExecutor executor, Keyspace keys, int slot, boolean readOnly, @Nullable User user) {
+    /** Returns the reply in RESP. */
+    public byte[] call(List<byte[]> words, boolean resp3) {
+        try {
+            return executor.execute(allowed(words), keys, resp3);
+        } catch (RespException e) {
+            return executor.error(e.error());
+        }
+    }
+
+    private Args allowed(List<byte[]> words) throws RespException {
+        if (words.stream().anyMatch(word -> word.length > keys.valueBytesMax())) {
+            throw RespException.valueTooLong();
+        }
+        Command command = table.find(words);
+        if (command == null) {
+            throw new RespException("ERR Unknown Redis command called from script");
+        }
+        if (!command.accepts(words.size())) {
+            throw new RespException("ERR Wrong number of args calling Redis command from script");
+        }
+        if (readOnly && command.has(Flag.WRITE)) {
+            throw new RespException("ERR Write commands are not allowed from read-only scripts.");
+        }
+        if (command.has(Flag.NOSCRIPT) || !command.isData() && !(command.handler() instanceof Handler.Local)) {
+            throw new RespException(
+                    command.group() == CommandGroup.GENERIC
+                            ? "ERR a script reads and writes single keys, and not lists of all keys"
+                            : "ERR This Redis command is not allowed from script");
+        }
+        Args args = new Args(command, words);
+        authorize(args);
+        if (!args.isIn(slot)) {
+            throw new RespException("CROSSSLOT Script attempted to access keys that do not hash to the same slot; give"
+                    + " them a common {tag}, and name one as KEYS[1]");
+        }
+        return args;
+    }
+
+    private void authorize(Args args) throws RespException {
+        Denial denial = user == null ? null : args.denial(user);
+        if (denial != null) {
+            throw new RespException(
+                    denial.key() == null
+                            ? "ERR The user executing the script can't run this command or subcommand"
+                            : "ERR The user executing the script can't access at least one of the keys mentioned"
+                                    + " in the command arguments");
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.ringkv.redis.server;
+
+import io.ringkv.protocol.access.AclCommand;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The permissions for verbs of the text protocol that have no equivalent in Redis. ACL rules name them like commands. */
+public final class AdminPermissions {
+    public static final List<AclCommand> ALL = Stream.concat(
+                    Stream.of(new AclCommand("follow", List.of("keyspace", "read", "slow"), false)),
+                    Stream.of("accept_loss", "acknowledge_loss", "add_coordinator", "backup", "drain", "log_level", "raise_epoch",
+                                    "rebalance", "remove_coordinator", "remove_node", "repair", "set_replicas")
+                            .map(name -> new AclCommand(name, List.of("admin", "dangerous", "slow"), false)))
+            .toList();
+
+    private AdminPermissions() {}
+
+    public static AclCommand named(String name) {
+        return ALL.stream().filter(permission -> permission.name().equals(name)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,243 @@
+package io.ringkv.redis.server;
+
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Declaration;
+import java.util.List;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+import io.ringkv.redis.session.SessionHandler;
+import java.nio.charset.StandardCharsets;
+
+import static io.ringkv.redis.command.Declaration.container;
+import static io.ringkv.redis.session.SessionHandler.session;
+import static io.ringkv.redis.command.Declaration.local;
+import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+import static io.ringkv.redis.command.Flag.SECRET;
+import static io.ringkv.redis.command.Flag.NOSCRIPT;
+import static io.ringkv.redis.command.Flag.LOADING;
+import static io.ringkv.redis.command.Flag.STALE;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.NO_AUTH;
+import static io.ringkv.redis.command.Flag.STATEFUL;
+import static io.ringkv.redis.command.Flag.NOT_QUEUED;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.value.WholeNumber;
+
+/** The commands about the connection: its protocol version, user, name and database. */
+public final class ConnectionCommands {
+    public static final List<Command> ALL = CommandGroup.CONNECTION.of(
+    handshake("HELLO [version [AUTH username password] [SETNAME name]]", -1, ConnectionCommands::hello).flags(SECRET).summary("Selects RESP2 or RESP3, and can authenticate."),
+    handshake("AUTH [username] password", -2, ConnectionCommands::auth).flags(SECRET).summary("Authenticates the connection."),
+    handshake("RESET", 1, ConnectionCommands::reset).flags(NOT_QUEUED).summary("Resets the state of the connection."),
+    handshake("QUIT", -1, ConnectionCommands::quit).flags(NOT_QUEUED).summary("Closes the connection."),
+    local("PING [message]", -1, ConnectionCommands::ping).flags(FAST, UNRESTRICTED).summary("Returns PONG, or the message."),
+    local("ECHO message", 2, (args, nowMs, out) -> out.bulk(args.bytes(1))).flags(LOADING, STALE, FAST, UNRESTRICTED).summary("Returns the message."),
+    session("SELECT database", 2, ConnectionCommands::select).flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL).summary("Selects one of the databases 0 to 15."),
+    session("WAIT replicas timeout", 3, ConnectionCommands::waitForReplicas).flags(NOSCRIPT, UNRESTRICTED, STATEFUL).summary("Returns how many replicas acknowledged the last write."),
+    session("READONLY", 1, readOnly(true)).flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL).summary("Allows stale reads from replicas."),
+    session("READWRITE", 1, readOnly(false)).flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL).summary("Undoes READONLY."),
+    // The old node serves a moving slot until the new one has all its data, so ASK is never sent.
+    local("ASKING", 1, (args, nowMs, out) -> out.ok()).flags(FAST, UNRESTRICTED).summary("Has no effect."),
+    container("CLIENT",
+        session("ID", 2, ConnectionCommands::clientId).summary("Returns the id of the connection."),
+        session("GETNAME", 2, ConnectionCommands::getName).summary("Returns the name of the connection."),
+        session("SETNAME name", 3, ConnectionCommands::setName).flags(STATEFUL).summary("Names the connection."),
+        session("SETINFO (LIB-NAME name|LIB-VER version)", 4, ConnectionCommands::setInfo).flags(STATEFUL).summary("Records the client library."),
+        session("INFO", 2, ConnectionCommands::clientInfo).summary("Describes the connection."))
+        .flags(NOSCRIPT, LOADING, STALE, UNRESTRICTED).summary("Inspects and names the connection."));
+
+    /** Bounds the memory of a connection, which keeps three such names. */
+    private static final int NAME_BYTES_MAX = 512;
+
+    private static final String HELLO_NEEDS_LOGIN =
+            "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO"
+                    + " AUTH <user> <pass> option can be used to authenticate the client and select the"
+                    + " RESP protocol version at the same time";
+
+    private ConnectionCommands() {}
+
+    private static void hello(Call call) throws RespException {
+        ClientState client = call.client();
+        boolean resp3 = client.resp3();
+        if (call.count() > 1) {
+            if (!WholeNumber.isNumber(call.bytes(1))) {
+                throw new RespException("ERR Protocol version is not an integer or out of range");
+            }
+            long version = call.integer(1);
+            if (version != 2 && version != 3) {
+                throw new RespException("NOPROTO unsupported protocol version");
+            }
+            resp3 = version == 3;
+        }
+        String name = client.name();
+        Request.Builder auth = null;
+        for (int i = 2; i < call.count(); i++) {
+            if (call.option(i).equals("auth") && i + 2 < call.count()) {
+                auth = Request.builder(Verb.AUTH)
+                        .argument(call.bytes(i + 1))
+                        .argument(call.bytes(i + 2));
+                i += 2;
+            } else if (call.option(i).equals("setname") && i + 1 < call.count()) {
+                name = checkedName(call.text(++i));
+            } else {
+                throw new RespException("ERR Syntax error in HELLO option '" + call.text(i) + "'");
+            }
+        }
+        if (auth == null && !call.login().isKnown()) {
+            throw new RespException(HELLO_NEEDS_LOGIN);
+        }
+        String mode = call.client().clusterMode() ? "cluster" : "standalone";
+        boolean useResp3 = resp3;
+        boolean resp3Before = client.resp3();
+        // The reply uses the new protocol version. No later command is read before it is written.
+        client.resp3(resp3);
+        if (auth == null) {
+            client.name(name);
+            call.reply(out -> writeHello(client.id(), useResp3, mode, out));
+            return;
+        }
+        String newName = name;
+        call.send(auth, (reply, out) -> {
+            if (reply.isError()) {
+                client.resp3(resp3Before);
+                out.error(ReplyHandlers.error(reply));
+            } else {
+                client.name(newName);
+                writeHello(client.id(), useResp3, mode, out);
+            }
+            return true;
+        });
+    }
+
+    private static void writeHello(long id, boolean useResp3, String mode, RespWriter out) {
+        out.map(7);
+        out.bulk("server");
+        out.bulk("redis");
+        out.bulk("version");
+        out.bulk(InfoCommand.REDIS_VERSION);
+        out.bulk("proto");
+        out.integer(useResp3 ? 3 : 2);
+        out.bulk("id");
+        out.integer(id);
+        out.bulk("mode");
+        out.bulk(mode);
+        out.bulk("role");
+        out.bulk("master");
+        out.bulk("modules");
+        out.array(0);
+    }
+
+    private static String checkedName(String name) throws RespException {
+        if (name.length() > NAME_BYTES_MAX) {
+            throw new RespException("ERR a client name has up to " + NAME_BYTES_MAX + " bytes");
+        }
+        if (name.chars().anyMatch(c -> c < '!' || c > '~')) {
+            throw new RespException(
+                    "ERR Client names cannot contain spaces, newlines or special characters.");
+        }
+        return name;
+    }
+
+    private static void auth(Call call) throws RespException {
+        if (call.count() > 3) {
+            throw RespException.syntax();
+        }
+        if (call.count() == 2 && call.login().users().first().nopass()) {
+            throw new RespException("ERR AUTH <password> called without any password configured for"
+                    + " the default user. Are you sure your configuration is correct?");
+        }
+        Request.Builder auth = Request.builder(Verb.AUTH);
+        for (int i = 1; i < call.count(); i++) {
+            auth.argument(call.bytes(i));
+        }
+        call.send(auth, ReplyHandlers.OK);
+    }
+
+    private static void select(Call call) throws RespException {
+        int database = call.args().database(1);
+        if (database != 0 && call.client().clusterMode()) {
+            throw new RespException("ERR SELECT is not allowed in cluster mode");
+        }
+        call.client().database(database);
+        call.ok();
+    }
+
+    private static void ping(Args args, long nowMs, RespWriter out) throws RespException {
+        if (args.count() > 2) {
+            throw RespException.wrongArity(args.name());
+        }
+        if (args.count() == 2) {
+            out.bulk(args.bytes(1));
+        } else {
+            out.simple("PONG");
+        }
+    }
+
+    private static void clientId(Call call) {
+        call.reply(out -> out.integer(call.client().id()));
+    }
+
+    private static void getName(Call call) {
+        String name = call.client().name();
+        call.reply(out -> out.bulkOrNil(name.isEmpty() ? null : name.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static void setName(Call call) throws RespException {
+        call.client().name(checkedName(call.text(2)));
+        call.ok();
+    }
+
+    private static void clientInfo(Call call) {
+        String info = call.client().info(call.login().user().name());
+        call.reply(out -> out.verbatim(info));
+    }
+
+    private static void setInfo(Call call) throws RespException {
+        switch (call.option(2)) {
+            case "lib-name" -> call.client().library(checkedName(call.text(3)));
+            case "lib-ver" -> call.client().libraryVersion(checkedName(call.text(3)));
+            default -> throw new RespException("ERR Unrecognized option '" + call.text(2) + "'");
+        }
+        call.ok();
+    }
+
+    private static SessionHandler readOnly(boolean enabled) {
+        return call -> {
+            call.client().readOnly(enabled);
+            call.ok();
+        };
+    }
+
+    /** Returns the declaration of a command that works before authentication. */
+    private static Declaration handshake(String syntax, int arity, SessionHandler function) {
+        return session(syntax, arity, function).flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, UNRESTRICTED, STATEFUL);
+    }
+
+    private static void reset(Call call) {
+        call.client().reset();
+        call.login().reset();
+        call.transaction().discard();
+        call.reply(out -> out.simple("RESET"));
+    }
+
+    private static void quit(Call call) throws RespException {
+        call.send(Request.builder(Verb.QUIT), ReplyHandlers.OK);
+    }
+
+    /** Never blocks, because a write is acknowledged only after enough replicas have it. */
+    private static void waitForReplicas(Call call) throws RespException {
+        long unused = call.integer(1);
+        if (call.integer(2) < 0) {
+            throw new RespException("ERR timeout is negative");
+        }
+        ClientState client = call.client();
+        call.reply(out -> out.integer(client.lastWriteReplicas()));
+    }
+}

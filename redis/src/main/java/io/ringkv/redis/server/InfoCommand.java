@@ -1,0 +1,142 @@
+package io.ringkv.redis.server;
+
+import java.util.ArrayList;
+import io.ringkv.redis.session.Call;
+import io.ringkv.protocol.Item;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.hashing.Slots;
+import java.util.TreeMap;
+import io.ringkv.protocol.Verb;
+
+/** {@code INFO}, with the sections and fields that clients and tools read. */
+final class InfoCommand {
+    /** The Redis version whose commands RingKV implements. Some programs refuse to work with older ones. */
+    static final String REDIS_VERSION = "7.2.0";
+
+    private InfoCommand() {}
+
+    static void run(Call call) throws RespException {
+        List<String> sections = new ArrayList<>();
+        for (int i = 1; i < call.count(); i++) {
+            sections.add(call.option(i));
+        }
+        boolean clusterMode = call.client().clusterMode();
+        List<Request> requests = new ArrayList<>();
+        requests.add(Request.builder(Verb.INFO).argument("process").build());
+        requests.add(Request.of(Verb.STATS));
+        // Clients send a plain INFO when they connect. It must not wait for the primaries.
+        if (sections.contains("keyspace")
+                || sections.contains("all")
+                || sections.contains("everything")) {
+            // The reply counts the other databases too.
+            requests.add(Request.builder(Verb.COUNT)
+                    .option(Option.DB, 0)
+                    .option(Option.SAMPLE)
+                    .build());
+        }
+        call.send(
+                requests,
+                call.gather(
+                        requests, 2, (all, out) -> out.verbatim(info(all, sections, clusterMode))));
+    }
+
+    private static String info(List<Reply> replies, List<String> sections, boolean clusterMode) {
+        Reply process = replies.get(0);
+        Reply stats = replies.get(1);
+        Map<String, String> texts = new TreeMap<>();
+        String uptime = item(process, "uptime", "0s").replace("s", "");
+        texts.put(
+                "server",
+                lines(
+                        "redis_version:" + REDIS_VERSION,
+                        "redis_mode:" + (clusterMode ? "cluster" : "standalone"),
+                        "ringkv_version:" + item(process, "version", ""),
+                        "os:" + item(process, "os", ""),
+                        "process_id:" + item(process, "pid", "0"),
+                        "uptime_in_seconds:" + uptime));
+        texts.put(
+                "clients",
+                lines("connected_clients:" + item(process, "clients", "0"), "blocked_clients:0"));
+        texts.put(
+                "memory",
+                lines(
+                        "used_memory:" + item(stats, "store-bytes", "0"),
+                        "maxmemory:" + item(stats, "store-bytes-max", "0"),
+                        "maxmemory_policy:" + item(stats, "eviction", "noeviction")));
+        texts.put("persistence", lines("loading:0"));
+        texts.put(
+                "stats",
+                lines(
+                        "total_connections_received:" + item(process, "connections-received", "0"),
+                        "total_commands_processed:" + item(process, "commands", "0"),
+                        "total_writes_processed:" + item(stats, "writes", "0"),
+                        "total_reads_processed:" + item(stats, "reads", "0"),
+                        "expired_keys:" + item(stats, "expired", "0"),
+                        "evicted_keys:" + item(stats, "evicted", "0")));
+        texts.put("replication", lines("role:master"));
+        texts.put("cluster", lines("cluster_enabled:" + (clusterMode ? 1 : 0)));
+        texts.put("keyspace", replies.size() < 3 ? "" : keyspace(replies.get(2)));
+        StringBuilder text = new StringBuilder();
+        boolean everything = sections.isEmpty()
+                || sections.contains("all")
+                || sections.contains("default")
+                || sections.contains("everything");
+        for (String name : List.of(
+                "server",
+                "clients",
+                "memory",
+                "persistence",
+                "stats",
+                "replication",
+                "cluster",
+                "keyspace")) {
+            boolean isRequested = everything || sections.contains(name);
+            if (isRequested && (!name.equals("keyspace") || replies.size() > 2)) {
+                text.append(text.length() == 0 ? "" : "\r\n")
+                        .append("# ")
+                        .append(name.substring(0, 1).toUpperCase(Locale.ROOT))
+                        .append(name.substring(1))
+                        .append("\r\n")
+                        .append(texts.get(name));
+            }
+        }
+        return text.toString();
+    }
+
+    /** Lists the databases that have keys; none while a primary is unavailable. */
+    private static String keyspace(Reply count) {
+        StringBuilder text = new StringBuilder();
+        for (int database = 0; database < Slots.DATABASES; database++) {
+            long keys = count.longField(database == 0 ? "keys" : "db" + database, 0);
+            if (keys > 0) {
+                String of = database == 0 ? "" : "db" + database + "-";
+                text.append(lines("db" + database + ":keys=" + keys + ",expires="
+                        + count.longField(of + "expires", 0) + ",avg_ttl="
+                        + count.longField(of + "avg-ttl-ms", 0)));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String lines(String... all) {
+        return String.join("\r\n", all) + "\r\n";
+    }
+
+    /** Returns the value of a {@code * name value} item of the reply to {@code INFO} or {@code STATS}. */
+    static String item(Reply reply, String name, String orElse) {
+        for (Item item : reply.items()) {
+            List<String> words = item.line().words();
+            if (words.size() == 2 && words.get(0).equals(name)) {
+                return words.get(1);
+            }
+        }
+        return orElse;
+    }
+
+}

@@ -1,0 +1,179 @@
+package io.ringkv.redis.server;
+
+import io.ringkv.redis.command.Args;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.CommandTable;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Flag;
+import java.util.stream.IntStream;
+import io.ringkv.redis.command.KeySpec;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+
+import static io.ringkv.redis.command.Declaration.local;
+import static io.ringkv.redis.command.Flag.LOADING;
+import static io.ringkv.redis.command.Flag.STALE;
+import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+
+
+/** {@code COMMAND}: describes the command table. Clients in cluster mode find the keys of a command with it. */
+public final class IntrospectionCommands {
+    private final Supplier<CommandTable> table;
+
+    /** @param table supplies the table later, because the table contains these commands */
+    public IntrospectionCommands(Supplier<CommandTable> table) {
+        this.table = table;
+    }
+
+    public List<Command> all() {
+        return CommandGroup.CONNECTION.of(local("COMMAND", -1, this::info)
+                .subcommands(
+                        local("COUNT", 2, (args, nowMs, out) -> out.integer(table.get().commands().size())).summary("Returns the number of commands."),
+                        local("LIST", 2, this::list).summary("Lists the names of the commands."),
+                        local("INFO [name...]", -2, this::info).summary("Describes commands: arity, flags, keys and ACL categories."),
+                        local("DOCS [name...]", -2, this::docs).summary("Returns the documentation of commands."),
+                        local("GETKEYS command argument...", -4, this::getKeys).summary("Returns the keys of a command."))
+                .flags(LOADING, STALE, UNRESTRICTED)
+                .summary("Describes all commands."));
+    }
+
+    private void list(Args args, long nowMs, RespWriter out) {
+        List<Command> all = table.get().withSubcommands().toList();
+        out.array(all.size());
+        all.forEach(command -> out.bulk(command.name()));
+    }
+
+    private void info(Args args, long nowMs, RespWriter out) {
+        if (args.count() <= 2) {
+            out.array(table.get().commands().size());
+            table.get().commands().forEach(command -> writeInfo(command, out));
+            return;
+        }
+        out.array(args.count() - 2);
+        for (int i = 2; i < args.count(); i++) {
+            Command command = table.get().named(args.text(i));
+            if (command == null) {
+                out.nil();
+            } else {
+                writeInfo(command, out);
+            }
+        }
+    }
+
+    private static void writeInfo(Command command, RespWriter out) {
+        List<KeySpec> specs = command.keySpecs();
+        boolean movableKeys = specs.stream().anyMatch(spec -> spec.last() == KeySpec.COUNTED);
+        List<String> flags = Stream.of(Flag.values())
+                .filter(flag -> flag.isReported() && command.has(flag))
+                .map(flag -> flag.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (movableKeys) {
+            flags.add("movablekeys");
+        }
+        out.array(10);
+        out.bulk(command.name());
+        out.integer(command.arity());
+        writeSet(flags, out);
+        // Older clients know only this range of keys.
+        boolean hasRange = !specs.isEmpty() && !movableKeys;
+        out.integer(hasRange ? specs.get(0).first() : 0);
+        out.integer(hasRange ? specs.get(specs.size() - 1).last() : 0);
+        out.integer(hasRange ? specs.get(0).step() : 0);
+        writeSet(command.acl().categories().stream().map(category -> "@" + category).toList(), out);
+        writeTips(command.merge(), out);
+        out.set(specs.size());
+        specs.forEach(spec -> writeKeySpec(spec, command.readOption() != null, out));
+        out.array(command.subcommands().size());
+        command.subcommands().forEach(subcommand -> writeInfo(subcommand, out));
+    }
+
+    private static void writeSet(List<String> words, RespWriter out) {
+        out.set(words.size());
+        words.forEach(out::simple);
+    }
+
+    /** Tells clients in cluster mode how they can split the command by slot. */
+    private static void writeTips(Declaration.@Nullable Merge merge, RespWriter out) {
+        String split = "request_policy:multi_shard";
+        List<String> tips = merge == null
+                ? List.of()
+                : switch (merge) {
+                    case ARRAY -> List.of(split);
+                    case SUM -> List.of(split, "response_policy:agg_sum");
+                    case ALL_OK -> List.of(split, "response_policy:all_succeeded");
+                };
+        out.set(tips.size());
+        tips.forEach(out::bulk);
+    }
+
+    private static void writeKeySpec(KeySpec spec, boolean dependsOnOptions, RespWriter out) {
+        boolean counted = spec.last() == KeySpec.COUNTED;
+        out.map(3);
+        out.bulk("flags");
+        writeSet(dependsOnOptions ? List.of("RW", "access", "update", "variable_flags") : keyFlags(spec.access()), out);
+        out.bulk("begin_search");
+        writeTyped("index", List.of("index"), out, counted ? spec.first() - 1 : spec.first());
+        out.bulk("find_keys");
+        if (counted) {
+            writeTyped("keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, spec.step());
+        } else {
+            int lastKey = spec.last() == KeySpec.TO_END ? -1 : spec.last() - spec.first();
+            writeTyped("range", List.of("lastkey", "keystep", "limit"), out, lastKey, spec.step(), 0);
+        }
+    }
+
+    private static List<String> keyFlags(KeySpec.Access access) {
+        return switch (access) {
+            case METADATA -> List.of("RO");
+            case READ -> List.of("RO", "access");
+            case WRITE -> List.of("RW", "update");
+            case READ_WRITE -> List.of("RW", "access", "update");
+        };
+    }
+
+    private static void writeTyped(String type, List<String> fields, RespWriter out, int... values) {
+        out.map(2);
+        out.bulk("type");
+        out.bulk(type);
+        out.bulk("spec");
+        out.map(values.length);
+        for (int i = 0; i < values.length; i++) {
+            out.bulk(fields.get(i));
+            out.integer(values[i]);
+        }
+    }
+
+    private void docs(Args args, long nowMs, RespWriter out) {
+        CommandDocs.write(
+                args.count() == 2
+                        ? table.get().commands()
+                        : IntStream.range(2, args.count()).mapToObj(i -> table.get().named(args.text(i))).filter(Objects::nonNull).toList(),
+                out);
+    }
+
+    private void getKeys(Args args, long nowMs, RespWriter out) throws RespException {
+        List<byte[]> words = args.words().subList(2, args.count());
+        Command command = table.get().find(words);
+        if (command == null) {
+            throw new RespException("ERR Invalid command specified");
+        }
+        if (command.keySpecs().isEmpty()) {
+            throw new RespException("ERR The command has no key arguments");
+        }
+        if (!command.accepts(words.size())) {
+            throw new RespException("ERR Invalid number of arguments specified for command");
+        }
+        List<byte[]> keys = new Args(command, words).keys();
+        out.array(keys.size());
+        keys.forEach(out::bulk);
+    }
+}

@@ -1,0 +1,98 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.redis.command.Args;
+import java.util.function.BiConsumer;
+import io.ringkv.redis.command.CommandTable;
+import java.util.function.Consumer;
+import java.util.List;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+/** One command of a client as a {@link SessionHandler} sees it: the arguments, the connection, and the ways to reply. */
+public final class Call {
+    private final Args args;
+    private final Session session;
+
+    Call(Args args, Session session) {
+        this.args = args;
+        this.session = session;
+    }
+
+    public Args args() {
+        return args;
+    }
+
+    /** Returns the number of arguments, the name included. */
+    public int count() {
+        return args.count();
+    }
+
+    public byte[] bytes(int i) {
+        return args.bytes(i);
+    }
+
+    public String text(int i) {
+        return args.text(i);
+    }
+
+    /** Returns an argument in lower case. */
+    public String option(int i) {
+        return args.option(i);
+    }
+
+    public long integer(int i) throws RespException {
+        return args.integer(i);
+    }
+
+    public ClientState client() {
+        return session.client();
+    }
+
+    public Login login() {
+        return session.login();
+    }
+
+    public Transaction transaction() {
+        return session.transaction();
+    }
+
+    public CommandTable table() {
+        return session.table();
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /** Sends a request to this node. The handler writes the command's reply. */
+    public void send(Request.Builder request, ReplyHandler handler) {
+        session.send(request.build(), handler);
+    }
+
+    /** Sends several requests. The handler gets their replies in the same order. */
+    public void send(List<Request> requests, ReplyHandler handler) throws RespException {
+        session.send(requests, handler);
+    }
+
+    /** Returns a handler that calls the writer once with the replies to all these requests, unless one is an error. */
+    public ReplyHandler gather(List<Request> requests, BiConsumer<List<Reply>, RespWriter> writer) {
+        return new GatheredReplies(session, requests, requests.size(), writer);
+    }
+
+    /** Like {@link #gather}, but only the first {@code required} replies must not be errors. */
+    public ReplyHandler gather(List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
+        return new GatheredReplies(session, requests, required, writer);
+    }
+
+    /** Replies without a request. The writer runs after the replies to all earlier commands have been written. */
+    public void reply(Consumer<RespWriter> writer) {
+        session.reply(ReplyHandlers.local(writer), false);
+    }
+
+    public void ok() {
+        session.reply(ReplyHandlers.OK, false);
+    }
+}

@@ -1,0 +1,58 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.Verb;
+
+/** Sends a command on keys to the primary of their slot, or splits it if its keys are in several slots. */
+final class DataCommands {
+    private static final Request RESP3_OPTIONS = Request.builder(Verb.CALL).option(Option.RESP, 3).build();
+
+    private DataCommands() {}
+
+    static void send(Args args, Session session) throws RespException {
+        ClientState client = session.client();
+        args.validateKeys(session.limits());
+        boolean inOneSlot = args.isInOneSlot(client.database());
+        Declaration.Merge merge = args.command().merge();
+        if (!inOneSlot && merge == null) {
+            throw KeyRouting.crossSlot();
+        }
+        if (!inOneSlot && merge != null && !session.isPreparingExec()) {
+            new SlotFanOut(args, merge, session).send();
+            return;
+        }
+        Request request = args.command().merge() == null ? request(args, session) : call(args, session);
+        session.send(
+                request,
+                switch (request.verb()) {
+                    case GET -> ReplyHandlers.VALUE;
+                    case PUT -> ReplyHandlers.OK;
+                    default -> ReplyHandlers.RAW;
+                });
+    }
+
+    /**
+     * Returns the request for a command whose keys are in one slot. Reading or writing one string without options takes the
+     * short path: the verbs {@code GET} and {@code PUT}, which need no executor.
+     */
+    static Request request(Args args, Session session) throws RespException {
+        if (args.count() > 3 || session.isPreparingExec()) {
+            return call(args, session);
+        }
+        return switch (args.name()) {
+            case "get", "mget" -> args.count() == 2 ? Request.of(Verb.GET, args.bytes(1), null) : call(args, session);
+            case "set", "mset" -> Request.of(Verb.PUT, args.bytes(1), args.bytes(2));
+            default -> call(args, session);
+        };
+    }
+
+    private static Request call(Args args, Session session) throws RespException {
+        args.requireOneOperation(session.limits());
+        Request call = Request.call(args);
+        return session.client().resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
+    }
+}

@@ -1,0 +1,78 @@
+package io.ringkv.redis.session;
+
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.protocol.ErrorClass;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.redis.wire.RespWriter;
+import io.ringkv.protocol.Verb;
+
+/**
+ * Collects the replies for a command that became several requests. The first error is the command's reply. An ordinary error
+ * promises that nothing was applied, so it becomes {@code UNKNOWN} if another request of the command may have been.
+ */
+final class GatheredReplies implements ReplyHandler {
+    private final Session session;
+    private final List<Request> requests;
+    private final int required;
+    private final BiConsumer<List<Reply>, RespWriter> writer;
+    private final List<Reply> replies = new ArrayList<>();
+    private int received;
+    private long bytes;
+    private boolean mayBeApplied;
+    private @Nullable String error;
+
+    /** @param required the number of leading requests whose errors fail the command */
+    GatheredReplies(
+            Session session, List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
+        this.session = session;
+        this.requests = requests;
+        this.required = required;
+        this.writer = writer;
+    }
+
+    @Override
+    public boolean accept(Reply reply, RespWriter out) {
+        Request request = requests.get(received);
+        String failure = reply.isError()
+                ? ReplyHandlers.error(reply)
+                : request.verb() == Verb.CALL ? RespValue.errorIn(reply.block()) : null;
+        mayBeApplied |= request.changes() && (failure == null || reply.errorClass() == ErrorClass.UNKNOWN);
+        if (error == null && failure != null && received < required) {
+            error = failure;
+        } else if (error == null && !request.changes()) {
+            error = reserve(reply.blockBytes());
+        }
+        if (error == null) {
+            replies.add(reply);
+        } else {
+            replies.clear();
+        }
+        if (++received < requests.size()) {
+            return false;
+        }
+        if (error == null) {
+            writer.accept(replies, out);
+        } else if (mayBeApplied && !error.startsWith("UNKNOWN")) {
+            out.error("UNKNOWN the command may have been applied to some of its keys, and was refused for"
+                    + " others (" + error.split(" ", 2)[0] + "); read its keys before you repeat it");
+        } else {
+            out.error(error);
+        }
+        return true;
+    }
+
+    /** Returns an error if the command may not keep this many more bytes, else null. */
+    private @Nullable String reserve(long more) {
+        bytes += more;
+        if (bytes > session.limits().operationBytesMax()) {
+            return CommandExecutor.replyTooLarge(session.limits());
+        }
+        return more == 0 || session.reserveForReply(more) ? null : Session.NO_MEMORY;
+    }
+}

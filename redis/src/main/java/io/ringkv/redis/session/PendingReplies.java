@@ -1,0 +1,69 @@
+package io.ringkv.redis.session;
+
+import java.util.ArrayDeque;
+import io.netty.buffer.ByteBuf;
+import java.util.Deque;
+import io.ringkv.protocol.Reply;
+import io.ringkv.redis.wire.RespWriter;
+
+/** The commands of a connection that have no reply yet, in order, and the memory that the large ones hold. */
+final class PendingReplies {
+    private static final class Pending {
+        final ReplyHandler handler;
+
+        /** The protocol version at the time of the command. A later {@code HELLO} does not affect its reply. */
+        final boolean resp3;
+
+        long bytes;
+
+        Pending(ReplyHandler handler, boolean resp3) {
+            this.handler = handler;
+            this.resp3 = resp3;
+        }
+    }
+
+    private final ClientState client;
+    private final RespWriter writer = new RespWriter();
+    private final Deque<Pending> queue = new ArrayDeque<>();
+    private long bytes;
+
+    PendingReplies(ClientState client) {
+        this.client = client;
+    }
+
+    void add(ReplyHandler handler) {
+        queue.add(new Pending(handler, client.resp3()));
+    }
+
+    long heldBytes() {
+        return bytes;
+    }
+
+    /** Counts memory until the command that was added last has its reply. */
+    void chargeNewest(long more) {
+        queue.getLast().bytes += more;
+        bytes += more;
+    }
+
+    /** Counts memory until the oldest command has its reply. */
+    void chargeOldest(long more) {
+        queue.getFirst().bytes += more;
+        bytes += more;
+    }
+
+    /** Passes a reply to the oldest command. Returns true if the command's own reply has been written. */
+    boolean accept(Reply reply, ByteBuf out) {
+        Pending oldest = queue.peek();
+        if (oldest == null) {
+            // The server is closing the connection for a reason of its own, such as the client limit.
+            writer.to(out, client.resp3()).error(ReplyHandlers.error(reply));
+            return true;
+        }
+        if (!oldest.handler.accept(reply, writer.to(out, oldest.resp3))) {
+            return false;
+        }
+        queue.remove();
+        bytes -= oldest.bytes;
+        return true;
+    }
+}

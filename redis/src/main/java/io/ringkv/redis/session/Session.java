@@ -1,0 +1,287 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.redis.command.Args;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.CommandTable;
+import io.ringkv.protocol.access.Denial;
+import java.util.Deque;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.Handler;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import java.util.List;
+import io.ringkv.protocol.access.Login;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.actor.WallClock;
+
+/**
+ * The Redis commands of one connection, whatever protocol they arrive in. A command becomes no, one or several requests to
+ * this node, and their replies become its reply. A command without a request takes a placeholder, so that replies stay in order.
+ */
+public final class Session {
+    public static final String NO_MEMORY =
+            "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
+                    + " Try again, with fewer keys at a time";
+
+    /** Other clients wait while a command is split, about a microsecond for each key. */
+    private static final int KEYS_MAX = 100_000;
+
+    /** Smaller commands are not counted, because the limits of a pipeline bound them. */
+    private static final int LARGE_BYTES = 16 << 10;
+
+    /** The memory of the request and the reply that one key may need. */
+    private static final int REQUEST_BYTES = 192;
+
+    /** Reading pauses while the pending commands hold more. */
+    private static final int PENDING_BYTES_MAX = 2 << 20;
+
+    private final CommandTable table;
+    private final ClientState client;
+    private final Login login;
+    private final Limits limits;
+    private final LongPredicate mayHold;
+    private final WallClock clock;
+    private final Deque<Inbound> outbox = new ArrayDeque<>();
+    private final PendingReplies pending;
+    private final Transaction transaction = new Transaction();
+
+    /** Collects what the queued commands would send while {@code EXEC} prepares them; null otherwise. */
+    private @Nullable List<Exec.Part> execParts;
+
+    /** @param mayHold sets the memory that the session holds, or returns false if the server cannot spare that much */
+    public Session(
+            CommandTable table, ClientState client, Login login, Limits limits, LongPredicate mayHold, WallClock clock) {
+        this.table = table;
+        this.client = client;
+        this.login = login;
+        this.limits = limits;
+        this.mayHold = mayHold;
+        this.clock = clock;
+        this.pending = new PendingReplies(client);
+    }
+
+    CommandTable table() {
+        return table;
+    }
+
+    ClientState client() {
+        return client;
+    }
+
+    Login login() {
+        return login;
+    }
+
+    Limits limits() {
+        return limits;
+    }
+
+    public Transaction transaction() {
+        return transaction;
+    }
+
+    /** Takes the client's next command. What it needs from the node can then be {@linkplain #poll polled}. */
+    public void run(List<byte[]> words) {
+        Args args;
+        try {
+            args = table.parse(words);
+        } catch (RespException e) {
+            rejectMalformed(words, e.error());
+            return;
+        }
+        long requestBytes = (long) REQUEST_BYTES * (args.count() + (isExec(args) ? transaction.argumentCount() : 0));
+        if (Transaction.memoryOf(args) + requestBytes < LARGE_BYTES) {
+            dispatch(args);
+        } else {
+            runLarge(args, requestBytes);
+        }
+    }
+
+    private boolean isExec(Args args) {
+        return transaction.isOpen() && args.name().equals("exec");
+    }
+
+    private void rejectMalformed(List<byte[]> words, String error) {
+        Command command = table.find(words);
+        if (transaction.isOpen() && command != null && command.name().equals("exec")) {
+            transaction.discard();
+            reject("EXECABORT Transaction discarded because of: " + error.substring("ERR ".length()));
+        } else {
+            reject(error);
+        }
+    }
+
+    /** Replies with an error to a command that is not executed or queued. An open transaction can then only be discarded. */
+    public void reject(String error) {
+        transaction.markFailed();
+        replyError(error, false);
+    }
+
+    /** Reserves memory before the command takes it, and holds it until the reply is written. */
+    private void runLarge(Args args, long requestBytes) {
+        long bytes = Transaction.memoryOf(args) + requestBytes;
+        boolean hasFewKeys = requestBytes < LARGE_BYTES;
+        boolean hasTooManyKeys = args.keys().size() > KEYS_MAX;
+        if (hasTooManyKeys || !hasFewKeys && !mayHold.test(heldBytes() + bytes)) {
+            if (isExec(args)) {
+                transaction.discard();
+            }
+            reject(hasTooManyKeys ? "ERR a command has up to " + KEYS_MAX + " keys; nothing was applied. Split it" : NO_MEMORY);
+            return;
+        }
+        long queuedBefore = transaction.heldBytes();
+        dispatch(args);
+        // The pipeline and the node count a single request themselves.
+        boolean isOneRequest = hasFewKeys && outbox.size() == 1 && outbox.peek() instanceof Request;
+        long held = isOneRequest ? 0 : bytes + queuedBefore - transaction.heldBytes();
+        if (held > 0) {
+            pending.chargeNewest(held);
+        }
+    }
+
+    private void dispatch(Args args) {
+        String denied = login.isFree() ? null : denied(args);
+        if (denied != null) {
+            reject(denied);
+            return;
+        }
+        try {
+            Handler handler = args.command().handler();
+            if (transaction.isOpen() && !args.command().has(Flag.NOT_QUEUED)) {
+                transaction.queue(args, client.database());
+                reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
+            } else if (handler instanceof Handler.Data) {
+                DataCommands.send(args, this);
+            } else if (handler instanceof SessionHandler function) {
+                args.validateKeys(limits);
+                function.run(new Call(args, this));
+            } else {
+                reply(ReplyHandlers.local(out -> CommandExecutor.executeLocal(args, clock.millis(), out, limits)), false);
+            }
+        } catch (RespException e) {
+            replyError(e.error(), false);
+        }
+    }
+
+    /** Returns the error if the connection's user may not run the command, else null. */
+    private @Nullable String denied(Args args) {
+        if (!login.users().areKnown() && !args.name().equals("quit")) {
+            return "LOADING " + Login.USERS_UNKNOWN;
+        }
+        if (!login.isKnown()) {
+            return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
+        }
+        Denial denial = args.denial(login.user());
+        if (denial == null) {
+            return null;
+        }
+        return denial.key() == null
+                ? "NOPERM this user has no permissions to run the '" + args.name() + "' command"
+                : "NOPERM this user has no permissions to access one of the keys used as arguments";
+    }
+
+    /** Runs the commands of a transaction without sending anything, and returns their requests and reply handlers. */
+    List<Exec.Part> prepareExec(List<Args> commands) {
+        List<Exec.Part> parts = new ArrayList<>();
+        execParts = parts;
+        commands.forEach(this::dispatch);
+        execParts = null;
+        return parts;
+    }
+
+    boolean isPreparingExec() {
+        return execParts != null;
+    }
+
+    void send(Request request, ReplyHandler handler) {
+        if (execParts != null) {
+            execParts.add(new Exec.Part(List.of(request), handler));
+        } else {
+            pending.add(handler);
+            enqueue(request);
+        }
+    }
+
+    void send(List<Request> requests, ReplyHandler handler) throws RespException {
+        if (execParts != null) {
+            execParts.add(new Exec.Part(requests, handler));
+        } else {
+            KeyRouting.checkClusterMode(requests, client);
+            pending.add(handler);
+            requests.forEach(this::enqueue);
+        }
+    }
+
+    /** Sends a request for the newest command. */
+    void enqueue(Request request) {
+        outbox.add(KeyRouting.withOptions(login.withRights(request), client));
+    }
+
+    void reply(ReplyHandler handler, boolean closesConnection) {
+        if (execParts != null) {
+            execParts.add(new Exec.Part(List.of(), handler));
+        } else {
+            pending.add(handler);
+            outbox.add(Refusal.of(Reply.ok(), closesConnection));
+        }
+    }
+
+    public void replyError(String error, boolean closesConnection) {
+        reply(ReplyHandlers.local(out -> out.error(error)), closesConnection);
+    }
+
+    /** Returns a placeholder that closes the connection with this error, for a caller that no longer {@linkplain #poll polls}. */
+    public Refusal closeWith(String error) {
+        pending.add(ReplyHandlers.local(out -> out.error(error)));
+        return Refusal.of(Reply.ok(), true);
+    }
+
+    /** Counts bytes that the oldest command keeps until its reply is complete. Returns false if there is no memory. */
+    boolean reserveForReply(long bytes) {
+        if (pending.heldBytes() + bytes >= LARGE_BYTES && !mayHold.test(heldBytes() + bytes)) {
+            return false;
+        }
+        pending.chargeOldest(bytes);
+        return true;
+    }
+
+    /** Returns the next request or placeholder, or null. Each one must get its reply through {@link #write}, in order. */
+    public @Nullable Inbound poll() {
+        return outbox.poll();
+    }
+
+    public boolean hasRequests() {
+        return !outbox.isEmpty();
+    }
+
+    /** Whether the next command must wait: for the replies that a transaction needs, for memory, or for the users. */
+    public boolean waits() {
+        return outbox.isEmpty()
+                && (transaction.waits() || login.waitsForUsers() || pending.heldBytes() > PENDING_BYTES_MAX);
+    }
+
+    /** Takes the reply to the oldest request. Returns true if that has completed a command, whose reply is now in the buffer. */
+    public boolean write(Reply reply, ByteBuf out) {
+        client.recordAcks(reply);
+        long heldBefore = pending.heldBytes();
+        boolean complete = pending.accept(reply, out);
+        if (complete && pending.heldBytes() < heldBefore) {
+            // Holding less always succeeds.
+            boolean unused = mayHold.test(heldBytes());
+        }
+        return complete;
+    }
+
+    public long heldBytes() {
+        return transaction.heldBytes() + pending.heldBytes();
+    }
+}

@@ -1,0 +1,155 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.redis.command.Args;
+import java.util.ArrayList;
+import io.ringkv.protocol.Limits;
+import java.util.List;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.Verb;
+
+/** The commands that a client has queued since {@code MULTI}, and the keys that it watches. */
+public final class Transaction {
+    /** The memory of an argument besides its bytes. */
+    private static final int ARGUMENT_BYTES = 64;
+
+    /** The memory of a watched key besides its name. */
+    private static final long WATCH_BYTES = 256;
+
+    private final List<Args> queued = new ArrayList<>();
+
+    /** For each watched key, the request that checks that it has not changed. */
+    private final List<Request> watches = new ArrayList<>();
+
+    private int watchedDatabase;
+    private boolean open;
+    private boolean failed;
+    private int blockingCommands;
+    private long queuedBytes;
+    private long watchedBytes;
+
+    static long memoryOf(Args args) {
+        return args.size() + (long) ARGUMENT_BYTES * args.count();
+    }
+
+    public boolean isOpen() {
+        return open;
+    }
+
+    /** Whether no further command may be read, because {@code WATCH} has no reply yet or {@code EXEC} has more to send. */
+    boolean waits() {
+        return blockingCommands > 0;
+    }
+
+    long heldBytes() {
+        return (queued.isEmpty() ? 0 : queuedBytes) + watchedBytes;
+    }
+
+    /** Returns the number of arguments of all queued commands. */
+    int argumentCount() {
+        return queued.stream().mapToInt(Args::count).sum();
+    }
+
+    void begin() throws RespException {
+        if (open) {
+            throw new RespException("ERR MULTI calls can not be nested");
+        }
+        open = true;
+    }
+
+    /** Records that a command was rejected, so that {@code EXEC} runs none of the others. */
+    public void markFailed() {
+        failed |= open;
+    }
+
+    void queue(Args args, int database) throws RespException {
+        if (queued.size() == Limits.OPERATION_KEYS_MAX) {
+            throw fail("ERR a transaction has up to " + Limits.OPERATION_KEYS_MAX + " commands");
+        }
+        queuedBytes += memoryOf(args);
+        if (queuedBytes > Limits.OPERATION_BYTES_MAX) {
+            queued.clear();
+            throw fail("ERR the commands of a transaction have up to " + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
+        }
+        if (args.name().equals("select") && !args.text(1).equals(Integer.toString(database))) {
+            throw fail("ERR a transaction is about one database; SELECT it before MULTI");
+        }
+        queued.add(args);
+    }
+
+    private RespException fail(String error) {
+        markFailed();
+        return new RespException(error);
+    }
+
+    /** Drops the queued commands and the watched keys. */
+    public void discard() {
+        open = false;
+        failed = false;
+        queuedBytes = 0;
+        watchedBytes = 0;
+        queued.clear();
+        watches.clear();
+    }
+
+    /** Gets the log position of each key's slot. {@code EXEC} fails if the key has changed after that position. */
+    void watch(Call call) throws RespException {
+        if (open) {
+            throw new RespException("ERR WATCH inside MULTI is not allowed");
+        }
+        requireWatchedDatabase(call);
+        watchedDatabase = call.client().database();
+        List<byte[]> keys = call.args().keys();
+        List<Request> requests = keys.stream().map(key -> Request.of(Verb.WATCH, key, null)).toList();
+        sendBlocking(call, requests, call.gather(requests, (replies, out) -> {
+            for (int i = 0; i < keys.size(); i++) {
+                watches.add(Request.builder(Verb.WATCH)
+                        .option(Option.SINCE, String.valueOf(replies.get(i).field("place")))
+                        .argument(keys.get(i))
+                        .build());
+            }
+            out.ok();
+        }));
+        watchedBytes += memoryOf(call.args()) + WATCH_BYTES * keys.size();
+    }
+
+    private void sendBlocking(Call call, List<Request> requests, ReplyHandler handler) throws RespException {
+        call.send(requests, ReplyHandlers.andThen(handler, () -> blockingCommands--));
+        blockingCommands++;
+    }
+
+    private void requireWatchedDatabase(Call call) throws RespException {
+        if (!watches.isEmpty() && watchedDatabase != call.client().database()) {
+            throw new RespException("CROSSSLOT the watched keys are in database " + watchedDatabase
+                    + "; nothing was done. SELECT it, or UNWATCH them");
+        }
+    }
+
+    void execute(Call call) throws RespException {
+        if (!open) {
+            throw new RespException("ERR EXEC without MULTI");
+        }
+        List<Request> watched = List.copyOf(watches);
+        List<Args> commands = List.copyOf(queued);
+        try {
+            if (failed) {
+                throw new RespException("EXECABORT Transaction discarded because of previous errors.");
+            }
+            requireWatchedDatabase(call);
+        } finally {
+            discard();
+        }
+        Session session = call.session();
+        Exec exec = new Exec(session.prepareExec(commands), watched, session::enqueue);
+        List<Request> requests = exec.firstRequests(call.client().database());
+        if (requests.isEmpty()) {
+            call.reply(out -> exec.accept(Reply.ok(), out));
+        } else if (exec.sendsMoreLater()) {
+            sendBlocking(call, requests, exec);
+        } else {
+            call.send(requests, exec);
+        }
+    }
+}

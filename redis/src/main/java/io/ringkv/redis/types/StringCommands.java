@@ -1,0 +1,193 @@
+package io.ringkv.redis.types;
+
+import io.ringkv.redis.command.Args;
+import java.util.Arrays;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Handler;
+import io.ringkv.redis.command.Keyspace;
+import java.util.List;
+import java.util.Objects;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+import io.ringkv.protocol.value.ValueRange;
+
+import static io.ringkv.redis.command.Declaration.read;
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.METADATA;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.DENYOOM;
+
+
+/** The commands on strings, except for the counters. */
+public final class StringCommands {
+    public static final List<Command> ALL = CommandGroup.STRING.of(
+            read("GET key", 2, StringCommands::get).key(1, READ).flags(FAST).summary("Returns the value of a key."),
+            write("SET key value [NX|XX] [GET] [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]", -3, StringCommands::set)
+                    .key(1, WRITE).readsWith("get").flags(DENYOOM).summary("Sets the value of a key."),
+            write("SETNX key value", 3, StringCommands::setnx).key(1, WRITE).flags(DENYOOM, FAST).summary("Sets a key unless it exists."),
+            write("SETEX key seconds value", 4, setex(ExpiryUnit.EX)).key(1, WRITE).flags(DENYOOM).summary("Sets a key with a time to live in seconds."),
+            write("PSETEX key milliseconds value", 4, setex(ExpiryUnit.PX)).key(1, WRITE).flags(DENYOOM).summary("Sets a key with a time to live in milliseconds."),
+            write("GETSET key value", 3, StringCommands::getset).key(1, READ_WRITE).flags(DENYOOM, FAST).summary("Sets a key and returns its previous value."),
+            write("GETDEL key", 2, StringCommands::getdel).key(1, READ_WRITE).flags(FAST).summary("Deletes a key and returns its value."),
+            write("GETEX key [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|PERSIST]", -2, StringCommands::getex)
+                    .key(1, READ_WRITE).flags(FAST).summary("Returns the value of a key and changes its expiry time."),
+            read("MGET key...", -2, StringCommands::mget).keys(1, READ).acrossSlots(Declaration.Merge.ARRAY).flags(FAST).summary("Returns the values of several keys."),
+            write("MSET (key value)...", -3, StringCommands::mset).keys(2, WRITE).acrossSlots(Declaration.Merge.ALL_OK).flags(DENYOOM).summary("Sets several keys, atomically for each slot."),
+            write("MSETNX (key value)...", -3, StringCommands::msetnx).keys(2, WRITE).flags(DENYOOM).summary("Sets several keys unless one of them exists."),
+            read("STRLEN key", 2, StringCommands::strlen).key(1, METADATA).flags(FAST).summary("Returns the length of a value."),
+            read("GETRANGE key start end", 4, StringCommands::getrange).key(1, READ).summary("Returns a part of a value."),
+            read("SUBSTR key start end", 4, StringCommands::getrange).key(1, READ).summary("Is an older name of GETRANGE."),
+            write("APPEND key value", 3, StringCommands::append).key(1, WRITE).flags(DENYOOM, FAST).summary("Appends to a value and returns its new length."),
+            write("SETRANGE key offset value", 4, StringCommands::setrange).key(1, WRITE).flags(DENYOOM).summary("Overwrites a part of a value and returns its new length."));
+
+    private static final byte[] EMPTY = {};
+
+    private StringCommands() {}
+
+    private static void get(Args args, Keyspace keys, RespWriter out) {
+        out.bulkOrNil(keys.get(args.bytes(1)));
+    }
+
+    private static void set(Args args, Keyspace keys, RespWriter out) throws RespException {
+        ExpiryOption expiry = new ExpiryOption(args, "keepttl");
+        boolean nx = false;
+        boolean xx = false;
+        boolean get = false;
+        for (int i = 3; i < args.count(); i++) {
+            switch (args.option(i)) {
+                case "nx" -> nx = true;
+                case "xx" -> xx = true;
+                case "get" -> get = true;
+                default -> i = expiry.parse(i);
+            }
+        }
+        if (nx && xx) {
+            throw RespException.syntax();
+        }
+        byte[] key = args.bytes(1);
+        long expiryMs = expiry.hasKeyword() ? keys.expiryMs(key) : expiry.timeMs(keys.nowMs());
+        boolean sets = !nx && !xx || keys.exists(key) == xx;
+        if (get) {
+            out.bulkOrNil(keys.get(key));
+        } else if (sets) {
+            out.ok();
+        } else {
+            out.nil();
+        }
+        if (sets) {
+            keys.set(key, args.bytes(2), expiryMs);
+        }
+    }
+
+    private static void setnx(Args args, Keyspace keys, RespWriter out) {
+        boolean absent = !keys.exists(args.bytes(1));
+        if (absent) {
+            keys.set(args.bytes(1), args.bytes(2), Keyspace.NO_EXPIRY);
+        }
+        out.integer(absent);
+    }
+
+    private static Handler.Data setex(ExpiryUnit unit) {
+        return (args, keys, out) -> {
+            keys.set(args.bytes(1), args.bytes(3), unit.parsePositive(args, 2, keys.nowMs()));
+            out.ok();
+        };
+    }
+
+    private static void getset(Args args, Keyspace keys, RespWriter out) {
+        get(args, keys, out);
+        keys.set(args.bytes(1), args.bytes(2), Keyspace.NO_EXPIRY);
+    }
+
+    private static void getdel(Args args, Keyspace keys, RespWriter out) {
+        get(args, keys, out);
+        keys.delete(args.bytes(1));
+    }
+
+    private static void getex(Args args, Keyspace keys, RespWriter out) throws RespException {
+        ExpiryOption expiry = new ExpiryOption(args, "persist");
+        for (int i = 2; i < args.count(); i++) {
+            i = expiry.parse(i);
+        }
+        byte[] key = args.bytes(1);
+        get(args, keys, out);
+        // Redis looks the key up before it validates the time.
+        if (args.count() > 2 && keys.exists(key)) {
+            long expiryMs = expiry.timeMs(keys.nowMs());
+            if (expiryMs != Keyspace.NO_EXPIRY || keys.expiryMs(key) != Keyspace.NO_EXPIRY) {
+                keys.expire(key, expiryMs);
+            }
+        }
+    }
+
+    private static void mget(Args args, Keyspace keys, RespWriter out) {
+        out.array(args.keys().size());
+        args.keys().forEach(key -> out.bulkOrNil(keys.get(key)));
+    }
+
+    private static void mset(Args args, Keyspace keys, RespWriter out) {
+        setAll(args, keys);
+        out.ok();
+    }
+
+    private static void msetnx(Args args, Keyspace keys, RespWriter out) {
+        boolean allAbsent = args.keys().stream().noneMatch(keys::exists);
+        if (allAbsent) {
+            setAll(args, keys);
+        }
+        out.integer(allAbsent);
+    }
+
+    private static void setAll(Args args, Keyspace keys) {
+        for (int i = 1; i < args.count(); i += 2) {
+            keys.set(args.bytes(i), args.bytes(i + 1), Keyspace.NO_EXPIRY);
+        }
+    }
+
+    private static void strlen(Args args, Keyspace keys, RespWriter out) {
+        out.integer(keys.length(args.bytes(1)));
+    }
+
+    /** Both offsets are inclusive, and count from the end of the value if they are negative. */
+    private static void getrange(Args args, Keyspace keys, RespWriter out) throws RespException {
+        long start = args.integer(2);
+        long end = args.integer(3);
+        byte[] value = getOrEmpty(keys, args.bytes(1));
+        long first = Math.max(0, start < 0 ? value.length + start : start);
+        long last = Math.min(value.length - 1, Math.max(0, end < 0 ? value.length + end : end));
+        boolean empty = first > last || start < 0 && end < 0 && start > end;
+        out.bulk(empty ? EMPTY : Arrays.copyOfRange(value, (int) first, (int) last + 1));
+    }
+
+    private static void append(Args args, Keyspace keys, RespWriter out) throws RespException {
+        out.integer(overwrite(keys, args.bytes(1), keys.length(args.bytes(1)), args.bytes(2)));
+    }
+
+    private static void setrange(Args args, Keyspace keys, RespWriter out) throws RespException {
+        long offset = args.integer(2);
+        if (offset < 0) {
+            throw new RespException("ERR offset is out of range");
+        }
+        byte[] key = args.bytes(1);
+        out.integer(args.bytes(3).length == 0 ? keys.length(key) : overwrite(keys, key, offset, args.bytes(3)));
+    }
+
+    /** Returns the new length. */
+    private static int overwrite(Keyspace keys, byte[] key, long offset, byte[] bytes) throws RespException {
+        byte[] value = ValueRange.overwrite(getOrEmpty(keys, key), offset, bytes, keys.valueBytesMax());
+        if (value == null) {
+            throw RespException.valueTooLong();
+        }
+        keys.set(key, value, keys.expiryMs(key));
+        return value.length;
+    }
+
+    private static byte[] getOrEmpty(Keyspace keys, byte[] key) {
+        return Objects.requireNonNullElse(keys.get(key), EMPTY);
+    }
+}

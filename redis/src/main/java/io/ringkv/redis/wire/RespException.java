@@ -1,0 +1,35 @@
+package io.ringkv.redis.wire;
+
+
+/** An error reply. Clients act on the first word of its message, such as {@code ERR} or {@code NOPERM}. */
+public final class RespException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final String error;
+
+    public RespException(String error) {
+        super(error, null, false, false);
+        this.error = error;
+    }
+
+    public static RespException syntax() {
+        return new RespException("ERR syntax error");
+    }
+
+    public static RespException notAnInteger() {
+        return new RespException("ERR value is not an integer or out of range");
+    }
+
+    public static RespException valueTooLong() {
+        return new RespException("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+    }
+
+    public static RespException wrongArity(String command) {
+        return new RespException("ERR wrong number of arguments for '" + command + "' command");
+    }
+
+    /** Returns the message without the leading minus of RESP. */
+    public String error() {
+        return error;
+    }
+}

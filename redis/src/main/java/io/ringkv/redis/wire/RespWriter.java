@@ -1,0 +1,160 @@
+package io.ringkv.redis.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import org.jspecify.annotations.Nullable;
+import java.nio.charset.StandardCharsets;
+import io.netty.buffer.Unpooled;
+
+/** Writes replies in RESP2 or RESP3. One instance is reused for many replies. */
+public final class RespWriter {
+    /** Thrown when a reply outgrows the limit that {@link #limit} has set. */
+    public static final class ReplyTooLargeException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        ReplyTooLargeException() {
+            super(null, null, false, false);
+        }
+    }
+
+    private static final int CRLF = '\r' << 8 | '\n';
+    private static final int OK = '+' << 16 | 'O' << 8 | 'K';
+
+    /** Up to this number, a header with its type byte and line end fits into eight bytes. */
+    private static final int SHORT_NUMBER_MAX = 99_999;
+
+    private ByteBuf out = Unpooled.EMPTY_BUFFER;
+    private boolean resp3;
+    private long positionMax = Long.MAX_VALUE;
+
+    /** Directs the following replies to a buffer. */
+    public RespWriter to(ByteBuf buffer, boolean useResp3) {
+        out = buffer;
+        resp3 = useResp3;
+        positionMax = Long.MAX_VALUE;
+        return this;
+    }
+
+    /** Returns the write position in the buffer. */
+    public int position() {
+        return out.writerIndex();
+    }
+
+    /** Discards everything that was written after this position. */
+    public void truncate(int position) {
+        out.writerIndex(position);
+    }
+
+    /** Makes a bulk string fail if it would end after this position. */
+    public void limit(long position) {
+        positionMax = position;
+    }
+
+    public void ok() {
+        out.writeMedium(OK).writeShort(CRLF);
+    }
+
+    public void simple(String text) {
+        out.writeByte('+');
+        line(text);
+    }
+
+    /** @param text starts with the error code that clients act on; line ends become spaces */
+    public void error(String text) {
+        out.writeByte('-');
+        line(text.replace('\r', ' ').replace('\n', ' '));
+    }
+
+    public void integer(long value) {
+        header(':', value);
+    }
+
+    /** Writes 1 or 0. */
+    public void integer(boolean value) {
+        integer(value ? 1 : 0);
+    }
+
+    public void bulk(String text) {
+        bulk(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void bulk(byte[] bytes) {
+        if ((long) out.writerIndex() + bytes.length > positionMax) {
+            throw new ReplyTooLargeException();
+        }
+        header('$', bytes.length);
+        out.writeBytes(bytes);
+        out.writeShort(CRLF);
+    }
+
+    public void bulkOrNil(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            nil();
+        } else {
+            bulk(bytes);
+        }
+    }
+
+    /** Writes text for people: a verbatim string in RESP3, a bulk string in RESP2. */
+    public void verbatim(String text) {
+        if (!resp3) {
+            bulk(text);
+            return;
+        }
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        header('=', bytes.length + 4);
+        ByteBufUtil.writeAscii(out, "txt:");
+        out.writeBytes(bytes);
+        out.writeShort(CRLF);
+    }
+
+    public void nil() {
+        line(resp3 ? "_" : "$-1");
+    }
+
+    public void nilArray() {
+        line(resp3 ? "_" : "*-1");
+    }
+
+    public void array(int size) {
+        header('*', size);
+    }
+
+    /** Starts a map. Its keys and values follow alternately. */
+    public void map(int pairs) {
+        header(resp3 ? '%' : '*', resp3 ? pairs : 2L * pairs);
+    }
+
+    public void set(int size) {
+        header(resp3 ? '~' : '*', size);
+    }
+
+    /** Copies bytes that are already encoded in RESP. */
+    public void raw(byte[] bytes, int from, int to) {
+        out.writeBytes(bytes, from, to - from);
+    }
+
+    /** Every write to a buffer checks its bounds, so a short header is assembled in a long and written at once. */
+    private void header(char type, long number) {
+        if (number < 0 || number > SHORT_NUMBER_MAX) {
+            out.writeByte(type);
+            ByteBufUtil.writeAscii(out, Long.toString(number));
+            out.writeShort(CRLF);
+            return;
+        }
+        long bytes = (long) CRLF << 48;
+        int end = out.writerIndex() + 3;
+        int rest = (int) number;
+        do {
+            bytes = bytes >>> Byte.SIZE | (long) ('0' + rest % 10) << 56;
+            rest /= 10;
+            end++;
+        } while (rest > 0);
+        out.writeLong(bytes >>> Byte.SIZE | (long) type << 56).writerIndex(end);
+    }
+
+    private void line(String text) {
+        ByteBufUtil.writeUtf8(out, text);
+        out.writeShort(CRLF);
+    }
+}

@@ -1,0 +1,269 @@
+package io.ringkv.redis;
+
+import io.ringkv.redis.session.ClientState;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.Disk;
+import io.ringkv.protocol.view.EpochGaps;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.MemberState;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.View;
+import io.ringkv.protocol.view.ViewReplies;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The port of a node for clients that know which node of a Redis Cluster has which slots. */
+class ClusterModeTest {
+    private static final String N1 = "40b3eab63f3f1d4fa48e09559401c5ed4efceaa6";
+    private static final String N2 = "40243476fcaaf8dca4d9eda7fde4232c5c18f75d";
+
+    private final RespCodec codec = new RespCodec(
+            new ClientState(7, "127.0.0.1:5", true), Login.ofServer(), Limits.DEFAULT, size -> true, () -> 0);
+    private final ByteBuf in = Unpooled.buffer();
+    private final ByteBuf out = Unpooled.buffer();
+    private final List<Request> asked = new ArrayList<>();
+
+    /** Sends commands as people type them, and returns the bytes of the answers. */
+    private String answers(Function<Request, Reply> node, String... lines) {
+        return answers(codec, node, lines);
+    }
+
+    private String answers(RespCodec by, Function<Request, Reply> node, String... lines) {
+        for (String line : lines) {
+            in.writeCharSequence(line + "\r\n", StandardCharsets.ISO_8859_1);
+        }
+        for (Inbound next = by.next(in); next != null; next = by.next(in)) {
+            if (next instanceof Request request) {
+                asked.add(request);
+                by.write(node.apply(request), out);
+            } else if (next instanceof Refusal refusal && refusal.reply() != null) {
+                by.write(refusal.reply(), out);
+            }
+        }
+        return out.readCharSequence(out.readableBytes(), StandardCharsets.ISO_8859_1)
+                .toString();
+    }
+
+    private static View.Share share(String primary, String slots) {
+        List<Disk> voters = List.of(new Disk("n1", "d"), new Disk("n2", "d"), new Disk("n3", "d"));
+        return new View.Share(
+                new Assignment(3, primary, 1, voters, List.of(), false, List.of()),
+                SlotSet.parse(slots));
+    }
+
+    private static Member member(String id, int port, MemberState state) {
+        return new Member(id, "d", 1, "127.0.0.1", port, "", 1, state, 0, false);
+    }
+
+    /** Of three nodes, n3 runs a version that has no port for such clients. */
+    private static View view(MemberState ofN2) {
+        return new View(
+                "c",
+                "",
+                9,
+                3,
+                100,
+                List.of(
+                        member("n1", 5001, MemberState.UP).withClusterPort(15001),
+                        member("n2", 5002, ofN2).withClusterPort(15002),
+                        member("n3", 5003, MemberState.UP)),
+                List.of(share("n1", "0-5,7"), share("n2", "6,100-16383"), share("n3", "8-99")),
+                EpochGaps.NONE);
+    }
+
+    private static Reply n1(View view, Request request) {
+        return ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1))
+                .with("node", "n1")
+                .with("cluster-port", 15001);
+    }
+
+    private static Reply n1(Request request) {
+        return n1(view(MemberState.UP), request);
+    }
+
+    private static String place(int port, String id, String noFields) {
+        return "*4\r\n$9\r\n127.0.0.1\r\n:" + port + "\r\n$40\r\n" + id + "\r\n" + noFields
+                + "\r\n";
+    }
+
+    private static String slots(String noFields) {
+        return "*4\r\n"
+                + ("*3\r\n:0\r\n:5\r\n" + place(15001, N1, noFields))
+                + ("*3\r\n:6\r\n:6\r\n" + place(15002, N2, noFields))
+                + ("*3\r\n:7\r\n:99\r\n" + place(15001, N1, noFields))
+                + ("*3\r\n:100\r\n:16383\r\n" + place(15002, N2, noFields));
+    }
+
+    @Test
+    void everySlotIsNamedOnceWithItsPrimary() {
+        assertThat(answers(ClusterModeTest::n1, "CLUSTER SLOTS")).isEqualTo(slots("*0"));
+        answers(ClusterModeTest::n1, "HELLO 3");
+        assertThat(answers(ClusterModeTest::n1, "cluster slots")).isEqualTo(slots("%0"));
+    }
+
+    private static String shard(String map2, String map7, String ranges, int port, String id) {
+        return map2 + "\r\n$5\r\nslots\r\n" + ranges + "$5\r\nnodes\r\n*1\r\n" + map7
+                + "\r\n$2\r\nid\r\n$40\r\n" + id + "\r\n$4\r\nport\r\n:" + port
+                + "\r\n$2\r\nip\r\n$9\r\n127.0.0.1\r\n$8\r\nendpoint\r\n$9\r\n127.0.0.1\r\n"
+                + "$4\r\nrole\r\n$6\r\nmaster\r\n$18\r\nreplication-offset\r\n:0\r\n"
+                + "$6\r\nhealth\r\n$6\r\nonline\r\n";
+    }
+
+    private static String shards(String map2, String map7) {
+        return "*2\r\n"
+                + shard(map2, map7, "*4\r\n:0\r\n:5\r\n:7\r\n:99\r\n", 15001, N1)
+                + shard(map2, map7, "*4\r\n:6\r\n:6\r\n:100\r\n:16383\r\n", 15002, N2);
+    }
+
+    @Test
+    void shardsAreTheNodesWithTheirSlots() {
+        assertThat(answers(ClusterModeTest::n1, "CLUSTER SHARDS")).isEqualTo(shards("*4", "*14"));
+        answers(ClusterModeTest::n1, "HELLO 3");
+        assertThat(answers(ClusterModeTest::n1, "CLUSTER SHARDS")).isEqualTo(shards("%2", "%7"));
+    }
+
+    @Test
+    void nodesAreLinesOfText() {
+        String text = N1 + " 127.0.0.1:15001@5001 myself,master - 0 0 9 connected 0-5 7-99\n" + N2
+                + " 127.0.0.1:15002@5002 master - 0 0 9 connected 6 100-16383\n";
+        assertThat(answers(ClusterModeTest::n1, "CLUSTER NODES"))
+                .isEqualTo("$" + text.length() + "\r\n" + text + "\r\n");
+        answers(ClusterModeTest::n1, "HELLO 3");
+        assertThat(answers(ClusterModeTest::n1, "CLUSTER NODES"))
+                .isEqualTo("=" + (text.length() + 4) + "\r\ntxt:" + text + "\r\n");
+    }
+
+    @Test
+    void theStateIsOkWhileEverySlotHasAPrimaryThatIsUp() {
+        assertThat(answers(ClusterModeTest::n1, "CLUSTER INFO"))
+                .contains(
+                        "cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:16384\r\n")
+                .contains("cluster_slots_fail:0\r\ncluster_known_nodes:2\r\ncluster_size:2\r\n");
+        Function<Request, Reply> without = request -> n1(view(MemberState.DOWN), request);
+        assertThat(answers(without, "CLUSTER INFO"))
+                .contains("cluster_state:fail\r\n", "cluster_slots_ok:99\r\n");
+        assertThat(answers(without, "CLUSTER NODES")).contains(" master,fail - 0 0 9 disconnected");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UP", "DOWN"})
+    void anotherNodeIsShownOnlyWhileItIsThePrimaryOfSlots(MemberState state) {
+        View view = new View(
+                "c",
+                "",
+                9,
+                3,
+                100,
+                view(state).members(),
+                List.of(share("n1", "0-16383")),
+                EpochGaps.NONE);
+        assertThat(answers(request -> n1(view, request), "CLUSTER NODES")).doesNotContain(N2);
+        assertThat(answers(request -> n1(view, request), "CLUSTER INFO"))
+                .contains("cluster_state:ok\r\n", "cluster_known_nodes:1\r\n");
+    }
+
+    @Test
+    void aNodeThatHasNotJoinedAndACoordinatorSaySo() {
+        Function<Request, Reply> alone = request -> n1(View.none(), request);
+        assertThat(answers(alone, "CLUSTER SLOTS", "CLUSTER MYID"))
+                .isEqualTo("-CLUSTERDOWN this node has not joined its cluster yet\r\n$40\r\n" + N1
+                        + "\r\n");
+        assertThat(answers(
+                        request -> ViewReplies.view(view(MemberState.UP), -1),
+                        "CLUSTER SLOTS",
+                        "CLUSTER MYID"))
+                .isEqualTo("-ERR This instance has cluster support disabled\r\n".repeat(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+                    CLUSTER KEYSLOT foo            => :12182
+                    CLUSTER KEYSLOT foo{bar}       => :5061
+                    CLUSTER KEYSLOT foo{}{bar}     => :8363
+                    CLUSTER KEYSLOT                => -ERR wrong number of arguments for 'cluster|keyslot' command
+                    CLUSTER SLOTS x                => -ERR wrong number of arguments for 'cluster|slots' command
+                    CLUSTER                        => -ERR wrong number of arguments for 'cluster' command
+                    CLUSTER FORGET                 => -ERR unknown subcommand 'FORGET'. Try CLUSTER HELP.
+                    SELECT 0                       => +OK
+                    SELECT 1                       => -ERR SELECT is not allowed in cluster mode
+                    MGET a b                       => -CROSSSLOT Keys in request don't hash to the same slot
+                    MSET {a}1 x b y                => -CROSSSLOT Keys in request don't hash to the same slot
+                    DEL a b                        => -CROSSSLOT Keys in request don't hash to the same slot
+                    READONLY                       => +OK
+                    READWRITE                      => +OK
+                    ASKING                         => +OK
+                    """)
+    void itAnswersAsANodeOfARedisClusterDoes(String command, String answer) {
+        assertThat(answers(ClusterModeTest::n1, command)).isEqualTo(answer + "\r\n");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void itSaysThatItIsInClusterMode() {
+        assertThat(answers(ClusterModeTest::n1, "HELLO"))
+                .contains("$4\r\nmode\r\n$7\r\ncluster\r\n");
+        assertThat(answers(request -> Reply.ok(), "INFO"))
+                .contains("redis_mode:cluster\r\n", "cluster_enabled:1\r\n");
+    }
+
+    @Test
+    void aClientIsSentToThePrimaryOrToldToTryAgain() {
+        Reply elsewhere = Reply.error(ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
+                .with("node", "n2")
+                .with("slot", 15495);
+        assertThat(answers(request -> elsewhere.with("cluster-addr", "127.0.0.1:15002"), "GET a"))
+                .isEqualTo("-MOVED 15495 127.0.0.1:15002\r\n");
+        assertThat(answers(request -> elsewhere, "GET a"))
+                .isEqualTo("-TRYAGAIN another node serves this key; ask it\r\n");
+    }
+
+    @Test
+    void requestsAreMarkedAsThoseOfAClientThatFollowsAndReadsMayComeFromReplicas() {
+        answers(request -> Reply.notFound(), "GET a", "READONLY", "GET b", "SET c 1", "READWRITE");
+        answers(request -> Reply.notFound(), "GET d", "READONLY", "RESET", "GET e");
+        assertThat(asked)
+                .extracting(Request::toString)
+                .containsExactly(
+                        "GET --forwarded a",
+                        "GET --forwarded --level=one b",
+                        "PUT --forwarded c [1 bytes]",
+                        "GET --forwarded d",
+                        "GET --forwarded e");
+    }
+
+    @Test
+    void onTheUsualPortKeysOfSeveralSlotsGoTogetherAndClusterNamesTheOtherPorts() {
+        RespCodec usual = new RespCodec(
+                new ClientState(8, "127.0.0.1:6", false),
+                Login.ofServer(),
+                Limits.DEFAULT,
+                size -> true, () -> 0);
+        assertThat(answers(usual, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
+                .isEqualTo(slots("*0"));
+        asked.clear();
+        assertThat(answers(usual, request -> Reply.notFound(), "MGET a b"))
+                .isEqualTo("*2\r\n$-1\r\n$-1\r\n");
+        assertThat(asked).extracting(Request::toString).containsExactly("GET a", "GET b");
+    }
+}

@@ -1,0 +1,430 @@
+package io.ringkv.redis;
+
+
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.session.Session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/** Commands become requests, and their replies, which come in the order of the requests, become answers. */
+class RespCodecTest {
+    private static final String HELLO_3 =
+            "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n"
+                    + "7.2.0"
+                    + "\r\n$5\r\nproto\r\n:3\r\n$2\r\nid\r\n:7\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n"
+                    + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*0\r\n";
+
+    private long memoryBytes = Long.MAX_VALUE;
+    private final RespCodec codec = new RespCodec(
+            new ClientState(7, "127.0.0.1:5", false),
+            Login.ofServer(),
+            Limits.DEFAULT,
+            size -> size <= memoryBytes, () -> 0);
+    private final ByteBuf in = Unpooled.buffer();
+    private final ByteBuf out = Unpooled.buffer();
+    private final Deque<Inbound> open = new ArrayDeque<>();
+    private boolean closes;
+
+    /** Sends commands, one a line as people type them, without any reply yet. */
+    private List<String> send(String... lines) {
+        for (String line : lines) {
+            in.writeCharSequence(line + "\r\n", StandardCharsets.ISO_8859_1);
+        }
+        List<String> requests = new ArrayList<>();
+        for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
+            open.add(next);
+            if (next instanceof Request request) {
+                requests.add(request.verb() + " " + key(request));
+            } else if (next instanceof Refusal refusal) {
+                closes |= refusal.closes();
+            }
+        }
+        return requests;
+    }
+
+    private static String key(Request request) {
+        return request.hasKey() ? new String(request.key(), StandardCharsets.ISO_8859_1) : "";
+    }
+
+    /** Replies to everything that is open, and returns the bytes of the answers. */
+    private String answers(Function<Request, Reply> node) {
+        while (!open.isEmpty()) {
+            Inbound next = open.remove();
+            Reply reply = next instanceof Request request
+                    ? node.apply(request)
+                    : ((Refusal) next).reply();
+            if (reply != null) {
+                codec.write(reply, out);
+            }
+        }
+        return out.readCharSequence(out.readableBytes(), StandardCharsets.ISO_8859_1)
+                .toString();
+    }
+
+    private static Reply resp(String reply) {
+        return Reply.ok().withBlock(reply.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Reply itsKey(Request request) {
+        return Reply.value(request.key());
+    }
+
+    @Test
+    void answersComeInTheOrderOfTheCommands() {
+        assertThat(send("PING", "GET a", "ECHO b", "MGET c d", "NOSUCH", "GET", "GET e", "PING f"))
+                .containsExactly("GET a", "GET c", "GET d", "GET e");
+        assertThat(answers(RespCodecTest::itsKey))
+                .isEqualTo("+PONG\r\n$1\r\na\r\n$1\r\nb\r\n*2\r\n$1\r\nc\r\n$1\r\nd\r\n"
+                        + "-ERR unknown command 'NOSUCH', with args beginning with: \r\n"
+                        + "-ERR wrong number of arguments for 'get' command\r\n"
+                        + "$1\r\ne\r\n$1\r\nf\r\n");
+    }
+
+    @Test
+    void aCommandOfSeveralRequestsIsAnsweredAfterTheLastReply() {
+        send("MGET a b");
+        codec.write(Reply.notFound(), out);
+        assertThat(out.isReadable()).isFalse();
+        codec.write(Reply.notFound(), out);
+        assertThat(out.toString(StandardCharsets.ISO_8859_1)).isEqualTo("*2\r\n$-1\r\n$-1\r\n");
+    }
+
+    @Test
+    void theFirstErrorIsTheOnlyAnswerToACommandOfSeveralRequests() {
+        send("MGET a b c", "PING");
+        assertThat(answers(request -> key(request).equals("a")
+                        ? itsKey(request)
+                        : Reply.error(ErrorCode.UNAVAILABLE, "no majority of " + key(request))))
+                .isEqualTo("-CLUSTERDOWN no majority of b\r\n+PONG\r\n");
+    }
+
+    @Test
+    void helloChangesOnlyLaterAnswers() {
+        send("GET a", "MGET b c", "HELLO 3", "GET a", "MGET b c", "HELLO 2", "GET a");
+        String answers = answers(request -> Reply.notFound());
+        assertThat(answers)
+                .startsWith("$-1\r\n*2\r\n$-1\r\n$-1\r\n" + HELLO_3 + "_\r\n*2\r\n_\r\n_\r\n*14\r\n")
+                .endsWith("$-1\r\n");
+    }
+
+    @Test
+    void aRefusedHelloChangesNothing() {
+        send("HELLO 3 AUTH nobody x");
+        assertThat(answers(request -> Reply.error(ErrorCode.NOT_LOGGED_IN, "nobody has this name"))
+                        .lines())
+                .containsExactly("-WRONGPASS invalid username-password pair or user is disabled.");
+        send("HELLO 3 SETNAME \"a b\"", "HELLO 3 FOO", "HELLO 4", "GET a");
+        assertThat(answers(request -> Reply.notFound()).lines())
+                .containsExactly(
+                        "-ERR Client names cannot contain spaces, newlines or special characters.",
+                        "-ERR Syntax error in HELLO option 'FOO'",
+                        "-NOPROTO unsupported protocol version",
+                        "$-1");
+    }
+
+    @Test
+    void brokenInputIsAnsweredLastAndNothingAfterItRuns() {
+        assertThat(send("GET a", "*1", "4", "DEL a")).containsExactly("GET a");
+        assertThat(closes).isTrue();
+        assertThat(send("DEL a")).isEmpty();
+        assertThat(answers(RespCodecTest::itsKey))
+                .isEqualTo("$1\r\na\r\n-ERR Protocol error: expected '$', got '4'\r\n");
+    }
+
+    @Test
+    void whatABrowserSendsEndsTheConnectionWithoutAnAnswer() {
+        assertThat(send("POST / HTTP/1.1", "Host: here", "", "DEL a")).isEmpty();
+        assertThat(closes).isTrue();
+        assertThat(answers(RespCodecTest::itsKey)).isEmpty();
+    }
+
+    @Test
+    void aValueAboveTheLimitIsRefusedAndTheConnectionStaysInStep() {
+        int length = Limits.DEFAULT.valueBytesMax() + 1;
+        assertThat(send(
+                        "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$" + length + "\r\n" + "v".repeat(length),
+                        "GET a"))
+                .containsExactly("GET a");
+        assertThat(answers(RespCodecTest::itsKey))
+                .isEqualTo(
+                        "-ERR string exceeds maximum allowed size (proto-max-bulk-len)\r\n$1\r\na\r\n");
+    }
+
+    @Test
+    void aKeyThatCannotBeStoredIsRefusedBeforeAnyRequestOfItsCommand() {
+        String longKey = "k".repeat(Limits.DEFAULT.keyBytesMax() + 1);
+        assertThat(send("GET \"\"", "MSET a 1 " + longKey + " 2")).isEmpty();
+        assertThat(answers(RespCodecTest::itsKey))
+                .isEqualTo("-ERR a key has 1 to 1024 bytes, not 0\r\n"
+                        + "-ERR a key has 1 to 1024 bytes, not 1025\r\n");
+    }
+
+    /** Clients repeat a command after TRYAGAIN, and after CLUSTERDOWN, so neither may stand for an unknown outcome. */
+    @ParameterizedTest
+    @CsvSource({
+        "UNAVAILABLE, CLUSTERDOWN",
+        "OVERLOADED, TRYAGAIN",
+        "TIMEOUT, UNKNOWN",
+        "TOO_LARGE, ERR"
+    })
+    void theFirstWordOfAnErrorTellsClientsWhatToDo(ErrorCode code, String word) {
+        send("SET k v");
+        assertThat(answers(request -> Reply.error(code, "some\r\nwords")))
+                .startsWith("-" + word + " ")
+                .endsWith("\r\n")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void aFullStoreIsReportedInTheWordsOfRedis() {
+        send("SET k v");
+        assertThat(answers(request -> Reply.error(ErrorCode.DISK_FULL, "full")))
+                .isEqualTo("-OOM command not allowed when used memory > 'maxmemory'.\r\n");
+    }
+
+    @Test
+    void theLimitForTheStoreIsWhatTheNodeSays() {
+        Reply stats = Reply.ok()
+                .withItem(Item.of("store-bytes-max", "5000000"))
+                .withItem(Item.of("eviction", "allkeys-lru"));
+        send("CONFIG GET maxmemory*", "CONFIG SET maxmemory 5000000", "CONFIG SET maxmemory 0");
+        assertThat(answers(request -> stats))
+                .startsWith(
+                        "*4\r\n$9\r\nmaxmemory\r\n$7\r\n5000000\r\n"
+                                + "$16\r\nmaxmemory-policy\r\n$11\r\nallkeys-lru\r\n+OK\r\n-ERR CONFIG SET");
+    }
+
+    @Test
+    void aScriptWithoutKeysRunsWhereItsTransactionDoes() {
+        assertThat(send("MULTI", "EVAL 'return 1' 0", "GET {t}a", "EVAL_RO 'return 2' 0", "EXEC"))
+                .containsExactly("BATCH {t}a");
+    }
+
+    @Test
+    void whatIsNotAboutSingleKeysIsAskedOnceItsTransactionIsApplied() {
+        assertThat(send("MULTI", "SCRIPT LOAD 'return 1'", "SET a 1", "DBSIZE", "EXEC"))
+                .containsExactly("SCRIPT ", "BATCH a");
+        assertThat(codec.waits()).isTrue();
+        Reply written = Reply.ok().withItem(new Item(resp("+OK\r\n").line()));
+        assertThat(answers(request ->
+                        request.verb() == Verb.BATCH ? written : Reply.ok().with("sha1", "f00")))
+                .isEqualTo("+OK\r\n" + "+QUEUED\r\n".repeat(3));
+        assertThat(send()).containsExactly("COUNT ");
+        assertThat(answers(request -> Reply.ok().with("keys", 7)))
+                .isEqualTo("*3\r\n$3\r\nf00\r\n+OK\r\n:7\r\n");
+        assertThat(codec.waits()).isFalse();
+    }
+
+    @Test
+    void nothingIsAskedBehindATransactionThatIsNotApplied() {
+        send("WATCH a");
+        answers(request -> Reply.ok().with("place", "1.1"));
+        assertThat(send("MULTI", "DBSIZE", "EXEC")).containsExactly("BATCH a");
+        assertThat(answers(request -> Reply.conflict())).endsWith("*-1\r\n");
+        assertThat(send("PING")).isEmpty();
+    }
+
+    @Test
+    void keysOfOneSlotAreReadTogetherAndAnsweredInTheirOrder() {
+        assertThat(send("MGET {t}a b {t}c")).containsExactly("CALL {t}a", "GET b");
+        Reply ofSlot = resp("*2\r\n$4\r\n{t}a\r\n$4\r\n{t}c\r\n");
+        assertThat(answers(request -> request.verb() == Verb.CALL ? ofSlot : itsKey(request)))
+                .isEqualTo("*3\r\n$4\r\n{t}a\r\n$1\r\nb\r\n$4\r\n{t}c\r\n");
+    }
+
+    @Test
+    void whatATransactionQueuesHasALimit() {
+        String value = "x".repeat(60_000);
+        send("PING", "MULTI");
+        for (int i = 0; i < 300; i++) {
+            send("SET a " + value);
+        }
+        send("EXEC");
+        assertThat(answers(RespCodecTest::itsKey))
+                .contains("-ERR the commands of a transaction have up to 16 MiB")
+                .endsWith("-EXECABORT Transaction discarded because of previous errors.\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MSET a 1 b 2", "DEL a b", "UNLINK a b", "FLUSHALL"})
+    void aWriteIsRefusedOnlyIfAllItsPartsWere(String command) {
+        Reply refusal = Reply.error(ErrorCode.UNAVAILABLE, "nothing was applied");
+        for (Reply second : List.of(Reply.ok(), Reply.error(ErrorCode.TIMEOUT, "too late"))) {
+            Iterator<Reply> replies = List.of(refusal, second).iterator();
+            send(command);
+            assertThat(answers(request -> replies.hasNext() ? replies.next() : refusal))
+                    .startsWith("-UNKNOWN ");
+        }
+        send(command);
+        assertThat(answers(request -> refusal)).isEqualTo("-CLUSTERDOWN nothing was applied\r\n");
+    }
+
+    @Test
+    void valuesBeyondTheLimitAreNotKeptWhileTheOtherRepliesArrive() {
+        send("MGET a b c");
+        byte[] value = new byte[9 << 20];
+        WeakReference<byte[]> first = new WeakReference<>(value);
+        codec.write(Reply.value(value), out);
+        value = new byte[9 << 20];
+        codec.write(Reply.value(value), out);
+        await().until(() -> {
+            System.gc();
+            return first.get() == null;
+        });
+        codec.write(Reply.notFound(), out);
+        assertThat(out.toString(StandardCharsets.ISO_8859_1))
+                .startsWith("-ERR the values are longer");
+    }
+
+    @Test
+    void queuedCommandsAndWatchedKeysCountAsHeldMemory() {
+        String key = "k".repeat(1_000);
+        send("WATCH " + key);
+        answers(request -> Reply.ok().with("place", "1.1"));
+        assertThat(codec.heldBytes()).isGreaterThan(1_000);
+        send("MULTI", "SET " + key + " " + "v".repeat(50_000));
+        assertThat(codec.heldBytes()).isGreaterThan(52_000);
+        send("DISCARD");
+        answers(request -> Reply.ok());
+        assertThat(codec.heldBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CLIENT SETNAME",
+                "CLIENT SETINFO lib-name",
+                "CLIENT SETINFO lib-ver",
+                "HELLO 2 SETNAME"
+            })
+    void namesAreBounded(String command) {
+        send(command + " " + "n".repeat(513));
+        assertThat(answers(request -> Reply.ok()))
+                .startsWith("-ERR a client name has up to 512 bytes");
+    }
+
+    @Test
+    void aCommandWithTooManyKeysIsRefusedBeforeItBecomesRequests() {
+        assertThat(send("*100002\r\n$4\r\nMGET" + "\r\n$1\r\na".repeat(100_001)))
+                .isEmpty();
+        assertThat(answers(RespCodecTest::itsKey))
+                .startsWith("-ERR a command has up to 100000 keys");
+    }
+
+    @Test
+    void theValuesThatACommandGathersCountAndAreGivenUpWithoutMemory() {
+        memoryBytes = 250_000;
+        send("MGET a b", "MGET a b c d");
+        assertThat(answers(any -> Reply.value(new byte[100_000])))
+                .startsWith("*2\r\n$100000\r\n")
+                .endsWith("\0\r\n-" + Session.NO_MEMORY + "\r\n");
+        assertThat(codec.heldBytes()).isZero();
+    }
+
+    @Test
+    void readingPausesWhileLargeRepliesWaitForAnEarlierOne() {
+        String echo = "*2\r\n$4\r\nECHO\r\n$1000000\r\n" + "x".repeat(1_000_000);
+        send("GET a", echo, echo);
+        assertThat(codec.waits()).isFalse();
+        send(echo);
+        assertThat(codec.waits()).isTrue();
+        answers(RespCodecTest::itsKey);
+        assertThat(codec.waits()).isFalse();
+    }
+
+    @Test
+    void anyCommandWithAnyArgumentsIsAnsweredAndHoldsNothingAfterwards() {
+        List<String> words = List.of(
+                "k",
+                "{a}1",
+                "''",
+                "0",
+                "1",
+                "2",
+                "-1",
+                "1.5",
+                "9223372036854775807",
+                "-9223372036854775808",
+                "99999999999999999999",
+                "ex",
+                "pxat",
+                "nx",
+                "get",
+                "count",
+                "match",
+                "db",
+                "*",
+                "setname",
+                "auth",
+                "info",
+                "getkeys",
+                "keyslot",
+                "countkeysinslot",
+                "getkeysinslot",
+                "setuser",
+                "dryrun",
+                "genpass",
+                "cat",
+                "load",
+                "exists",
+                "usage",
+                "samples",
+                "eval",
+                "mset",
+                "\"\\xff\\x00\"");
+        List<Command> commands = RedisCommands.TABLE.withSubcommands().toList();
+        SplittableRandom random = new SplittableRandom(1);
+        for (int round = 0; round < 30_000; round++) {
+            Command command = commands.get(random.nextInt(commands.size()));
+            StringBuilder line = new StringBuilder(command.title());
+            int count = Math.abs(command.arity()) + (command.arity() < 0 ? random.nextInt(5) : 0);
+            for (int i = command.title().split(" ").length; i < count; i++) {
+                line.append(' ').append(words.get(random.nextInt(words.size())));
+            }
+            assertThatCode(() -> send(line.toString())).as("%s", line).doesNotThrowAnyException();
+            assertThat(answers(any -> Reply.error(ErrorCode.UNAVAILABLE, "away")))
+                    .as("%s", line)
+                    .endsWith("\r\n");
+        }
+        send("RESET");
+        assertThat(codec.heldBytes()).isZero();
+    }
+
+    @Test
+    void aTransactionStopsWritingLongLocalAnswersAtItsLimit() {
+        send("MULTI", "COMMAND\r\n".repeat(4_000) + "EXEC");
+        assertThat(answers(RespCodecTest::itsKey).substring(16_900_000))
+                .doesNotContain("getrange")
+                .endsWith("ask for less in one transaction\r\n");
+    }
+}

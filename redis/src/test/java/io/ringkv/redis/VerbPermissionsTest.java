@@ -1,0 +1,166 @@
+package io.ringkv.redis;
+
+import io.ringkv.protocol.access.BadRuleException;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.ringkv.protocol.access.Login;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.Users;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+class VerbPermissionsTest {
+    private static Users with(Users users, String name, String... rules) throws BadRuleException {
+        return users.with(name, List.of(rules));
+    }
+
+    private static Reply refusal(Login login, Request.Builder request) {
+        return VerbPermissions.refusal(login, request.build());
+    }
+
+    private static Request.Builder get(String key) {
+        return Request.builder(Verb.GET).argument(key);
+    }
+
+    @Test
+    void all_keys_with_a_prefix_need_a_pattern_that_covers_them() throws BadRuleException {
+        Users users =
+                with(Users.NONE, "app", "on", "~app:*", "~*:log", "~star\\*", "%R~read:*", "+@all");
+        Login login = new Login(users);
+        login.as(users.find("app"));
+        for (Verb verb : List.of(Verb.FOLLOW, Verb.SCAN, Verb.DELETE_ALL)) {
+            for (String prefix : List.of("app:", "app:1", "read:")) {
+                boolean isAllowed = verb != Verb.DELETE_ALL || prefix.startsWith("app:");
+                assertThat(refusal(login, valuesOf(verb).argument(prefix)) == null)
+                        .as(verb + " " + prefix)
+                        .isEqualTo(isAllowed);
+            }
+            for (String prefix : List.of("", "ap", "other", "x:log", "star*")) {
+                Reply refused = refusal(login, valuesOf(verb).argument(prefix));
+                assertThat(refused.text())
+                        .as(verb + " " + prefix)
+                        .contains("no key pattern of user app", "every key of the prefix");
+            }
+            assertThat(refusal(login, valuesOf(verb))).isNotNull();
+        }
+        Request.Builder range = valuesOf(Verb.SCAN).option(Option.RANGE).argument("app:");
+        assertThat(refusal(login, range.argument("b"))).isNotNull();
+    }
+
+    private static Request.Builder valuesOf(Verb verb) {
+        Request.Builder request = Request.builder(verb);
+        return verb == Verb.SCAN ? request.option(Option.VALUES) : request;
+    }
+
+    @Test
+    void whoever_has_not_logged_in_loses_everything_as_soon_as_that_is_needed()
+            throws BadRuleException {
+        Login login = new Login(Users.NONE);
+        assertThat(login.isFree()).isTrue();
+        assertThat(login.adopt(with(Users.NONE, User.DEFAULT, "off"))).isTrue();
+        assertThat(refusal(login, get("a")).isError(ErrorCode.NOT_LOGGED_IN)).isTrue();
+        assertThat(refusal(login, Request.builder(Verb.HELLO).argument("1"))).isNull();
+    }
+
+    @Test
+    void a_user_who_is_off_goes_on_and_one_who_is_gone_does_not() throws BadRuleException {
+        Users users = with(Users.NONE, "alice", "on", "nopass", "~a", "+get");
+        Login login = new Login(users);
+        login.as(java.util.Objects.requireNonNull(users.find("alice")));
+        assertThat(login.adopt(with(users, "alice", "off"))).isTrue();
+        assertThat(refusal(login, get("a"))).isNull();
+        assertThat(refusal(login, get("b")).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
+        assertThat(login.adopt(users.without(List.of("alice")))).isFalse();
+    }
+
+    @Test
+    void requests_that_hold_others_or_show_values_are_judged_by_them() throws BadRuleException {
+        Users users = with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin");
+        Login login = new Login(users);
+        Request.Builder batch =
+                Request.builder(Verb.BATCH).parts(List.of(get("a").build(), get("b").build()));
+        assertThat(refusal(login, batch)).isNotNull();
+        assertThat(refusal(login, Request.builder(Verb.SCAN))).isNull();
+        assertThat(refusal(login, Request.builder(Verb.SCAN).option(Option.VALUES)))
+                .isNotNull();
+    }
+
+    @Test
+    void a_script_takes_the_rights_of_its_user_along() throws BadRuleException {
+        Login login = new Login(with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin"));
+        Request script =
+                Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
+        String rights = login.withRights(script).option(Option.RIGHTS);
+        assertThat(rights).isEqualTo("~a +@all -@admin");
+        assertThat(User.ofScript(String.valueOf(rights)).commandRules()).isEqualTo("+@all -@admin");
+        assertThat(new Login(Users.NONE).withRights(script)).isSameAs(script);
+    }
+
+    /** A change that the table of rights lacks would fail, instead of being refused. */
+    @Test
+    void every_verb_can_be_judged() throws BadRuleException {
+        Login login = new Login(with(Users.NONE, User.DEFAULT, "-@all"));
+        for (Verb verb : Verb.values()) {
+            Request.Builder request = Request.builder(verb);
+            for (int i = 0; i < verb.shape().min(); i++) {
+                request.argument("x");
+            }
+            if (verb.shape().valued()) {
+                request.value(new byte[0]);
+            }
+            Reply refusal = VerbPermissions.refusal(login, request.build());
+            boolean mustBeRefused = request.build().changes() && verb != Verb.BATCH;
+            assertThat(refusal != null || !mustBeRefused).as(verb.name()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            ~a:* +@read         ; get a:1             ; true
+            ~a:* +@read         ; get b:1             ; false
+            ~a:* +@read         ; mget a:1 b:1        ; false
+            ~a:* +@read         ; set a:1 v           ; false
+            ~a:* +@read         ; eval_ro s 1 a:1     ; false
+            %R~a:* +@all        ; get a:1             ; true
+            %R~a:* +@all        ; set a:1 v           ; false
+            %R~a:* +@all        ; incr a:1            ; false
+            %R~a:* +@all        ; exists a:1          ; true
+            %W~a:* +@all        ; set a:1 get         ; true
+            %W~a:* +@all        ; set a:1 v nx GET    ; false
+            %W~a:* +@all        ; mset a:1 b a:2 c    ; true
+            %W~a:* +@all        ; append a:1 v        ; true
+            %W~a:* +@all        ; get a:1             ; false
+            ~a:* +@all          ; eval s 1 a:1 b:1    ; true
+            ~a:* +@all          ; eval s 2 a:1 b:1    ; false
+            %R~a:* %W~b:* +@all ; copy a:1 b:1        ; true
+            %R~a:* %W~b:* +@all ; copy b:1 a:1        ; false
+            -@all               ; ping                ; true
+            -@all               ; acl help            ; true
+            -@all               ; get a:1             ; false
+            ~* +get             ; getex a:1           ; false
+            +config|get         ; config get x        ; true
+            +config|get         ; config set x y      ; false
+            +config -config|get ; config get x        ; false
+            -config|get +config ; config get x        ; true
+            +@all -@admin       ; slowlog len         ; false
+            """)
+    void a_call_needs_the_permission_for_its_command_and_its_keys(String rules, String command, boolean allowed)
+            throws BadRuleException, RespException {
+        Users users = with(Users.NONE, "app", rules.split(" "));
+        Login login = new Login(users);
+        login.as(users.find("app"));
+        Request call = Request.call(RedisCommands.TABLE.parse(MapKeyspace.words(command)));
+        assertThat(VerbPermissions.refusal(login, call) == null).isEqualTo(allowed);
+    }
+}

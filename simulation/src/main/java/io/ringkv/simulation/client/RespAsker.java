@@ -1,0 +1,196 @@
+package io.ringkv.simulation.client;
+
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.ringkv.protocol.Item;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.wire.RespCursor;
+import io.ringkv.redis.wire.RespValue;
+import java.util.SplittableRandom;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Verb;
+
+import io.ringkv.simulation.world.SimHost;
+import io.ringkv.simulation.world.SimNetwork;
+
+/**
+ * Lets {@link SimMover} work as a Redis client: over RESP, through any node, with pipelines. A batch that only reads becomes
+ * {@code WATCH} and {@code MGET}, one that writes becomes {@code MULTI} and {@code EXEC} on the same connection, and a script
+ * becomes {@code EVAL}. Like a Redis client, it never retries.
+ */
+public final class RespAsker implements Asker {
+    private static final long TIMEOUT_NANOS = 8_000_000_000L;
+
+    private final SimHost host;
+    private final SimNetwork network;
+    private final List<SimHost> nodes;
+    private final SplittableRandom random;
+    private final List<RespValue> replies = new ArrayList<>();
+    private final ByteBuf pipeline = Unpooled.buffer();
+    private long connection = -1;
+    private boolean connected;
+    private boolean watching;
+    private int commands;
+    private long deadline;
+    private @Nullable Request request;
+    private @Nullable Outcome outcome;
+
+    public RespAsker(SimHost host, SimNetwork network, List<SimHost> nodes, SplittableRandom random) {
+        this.host = host;
+        this.network = network;
+        this.nodes = nodes;
+        this.random = random;
+    }
+
+    @Override
+    public void ask(Request next, boolean identified, Outcome callback) {
+        boolean isTransaction = next.verb() == Verb.BATCH && next.changes();
+        if (next.verb() == Verb.SCRIPT || isTransaction && !watching) {
+            callback.failed();
+            return;
+        }
+        request = next;
+        outcome = callback;
+        deadline = host.world().now() + TIMEOUT_NANOS;
+        watching = false;
+        if (!isTransaction) {
+            add("UNWATCH");
+            add("SELECT", Integer.toString(next.database()));
+        }
+        if (isTransaction) {
+            addTransaction(next.parts());
+        } else if (next.verb() == Verb.BATCH) {
+            List<byte[]> keys = next.parts().stream().filter(part -> part.verb() == Verb.GET).map(Request::key).toList();
+            add("WATCH", keys);
+            add("MGET", keys);
+        } else {
+            commands++;
+            pipeline.writeBytes(next.requiredValue());
+        }
+        if (connection < 0) {
+            connection = network.connectResp(host, nodes.get(random.nextInt(nodes.size())), this::receive);
+        }
+        flush();
+    }
+
+    private void addTransaction(List<Request> parts) {
+        add("MULTI");
+        for (Request part : parts) {
+            if (part.verb() == Verb.PUT) {
+                add("SET", List.of(part.key(), part.requiredValue()));
+            } else if (part.verb() == Verb.DELETE) {
+                add("DEL", part.keys());
+            }
+        }
+        add("EXEC");
+    }
+
+    private void add(String name, String... arguments) {
+        add(name, Stream.of(arguments).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+    }
+
+    private void add(String name, List<byte[]> arguments) {
+        List<byte[]> words = new ArrayList<>(arguments);
+        words.add(0, name.getBytes(StandardCharsets.UTF_8));
+        RespArray.write(words, pipeline);
+        commands++;
+    }
+
+    private void flush() {
+        if (connected && pipeline.isReadable()) {
+            network.send(connection, pipeline.copy());
+            pipeline.clear();
+        }
+    }
+
+    private void receive(ByteBuf bytes) {
+        while (bytes.isReadable()) {
+            RespCursor cursor = new RespCursor(ByteBufUtil.getBytes(bytes));
+            try {
+                replies.add(cursor.read());
+            } catch (IllegalArgumentException incomplete) {
+                return;
+            }
+            bytes.skipBytes(cursor.position());
+            if (replies.size() == commands) {
+                complete(Objects.requireNonNull(request));
+            }
+        }
+    }
+
+    private void complete(Request sent) {
+        RespValue last = replies.get(commands - 1);
+        String error = replies.stream().map(RespValue::firstError).filter(Objects::nonNull).findFirst().orElse(null);
+        Outcome callback = finish();
+        if (error != null && error.startsWith("UNKNOWN") && sent.changes()) {
+            callback.unknown();
+        } else if (error != null) {
+            callback.failed();
+        } else if (sent.verb() == Verb.EVAL) {
+            callback.answered(Reply.ok().withBlock((":" + last.text() + "\r\n").getBytes(StandardCharsets.UTF_8)));
+        } else if (sent.changes()) {
+            callback.answered(last.type() == RespValue.Type.NIL ? Reply.conflict() : Reply.ok());
+        } else {
+            watching = true;
+            // The server's end of the connection keeps the real log position.
+            List<Item> items = new ArrayList<>(List.of(Item.of("OK").with("place", "1.1")));
+            for (RespValue value : last.elements()) {
+                items.add(value.type() == RespValue.Type.NIL ? Item.of("NOT_FOUND") : Item.of("VALUE").withBlock(value.bytes()));
+            }
+            callback.answered(Reply.ok().withItems(items));
+        }
+    }
+
+    private Outcome finish() {
+        Outcome callback = Objects.requireNonNull(outcome);
+        request = null;
+        outcome = null;
+        commands = 0;
+        replies.clear();
+        pipeline.clear();
+        return callback;
+    }
+
+    @Override
+    public void connected(long now, long opened) {
+        connected |= opened == connection;
+        flush();
+    }
+
+    @Override
+    public void reply(long now, long from, Reply reply) {
+        throw new IllegalStateException("a Redis client got a reply of the text protocol: " + reply);
+    }
+
+    @Override
+    public void disconnected(long now, long closed) {
+        if (closed != connection) {
+            return;
+        }
+        boolean mayBeApplied = connected && request != null && request.changes();
+        connection = -1;
+        connected = false;
+        watching = false;
+        if (mayBeApplied) {
+            finish().unknown();
+        } else if (request != null) {
+            finish().failed();
+        }
+    }
+
+    @Override
+    public void tick(long now) {
+        if (request != null && host.world().now() >= deadline) {
+            network.of(host).close(connection);
+            disconnected(now, connection);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.ringkv.node.core.forward;
+
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Verb;
+
+/**
+ * The primary's side of forwarding: unpacks frames, and batches the replies of a turn for each connection. Requests finish
+ * independently, so their replies travel as pushes, and one slow slot does not delay the others.
+ *
+ * <p>A request in a frame has no sequence of its own on the connection. It gets the complement of its id, which is negative.
+ */
+public final class FrameReceiver {
+    /** Takes the requests of a frame. */
+    @FunctionalInterface
+    public interface Executor {
+        void admit(long now, long connection, long sequence, Request request);
+    }
+
+    private static final class Outbox {
+        ByteBuf replies = Unpooled.buffer();
+
+        /** The sequences of frames without their own reply. It leaves with the first replies, which saves a packet. */
+        final List<Long> frames = new ArrayList<>();
+    }
+
+    private final Network network;
+    private final Map<Long, Outbox> outboxes = new LinkedHashMap<>();
+
+    public FrameReceiver(Network network) {
+        this.network = network;
+    }
+
+    /** Takes a {@code FORWARD} request of a peer. Throws IllegalArgumentException or IndexOutOfBoundsException if it is malformed. */
+    public void receive(long now, long connection, long sequence, Request frame, Executor executor) {
+        ByteBuf in = Unpooled.wrappedBuffer(frame.requiredValue());
+        if (!in.isReadable()) {
+            throw new IllegalArgumentException("the frame is empty");
+        }
+        outboxes.computeIfAbsent(connection, any -> new Outbox()).frames.add(sequence);
+        // Consecutive requests mostly have the same header, and then share their options.
+        long lastHeader = -1;
+        Request options = frame;
+        for (long id = frame.longOption(Option.POS, 0) & Long.MAX_VALUE >> 1; in.isReadable(); id++) {
+            byte kind = in.readByte();
+            int database = in.readUnsignedByte();
+            long timeoutMs = in.readUnsignedInt();
+            long header = timeoutMs << 16 | database << 1 | (kind == Frames.CALL_RESP3 ? 1 : 0);
+            if (header != lastHeader) {
+                lastHeader = header;
+                options = options(frame, kind, database, timeoutMs);
+            }
+            executor.admit(now, connection, ~id, Frames.readRequest(kind, in).withOptionsOf(options));
+        }
+    }
+
+    private static Request options(Request frame, byte kind, int database, long timeoutMs) {
+        Request.Builder options = Request.builder(Verb.CALL)
+                .option(Option.FORWARDED)
+                .option(Option.EPOCH, frame.longOption(Option.EPOCH, 0))
+                .option(Option.TIMEOUT, timeoutMs + "ms");
+        return (kind == Frames.CALL_RESP3 ? options.option(Option.RESP, 3) : options).build().in(database);
+    }
+
+    /** Whether a request with this sequence came in a frame. */
+    public static boolean isFramed(long sequence) {
+        return sequence < 0;
+    }
+
+    public void reply(long connection, long sequence, Reply reply) {
+        Outbox outbox = outboxes.get(connection);
+        if (outbox != null) {
+            Frames.writeReply(~sequence, reply, outbox.replies);
+            if (outbox.replies.readableBytes() >= Frames.BYTES_MAX) {
+                flush(connection, outbox);
+                // A large value has grown the buffer.
+                outbox.replies = Unpooled.buffer();
+            }
+        }
+    }
+
+    public void disconnected(long connection) {
+        outboxes.remove(connection);
+    }
+
+    public void endTurn() {
+        outboxes.forEach(this::flush);
+    }
+
+    private void flush(long connection, Outbox outbox) {
+        if (outbox.replies.isReadable()) {
+            network.push(connection, Push.of(Push.FORWARDED_REPLIES).withBlock(ByteBufUtil.getBytes(outbox.replies)));
+            outbox.replies.clear();
+            outbox.frames.forEach(frame -> network.answer(connection, frame, Reply.ok()));
+            outbox.frames.clear();
+        }
+    }
+}

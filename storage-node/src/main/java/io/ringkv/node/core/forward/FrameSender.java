@@ -1,0 +1,151 @@
+package io.ringkv.node.core.forward;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.ringkv.protocol.Option;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.protocol.Request;
+import java.util.TreeMap;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Verb;
+
+/** The side of the node that forwards: batches the requests of a turn for each primary, and dispatches the replies. */
+public final class FrameSender implements Peers.Listener {
+    /** The primary executes a frame without yielding to its other connections. */
+    private static final int REQUESTS_MAX = 256;
+
+    private final Peers peers;
+    private final Map<String, Channel> channels = new TreeMap<>();
+
+    public FrameSender(Peers peers) {
+        this.peers = peers;
+    }
+
+    /** Whether {@link #send} can take the request. */
+    public static boolean fits(Request request) {
+        return Frames.fits(request);
+    }
+
+    /** Adds a request to the frame for a peer that is ready. */
+    public void send(Peer primary, Request request, int timeoutMs, Peer.ReplyHandler handler) {
+        Channel channel = channels.get(primary.id());
+        if (channel == null) {
+            channel = new Channel(primary);
+            channels.put(primary.id(), channel);
+        }
+        channel.add(request, timeoutMs, handler);
+    }
+
+    /** Sends the frame for a peer now, so that a request in the text protocol cannot overtake it. */
+    public void flush(Peer primary) {
+        Channel channel = channels.get(primary.id());
+        if (channel != null) {
+            channel.flush();
+        }
+    }
+
+    public void endTurn() {
+        channels.values().forEach(Channel::flush);
+    }
+
+    /** Takes a frame of replies. A malformed one closes the connection, which leaves the outcome of its requests unknown. */
+    public void replies(long now, Peer primary, Push push) {
+        Channel channel = channels.get(primary.id());
+        byte[] frame = push.block();
+        if (channel == null || frame == null || !push.event().equals(Push.FORWARDED_REPLIES)) {
+            return;
+        }
+        primary.heard(now);
+        ByteBuf in = Unpooled.wrappedBuffer(frame);
+        while (in.isReadable()) {
+            long id;
+            Reply reply;
+            try {
+                id = in.readLong();
+                reply = Frames.readReply(in, channel.textDecoder);
+            } catch (ProtocolException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
+                peers.drop(now, primary);
+                return;
+            }
+            channel.complete(id, reply);
+        }
+    }
+
+    @Override
+    public void opened(long now, Peer peer) {
+        // The channel is created by its first request.
+    }
+
+    @Override
+    public void lost(long now, Peer peer) {
+        Channel channel = channels.remove(peer.id());
+        if (channel != null) {
+            List<Peer.ReplyHandler> handlers = List.copyOf(channel.inFlight.values());
+            channel.inFlight.clear();
+            handlers.forEach(Peer.ReplyHandler::lost);
+        }
+    }
+
+    /** The forwarded requests on the current connection to one peer. */
+    private final class Channel {
+        final Map<Long, Peer.ReplyHandler> inFlight = new LinkedHashMap<>();
+        final ReplyDecoder textDecoder = Frames.textDecoder();
+        private final Peer peer;
+        private final ByteBuf frame = Unpooled.buffer();
+        private long firstId;
+        private long nextId;
+
+        Channel(Peer peer) {
+            this.peer = peer;
+        }
+
+        void add(Request request, int timeoutMs, Peer.ReplyHandler handler) {
+            Frames.writeRequest(request, timeoutMs, frame);
+            inFlight.put(nextId++, handler);
+            if (frame.readableBytes() >= Frames.BYTES_MAX || nextId - firstId == REQUESTS_MAX) {
+                flush();
+            }
+        }
+
+        void flush() {
+            if (firstId == nextId) {
+                return;
+            }
+            peer.ask(
+                    Request.builder(Verb.FORWARD).option(Option.EPOCH, peers.epoch()).option(Option.POS, firstId).value(ByteBufUtil.getBytes(frame)).build(),
+                    new FrameReply(this, firstId, nextId));
+            frame.clear();
+            firstId = nextId;
+        }
+
+        void complete(long id, Reply reply) {
+            Peer.ReplyHandler handler = inFlight.remove(id);
+            if (handler != null) {
+                handler.reply(reply);
+            }
+        }
+    }
+
+    /** Handles the reply to a frame itself. An error means that none of its requests was executed. */
+    private record FrameReply(Channel channel, long firstId, long endId) implements Peer.ReplyHandler {
+        @Override
+        public void reply(Reply reply) {
+            for (long id = firstId; reply.isError() && id < endId; id++) {
+                channel.complete(id, reply);
+            }
+        }
+
+        @Override
+        public void lost() {
+            // FrameSender.lost tells the handlers of the requests.
+        }
+    }
+}

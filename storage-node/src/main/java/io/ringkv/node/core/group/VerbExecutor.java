@@ -1,0 +1,55 @@
+package io.ringkv.node.core.group;
+
+import io.ringkv.node.core.request.Condition;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+
+/** Executes a verb of the text protocol as a part of a multi-key operation. */
+public final class VerbExecutor {
+    private VerbExecutor() {}
+
+    public static Reply execute(Request request, GroupRows rows) {
+        if (request.verb() == Verb.WATCH) {
+            return Reply.ok().with("place", rows.watch());
+        }
+        if (!request.writes()) {
+            return ReadReply.of(request.verb(), rows.find(request.key()), rows.nowMs());
+        }
+        boolean copies = hasDestination(request);
+        if (copies && rows.find(request.key()) == null) {
+            return Reply.notFound();
+        }
+        byte[] key = copies ? request.arguments().get(1) : request.key();
+        Row current = isBlindWrite(request) ? null : rows.find(key);
+        if (!Condition.holds(request.option(Option.IF), current)) {
+            return Condition.conflict(request, current);
+        }
+        if (copies) {
+            return Reply.ok().with("v", rows.copy(request.key(), key, request.verb() == Verb.RENAME));
+        }
+        Change change = Change.of(request, current, rows.nowMs(), rows.valueBytesMax());
+        return switch (change.effect()) {
+            case WRITES -> change.replyAt(rows.put(key, change.value(), change.expiryMs()));
+            case DELETES -> change.replyAt(rows.delete(key));
+            case NOTHING -> change.reply();
+        };
+    }
+
+    /** Whether the request is a {@code COPY} or a {@code RENAME}. */
+    public static boolean hasDestination(Request request) {
+        return request.verb() == Verb.COPY || request.verb() == Verb.RENAME;
+    }
+
+    private static boolean isBlindWrite(Request request) {
+        return request.verb() == Verb.PUT && !request.has(Option.IF) && !request.has(Option.GET) && !request.has(Option.KEEP_TTL);
+    }
+
+    /** Whether the request has failed, so that a batch without {@code --each} fails too. */
+    public static boolean hasFailed(Request request, Reply reply) {
+        return reply.isError() || reply.status() == Status.CONFLICT || hasDestination(request) && reply.status() == Status.NOT_FOUND;
+    }
+}
