@@ -9,14 +9,14 @@ import io.ringkv.node.core.serving.DataRequests;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orderly end of a node: it hands its roles over, finishes open requests, and signs off. Each step has a time
- * limit, so that a node also stops when no other node can take over.
+ * The graceful shutdown of a node: it hands off its primary roles, drains in-flight requests, and unregisters. Each
+ * step has a timeout, so that the node also stops when no other node can take over.
  */
 final class Departure {
     private static final long HAND_OVER_NANOS_MAX = 4_000_000_000L;
     private static final long FINISH_NANOS_MAX = 1_000_000_000L;
     private static final long SIGN_OFF_NANOS_MAX = 1_000_000_000L;
-    /** A node that is not admitted yet has no roles to hand over, so it can wait for so long. */
+    /** A node whose registration is still pending has no roles to hand off, so it can afford this longer timeout. */
     private static final long ADMISSION_NANOS_MAX = 5_000_000_000L;
 
     private enum Step {
@@ -48,7 +48,7 @@ final class Departure {
         this.coordinator = coordinator;
     }
 
-    /** @param gone runs once, when the process may end */
+    /** @param gone runs once, when the process may exit */
     void begin(long now, Runnable gone) {
         if (whenGone == null) {
             whenGone = gone;

@@ -8,14 +8,13 @@ import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.serving.ReadConfirmation;
 
 /**
- * The memory that unfinished work takes on a node. Each part has a bound in {@link NodeBounds}, and is 0 on an idle
- * node.
+ * The memory that pending work takes on a node. Each part has a limit in {@link NodeBounds}, and is 0 on an idle node.
  *
- * @param openRequests requests that were admitted and not answered
- * @param heldValueBytes values in answers that wait for their confirmation
- * @param earlyQuestionBytes requests of other nodes about a view that has not arrived here
- * @param peerBytes the most that one peer has not acknowledged
- * @param copyBytes the most that one peer has not acknowledged of copies
+ * @param openRequests requests that were admitted and have no reply yet
+ * @param heldValueBytes values in replies that wait for read confirmation
+ * @param earlyQuestionBytes requests from other nodes that refer to a view that has not arrived here
+ * @param peerBytes the unacknowledged bytes of the peer with the largest backlog
+ * @param copyBytes the same, for slot transfers only
  */
 public record NodeBacklog(
         long openRequests,

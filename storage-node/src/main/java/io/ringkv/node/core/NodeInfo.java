@@ -32,7 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes this node: its counters, its copy of one key, and its health for heartbeats. */
+/** Describes this node: its counters, its replica of one key, and its health for heartbeats. */
 final class NodeInfo {
     private final NodeConfig config;
     private final SlotTable slots;
@@ -45,7 +45,7 @@ final class NodeInfo {
     private final NodeDisk disk;
     private final List<Counted> parts;
 
-    /** @param parts add their counts to {@code STATS}, in this order */
+    /** @param parts add their counters to {@code STATS}, in this order */
     NodeInfo(
             NodeConfig config,
             SlotTable slots,
@@ -109,7 +109,8 @@ final class NodeInfo {
     }
 
     /**
-     * {@code EXPLAIN key} on a node: this replica's copy of the key, and the way over the ring that leads to its slot.
+     * {@code EXPLAIN key} on a node: this replica's version of the key, and the walk over the ring that places its
+     * slot.
      */
     Reply explain(Request request) {
         int number = request.slot();

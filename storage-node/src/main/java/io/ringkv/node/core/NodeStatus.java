@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * {@code STATUS} of a node: its view, and which other nodes it reaches itself, since the view is old while no
- * coordinator answers. A node knows neither of losses nor of slots whose take-over is blocked.
+ * {@code STATUS} on a node: its view, plus which other nodes it can reach, since the view is stale while no coordinator
+ * responds. A node knows nothing about data loss or slots whose failover is blocked.
  */
 final class NodeStatus implements ViewStatus.LocalKnowledge {
     private final NodeConfig config;
@@ -34,7 +34,7 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
         this.coordinator = coordinator;
     }
 
-    /** Names this node as the one that answers, and the coordinators that know more. */
+    /** The reply names this node as its source, and the coordinators, which have the full status. */
     Reply status() {
         String coordinators = coordinator.all().stream()
                 .map(to -> to.host() + ":" + to.port())
@@ -49,7 +49,7 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
         return member.id().equals(config.id()) || peer != null && peer.ready();
     }
 
-    /** True, since a node does not know which others a primary reaches. */
+    /** Always true, since a node does not know which replicas another primary can reach. */
     @Override
     public boolean canServe(Assignment assignment) {
         return true;
@@ -62,7 +62,7 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
                 : "does not answer " + config.id() + " at " + member.address();
     }
 
-    /** None, since only a coordinator knows of them. */
+    /** Always 0, since only a coordinator knows about blocked slots. */
     @Override
     public int blockedSlots() {
         return 0;

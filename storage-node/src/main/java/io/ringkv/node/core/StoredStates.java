@@ -11,11 +11,11 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 
-/** Checks the states of slots that a store keeps. A start trusts them and reads no other rows. */
+/** Checks the slot states that a store persists. Startup trusts these states and does not read the data rows. */
 public final class StoredStates {
     private StoredStates() {}
 
-    /** Throws an exception if the state of a slot is not that of its rows. */
+    /** Throws if a slot's stored state does not match its rows. */
     public static void requireAsRows(KeyValueStore store) {
         SlotTable slots = SlotTable.load(store, StoreHealth.WHOLE);
         Rows rows = new Rows(store, 0);

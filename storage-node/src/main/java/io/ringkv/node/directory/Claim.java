@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId null to use the directory's id, or a new one
  * @param clusterId null if it is not known yet
  * @param everyWriteSynced each write will be synced before it is acknowledged
- * @param store what will keep the rows; with a store in memory, every start begins a new life of the disk. Null for the
- *     kind of store that is there, and for a log in a new directory
+ * @param store the storage engine; a memory store gets a new data id at every start. Null for the engine that the
+ *     directory already has, or the log store in a new directory
  */
 public record Claim(
         @Nullable String nodeId,

@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A node's data directory. It belongs to one process at a time, to one node and to one cluster, and it tells the health
- * of its store. It is opened before the store and closed after it. It holds lock, identity.properties, view, users, ballast,
- * store/ and quarantine/. Any thread may change the identity; one thread saves views.
+ * A node's data directory. It belongs to one process at a time, to one node and to one cluster, and it determines the
+ * health of its store. It is opened before the store and closed after it. It holds lock, identity.properties, view,
+ * users, ballast, store/ and quarantine/. Any thread may change the identity; one thread saves views.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -114,17 +114,16 @@ public final class DataDirectory implements AutoCloseable {
         return identity.clusterId();
     }
 
-    /** Returns the id of this life of the disk. */
+    /** Returns the id of the disk's generation, which changes whenever the store starts empty. */
     public String dataId() {
         return identity.life().dataId();
     }
 
-    /** Returns what keeps the rows. */
+    /** Returns the storage engine. */
     public StoreKind kind() {
         return kind;
     }
 
-    /** Returns the store's directory in this life of the disk. */
     public Path storePath() {
         return store.path();
     }
@@ -143,9 +142,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Saves that the cluster has admitted this start.
+     * Records that the cluster has admitted this incarnation.
      *
-     * @param oldCopy the cluster knows of a later start than this directory does
+     * @param oldCopy the cluster knows of a later incarnation than this directory does
      */
     public synchronized void markRegistered(long incarnation, boolean oldCopy) {
         Identity.Life life = identity.life().registered(incarnation);
@@ -162,8 +161,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Marks the store as doubtful, because its content is unknown. The next opening trusts it as little as after a
-     * power cut.
+     * Persists that the store is suspect, because its content is unknown. The next opening treats it as after a power
+     * failure.
      */
     public synchronized void markDoubtful() {
         if (!identity.life().doubtful()) {
@@ -171,13 +170,13 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Notes that the store has lost its newest writes, as its opening has found. */
+    /** Marks the store as suspect for this process too, because opening it revealed lost writes. */
     public synchronized void doubt() {
         markDoubtful();
         health = StoreHealth.DOUBTFUL;
     }
 
-    /** Ends the doubt, because every slot has been brought in sync since the store was opened. */
+    /** Clears the suspect flag, because every slot has been brought in sync since the store was opened. */
     public synchronized void markInSync() {
         save(identity.with(identity.life().withDoubt(false)));
         if (health == StoreHealth.DOUBTFUL) {
@@ -195,7 +194,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Moves a corrupt, closed store to quarantine and begins a new life of the disk.
+     * Moves a corrupt, closed store to quarantine and starts a new, empty generation of the disk.
      *
      * @return where the store is now
      */
@@ -212,13 +211,13 @@ public final class DataDirectory implements AutoCloseable {
         return store.beginCopy();
     }
 
-    /** Gives up a copy. Nothing of it is left. */
+    /** Deletes an incomplete copy. */
     public void deleteCopy() {
         store.deleteCopy();
     }
 
     /**
-     * Lets the copy be the store, even if this process is killed now. Both stores are closed.
+     * Replaces the store with the copy, in a crash-safe way. Both stores must be closed.
      *
      * @return where the old store is now
      */
@@ -260,7 +259,7 @@ public final class DataDirectory implements AutoCloseable {
         return users.load();
     }
 
-    /** Releases the directory. The next opening takes this for a crash unless {@link #markCleanStop} was called. */
+    /** Releases the directory. The next opening assumes a crash unless {@link #markCleanStop} was called. */
     @Override
     public void close() {
         unlock(lock, storePath());

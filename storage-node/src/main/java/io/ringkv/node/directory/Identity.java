@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 record Identity(@Nullable String clusterId, String nodeId, Life life, LastUse lastUse) {
 
     /**
-     * One life of the disk. A new id is drawn whenever the content of the last life is gone.
+     * One generation of the disk. A new id is generated whenever the content of the previous generation is gone.
      *
      * @param doubtful the store may have lost its newest writes and has not been brought in sync since
      * @param lastRegistered the incarnation that last registered with this disk; 0 for none
@@ -31,10 +31,10 @@ record Identity(@Nullable String clusterId, String nodeId, Life life, LastUse la
     }
 
     /**
-     * How the last process used the directory. This tells whether the newest writes can be missing.
+     * How the last process used the directory. This determines whether the newest writes can be missing.
      *
-     * @param uptime the system's uptime when the directory was opened
-     * @param cleanStop everything was synced before the process ended
+     * @param uptime the boot and mount during which the directory was opened
+     * @param cleanStop everything was synced before the process exited
      * @param everyWriteSynced each write was synced before it was acknowledged
      */
     record LastUse(Uptime uptime, boolean cleanStop, boolean everyWriteSynced) {

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The file identity.properties: lines "name=value" that people can read. The last line is a checksum of the lines
- * before it. This is the first file in a new data directory.
+ * The file identity.properties: human-readable "name=value" lines. The last line is a checksum of the lines before it.
+ * This is the first file in a new data directory.
  */
 final class IdentityFile {
 
     private static final int FORMAT = 1;
 
-    /** Programs that know only the first format would take a log store for a damaged one. */
+    /** Versions that know only the first format would mistake a log store for a damaged store. */
     private static final int FORMAT_OF_LOG_STORES = 2;
 
     private static final String CHECKSUM = "checksum";
@@ -39,7 +39,7 @@ final class IdentityFile {
     /**
      * Saves the identity. The file is synced when the call returns.
      *
-     * @param store what keeps the rows
+     * @param store the storage engine
      */
     void save(Identity identity, StoreKind store) {
         int format = store == StoreKind.LOG ? FORMAT_OF_LOG_STORES : FORMAT;

@@ -3,7 +3,7 @@ package io.ringkv.node.directory;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** Draws ids that are unique among nodes and among the lives of disks. */
+/** Generates random ids for nodes and for disk generations. */
 public final class RandomIds {
 
     private static final int DATA_ID_BYTES = 8;
@@ -12,7 +12,7 @@ public final class RandomIds {
 
     private RandomIds() {}
 
-    /** Returns an id for one life of a disk. Each start of a memory store is a life of its own. */
+    /** Returns an id for one generation of a disk. Each start of a memory store is a new generation. */
     public static String dataId() {
         return "d" + hex(DATA_ID_BYTES);
     }

@@ -6,7 +6,7 @@ import io.ringkv.transport.process.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Replaces a small file of the data directory. A failure is one of the store, which ends the node. */
+/** Atomically replaces a small file of the data directory. A failure is a StoreException, which stops the node. */
 final class SmallFile {
     private SmallFile() {}
 
@@ -18,7 +18,7 @@ final class SmallFile {
         }
     }
 
-    /** Writes a file that only its owner may read, where the system knows that. */
+    /** Writes a file that only its owner may read, where the file system supports permissions. */
     static void writeForOwner(Path file, byte[] bytes) {
         try {
             AtomicFile.writeForOwner(file, bytes);

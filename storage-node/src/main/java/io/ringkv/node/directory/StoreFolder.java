@@ -21,14 +21,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The directory store/ inside a data directory. A file in it names the life of the disk that the store belongs to.
- * Without that check, a store of an earlier life that an operator puts back would vote with outdated data.
+ * The directory store/ inside a data directory. A file in it names the disk generation (data id) that the store belongs
+ * to. Without that check, a store of an earlier generation that an operator restores would vote with outdated data.
  */
 final class StoreFolder {
 
     private static final String OWNER = "DATA_ID";
 
-    /** Tells that a copy of the store is complete, and takes its place. */
+    /** The marker file that declares a copy of the store complete, so that the copy replaces the store. */
     private static final String DONE = "DONE";
 
     private final Path directory;
@@ -71,8 +71,8 @@ final class StoreFolder {
     }
 
     /**
-     * Whether the store may have lost writes. Its logs may have a hole, and RocksDB then drops the writes behind it. Or
-     * an operator has removed the mark that tells where the logs must end.
+     * Whether the store may have lost writes. Its logs may have a hole, and RocksDB then drops the writes after it. Or
+     * an operator has removed the sync mark that records where the logs must end.
      */
     boolean isDamaged() {
         return !Files.exists(folder.resolve(SyncMark.FILE))
@@ -113,15 +113,15 @@ final class StoreFolder {
         }
     }
 
-    /** Marks the copy as complete. From now on it is the store, whenever this process ends. */
+    /** Marks the copy as complete. From now on it is the store, even if this process is killed. */
     void completeCopy(String dataId) {
         SmallFile.write(copy.resolve(OWNER), dataId.getBytes(StandardCharsets.US_ASCII));
         SmallFile.write(copy.resolve(DONE), new byte[0]);
     }
 
     /**
-     * Puts a complete copy in the place of the store, which goes to quarantine. Each step may have been taken by a process
-     * that was killed then.
+     * Replaces the store with a complete copy, and moves the old store to quarantine. It also resumes after a process
+     * that was killed between any two steps.
      *
      * @return where the old store is now; null if there was nothing to do
      */
@@ -151,7 +151,7 @@ final class StoreFolder {
         }
     }
 
-    /** Refuses a store that the node could not read. It is whole, so nothing must take it for damaged. */
+    /** Refuses a store of another engine. That store is intact, so it must not be treated as damaged. */
     void refuseAnotherKind(StoreKind wanted) {
         for (StoreKind other : StoreKind.values()) {
             if (other != wanted && hasFile(other::has)) {

@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The period in which the system keeps the writes that processes handed to it. It ends when the machine restarts or the
- * file system is mounted again. A file system that shuts down on an error drops its unwritten data and can be mounted
- * again at once.
+ * The period during which the operating system keeps unsynced writes in its page cache. It ends when the machine
+ * reboots or the file system is remounted. A file system that shuts down on an error drops its unwritten data and can
+ * be remounted at once.
  *
- * @param bootId identifies the machine's start
- * @param mounting identifies the mounting of the file system; empty if the system does not tell
+ * @param bootId identifies the machine's boot
+ * @param mounting identifies the mount of the file system; empty if the system does not report it
  */
 record Uptime(String bootId, String mounting) {
 
-    /** Stands for an unknown start of the machine. It equals no other start, so the store counts as doubtful. */
+    /** Stands for an unknown boot. It matches no other boot, so the store is assumed to have lost recent writes. */
     static final String UNKNOWN = "unknown";
 
     static final Uptime NONE = new Uptime(UNKNOWN, "");
@@ -24,14 +24,14 @@ record Uptime(String bootId, String mounting) {
     private static final Path DISKS = Path.of("/sys/dev/block");
     private static final Path FILE_SYSTEMS = Path.of("/sys/fs");
 
-    /** Returns the present uptime of a directory's file system. */
+    /** Returns the current boot and mount of a directory's file system. */
     static Uptime of(Path directory) {
         return new Uptime(currentBootId(), currentMounting(directory));
     }
 
     /**
-     * Whether the period has lasted until now, so that no handed-over write was dropped. Older directories may lack
-     * the mounting.
+     * Whether the period has lasted until now, so that no unsynced write was dropped. Older directories may lack the
+     * mount.
      */
     boolean lastsUntil(Uptime now) {
         return bootId.equals(now.bootId)
@@ -50,8 +50,8 @@ record Uptime(String bootId, String mounting) {
 
     /**
      * Returns the inode number of /sys/fs/TYPE/DISK. Linux creates this directory with a new number whenever it mounts
-     * a file system from a disk. The mount id would not work, because the next mounting reuses a freed id.
-     * Returns an empty text where the system does not tell.
+     * a file system from a disk. The kernel's own mount id would not work, because the next mount reuses a freed id.
+     * Returns an empty string where the system does not report it.
      */
     private static String currentMounting(Path directory) {
         try {

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The users that the node enforces before a coordinator answers. It has hashes of passwords, so only its owner may read
- * it. Format: [checksum 4][bytes].
+ * The users that the node enforces before a coordinator responds. The file has password hashes, so only its owner may
+ * read it. Format: [checksum 4][bytes].
  */
 final class UsersFile {
     private final Path file;

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The last view that the node has seen. With it, a node can serve before a coordinator answers. Format: [magic 4][epoch
- * 8][bytes] [checksum 4].
+ * The last view that the node has seen. With it, a node can serve before a coordinator responds. Format: [magic
+ * 4][epoch 8][bytes] [checksum 4].
  */
 final class ViewFile {
 

@@ -1,46 +1,48 @@
 package io.ringkv.node.port;
 
 /**
- * Runs work that would keep a turn of the core too long. The work runs outside of the core's turns, perhaps on another
- * thread, and may use only what belongs to it alone. Whatever else it needs, it asks for.
+ * Runs work that would block the core's event loop for too long. The work runs outside the loop, possibly on another
+ * thread, and may use only its own data. It reaches everything else through {@link Core#ask}.
  */
 public interface Background {
-    /** Long work, from its beginning to what the core makes of it. */
+    /** A long-running task and its completion callback. */
     interface Work {
-        /** Runs outside of the core's turns. */
+        /** Runs outside the event loop. */
         void run(Core core);
 
-        /** Runs in a turn of the core once {@link #run} has ended, however it did. */
+        /** Runs on the event loop once {@link #run} has finished, successfully or not. */
         void ended(long now);
     }
 
-    /** What running work can reach. */
+    /** The access that running work has to the core. */
     interface Core {
-        /** Runs a question within a turn of the core, and returns after it. Throws {@link EndedException}. */
+        /**
+         * Runs the action on the event loop and waits for it. Throws {@link EndedException} if the work is cancelled.
+         */
         void ask(Runnable question);
 
-        /** Whether the work has to end, because it was told to or has taken too long. */
+        /** Whether the work has to stop, because it was cancelled or has timed out. */
         boolean isOver();
     }
 
-    /** Work that has begun. */
+    /** A handle to submitted work. */
     interface Begun {
-        /** Tells the work to end soon. The call returns at once. */
+        /** Requests cancellation. The call returns at once. */
         void end();
     }
 
-    /** The core answers no more questions of this work, which has to end. */
+    /** The work was cancelled, so the core runs no more of its actions. */
     final class EndedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         public EndedException() {
-            super("the work was told to end", null, false, false);
+            super("the work was cancelled", null, false, false);
         }
     }
 
     /**
-     * Returns how many operations can run at the same time. The core begins no more, and beside them it compiles one
-     * script.
+     * Returns how many operations can run at the same time. The core submits no more than that, plus one script
+     * compilation.
      */
     int places();
 

@@ -19,17 +19,17 @@ public interface KeyValueStore extends AutoCloseable {
     StoreBatch newBatch();
 
     /**
-     * Writes the whole batch or nothing, in its order. When the call returns, the batch survives a crash of the
-     * process, because the operating system has it. It survives a power cut after {@link #sync}. After a failed write
-     * or sync the content of the disk is unknown, so every later call fails too, with the first cause.
+     * Writes the batch atomically, in its order. When the call returns, the batch survives a crash of the process,
+     * because the operating system has it. It survives a power cut after {@link #sync}. After a failed write or sync
+     * the content of the disk is unknown, so every later call fails too, with the first cause.
      */
     void write(StoreBatch batch);
 
-    /** Puts all writes on the disk that returned before this call. Another thread may call it. */
+    /** Makes all writes durable that returned before this call. Another thread may call it. */
     void sync();
 
     /**
-     * Returns the present rows of a slot in unsigned byte order, strictly after a key (null: from the first). The
+     * Returns the current rows of a slot in unsigned byte order, strictly after a key (null: from the first). The
      * cursor does not see later writes.
      */
     RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey);
@@ -38,16 +38,16 @@ public interface KeyValueStore extends AutoCloseable {
     RowCursor scanAll(RowSpace space);
 
     /**
-     * Keeps the present rows of these slots in {@code RowSpace.DATA}, for a reader that takes its time. This takes a
-     * fraction of a millisecond, whatever the store holds. Until the cursor is closed, the store keeps old rows as well.
+     * Takes a snapshot of these slots' rows in {@code RowSpace.DATA}, for a slow reader. This takes a fraction of a
+     * millisecond, whatever the store holds. Until the cursor is closed, the store keeps old rows as well.
      */
     FrozenRows freeze(SlotSet slots);
 
     /**
-     * Returns the listed keys of all slots of a database in one order, that of unsigned bytes. The cursor is valid until
-     * the next write.
+     * Returns the key list of a database: the keys added with {@link StoreBatch#list}, across all its slots, in
+     * unsigned byte order. The cursor is valid until the next write.
      *
-     * @param from the first key; if backwards, the key after the first one. Null begins at the end of all keys
+     * @param from inclusive; exclusive if backwards. Null starts at the first key, or at the last one if backwards
      */
     KeyCursor listed(int database, byte @Nullable [] from, boolean backwards);
 
@@ -55,33 +55,37 @@ public interface KeyValueStore extends AutoCloseable {
     long bytesOnDisk();
 
     /**
-     * Returns the room for further values. It is unlimited for a store on a disk, whose free space is watched instead.
+     * Returns the space for further values. It is unlimited for a store on a disk, whose free space is monitored
+     * instead.
      */
     default long bytesLeft() {
         return Long.MAX_VALUE;
     }
 
-    /** Returns how long slow writes have held up their caller, for operators. Another thread may call it. */
+    /** Returns how long slow writes have blocked their caller, for metrics. Another thread may call it. */
     default long stalledNanos() {
         return 0;
     }
 
-    /** Whether each batch should have the states of the slots that it changes, because a small row costs little here. */
+    /**
+     * Whether each batch should include the states of the slots that it changes, because a small row is cheap in this
+     * store.
+     */
     default boolean keepsSlotStates() {
         return false;
     }
 
     /**
-     * Does a little of the work that frees disk space and keeps the next start short. Call it regularly: most of that work
-     * comes with writes, and is not finished when these end.
+     * Does a small step of the maintenance that frees disk space and keeps the next startup short. Call it regularly:
+     * writes drive most of that work, and it may be unfinished when they stop.
      *
-     * @param diskIsFull whether space is worth more work than usual
+     * @param diskIsFull whether freeing space is worth more work than usual
      */
     default void tidy(boolean diskIsFull) {
         // Other stores do this on threads of their own.
     }
 
-    /** Closes the store without a sync. Open cursors end with it. */
+    /** Closes the store without a sync, and with it all open cursors. */
     @Override
     void close();
 }

@@ -4,8 +4,8 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 
 /**
- * The slow work of a disk. All calls return at once. {@link DiskEvents} reports the results, for each kind in the order
- * of the calls.
+ * Asynchronous disk operations. All calls return at once. {@link DiskEvents} reports the results, for each kind in the
+ * order of the calls.
  */
 public interface NodeDisk {
     /** Makes the view durable, or a newer one that was passed after it. {@link DiskEvents#viewSaved} reports it. */
@@ -17,7 +17,7 @@ public interface NodeDisk {
     /**
      * Saves the incarnation that a cluster has admitted. No other work waits for this.
      *
-     * @param doubtful this disk is an older copy and counts for nothing until it is brought in sync
+     * @param doubtful this disk is an old copy and is excluded from quorums until it is brought in sync
      */
     void registered(long incarnation, boolean doubtful);
 
@@ -25,8 +25,8 @@ public interface NodeDisk {
     void sync(long batch);
 
     /**
-     * Marks the disk as doubtful for the next start, because its rows differ from those that were written. The process
-     * then ends with the error.
+     * Marks the disk as suspect for the next start, because its rows differ from those that were written. The process
+     * then exits with the error.
      */
     void distrust(StoreException why);
 

@@ -3,9 +3,9 @@ package io.ringkv.node.port;
 /**
  * The recent durations of an operation, in microseconds.
  *
- * @param count operations since the process began
- * @param p50Micros half of the recent operations took no longer
- * @param p99Micros one in a hundred recent operations took longer
+ * @param count operations since the process started
+ * @param p50Micros the median of the recent operations
+ * @param p99Micros their 99th percentile
  * @param maxMicros the longest recent operation
  */
 public record Percentiles(long count, long p50Micros, long p99Micros, long maxMicros) {

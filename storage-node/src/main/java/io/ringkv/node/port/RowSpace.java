@@ -6,10 +6,10 @@ public enum RowSpace {
     DATA,
     /** request id -> result, after the record with the id was overwritten. */
     REQUEST,
-    /** a slot's label: synced term, position, and the marks for request ids and tombstones. */
+    /** a slot's label: synced term, position, and the watermarks for request ids and tombstones. */
     SLOT,
     /** a tombstone's version -> its key, so that the oldest ones are found without reading the slot. */
     TOMBSTONE,
-    /** a number -> a part of a copy that is applied to the slot once all parts are here. */
+    /** a sequence number -> a staged chunk of a slot transfer, which is applied once all chunks are here. */
     COPY
 }

@@ -1,8 +1,8 @@
 package io.ringkv.node.port;
 
 /**
- * Changes that reach the store together, in the order in which they were added. A batch is reused after a clear. It
- * belongs to the store that made it.
+ * Changes that are written to the store atomically, in the order in which they were added. A batch is reused after a
+ * clear. It belongs to the store that made it.
  */
 public interface StoreBatch extends AutoCloseable {
 
@@ -10,10 +10,12 @@ public interface StoreBatch extends AutoCloseable {
 
     void delete(RowSpace space, int slot, byte[] key);
 
-    /** Adds a key of {@code RowSpace.DATA} to the listed keys; a listed key stays there. */
+    /**
+     * Adds a key of {@code RowSpace.DATA} to the key list, the ordered index for scans. Adding it again has no effect.
+     */
     void list(int slot, byte[] key);
 
-    /** Takes a key out of the listed keys. */
+    /** Removes a key from the key list. */
     void unlist(int slot, byte[] key);
 
     boolean isEmpty();

@@ -9,7 +9,7 @@ public class StoreException extends RuntimeException {
 
     /** The kind of a failure, which decides the reaction. */
     public enum Kind {
-        /** The disk or the operating system refused. After a failed sync the process ends. */
+        /** An error of the disk or the operating system. After a failed sync the process exits. */
         IO,
         /** The bytes differ from those that were written. The store goes to quarantine. */
         CORRUPT,

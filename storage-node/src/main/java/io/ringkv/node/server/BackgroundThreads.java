@@ -8,36 +8,36 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Runs long work on threads of its own, for five seconds at most. The work's questions and its end are inputs of the
- * node's loop. An error in the work ends the node, as it would on the loop.
+ * Runs long work on separate threads, for five seconds at most. The work's calls into the core and its completion run
+ * on the node's event loop. An exception in the work stops the node, as it would on the loop.
  */
 final class BackgroundThreads implements Background, AutoCloseable {
     private static final long NANOS_MAX = 5_000_000_000L;
 
-    /** The memory that a script may hold with its rows, and the heap that a node has for everything else. */
+    /** The memory that a script may hold with its rows, and the heap that a node needs for everything else. */
     private static final long SCRIPT_BYTES = 96L << 20;
 
     private static final long OTHER_BYTES = 192L << 20;
     private static final int PLACES_MAX = 4;
 
     private final ActorLoop loop;
-    private final int places;
+    private final int concurrency;
     private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(work, "script");
         thread.setDaemon(true);
         return thread;
     });
 
-    /** @param heapBytes the heap without a store in it; a small one has room for one script at a time */
+    /** @param heapBytes the heap excluding a memory store; a small heap allows one script at a time */
     BackgroundThreads(ActorLoop loop, long heapBytes) {
         this.loop = loop;
-        this.places =
+        this.concurrency =
                 (int) Math.max(1, Math.min(PLACES_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));
     }
 
     @Override
     public int places() {
-        return places;
+        return concurrency;
     }
 
     @Override
@@ -49,7 +49,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
     private final class Running implements Core, Begun, Runnable {
         private final Work work;
-        private final long end = System.nanoTime() + NANOS_MAX;
+        private final long deadline = System.nanoTime() + NANOS_MAX;
         private volatile boolean told;
 
         Running(Work work) {
@@ -74,7 +74,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public boolean isOver() {
-            return told || System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted();
+            return told || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted();
         }
 
         @Override
@@ -103,7 +103,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
         throw new IllegalStateException("work in the background has failed", failure);
     }
 
-    /** Ends all work. Call it after the loop has ended, which answers no more questions. */
+    /** Interrupts all work. Call it after the event loop has stopped, since the work may be waiting for the loop. */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the disk five times a second, on the disk's thread. It refuses puts before the disk is full and keeps a
- * ballast file that can be released. It ends the process when the data directory is gone, and records when a doubtful
- * store has been brought in sync.
+ * Checks the disk five times a second, on the disk thread. It has puts refused before the disk is full and keeps a
+ * ballast file that can be released. It stops the process when the data directory is gone, and records when a suspect
+ * store (one that may have lost recent writes) has been brought in sync.
  */
 final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
     private static final long EVERY_MILLIS = 200;
     private static final long BALLAST_BYTES = 32L << 20;
 
-    /** The room that a store may need at once: a table that is written while its log still exists, and a reserve. */
+    /** The space that a store may need at once: a table that is written while its log still exists, and a reserve. */
     private static final long EXHAUSTED_BELOW_BYTES = 48L << 20;
 
     private final OpenStore opened;
@@ -28,14 +28,14 @@ final class DiskWatch implements AutoCloseable {
     private final DirectoryInUse directory;
     private final long reserveBytes;
     private volatile boolean closed;
-    /** Only the disk's thread uses this; for a store in memory, only the loop does. */
+    /** Only the disk thread uses this; for a memory store, only the event loop does. */
     private boolean full;
 
     private boolean exhausted;
     /** Only the loop uses this. */
     private boolean doubtedNothing;
 
-    /** @param reserveBytes the room that puts leave free in a store in memory */
+    /** @param reserveBytes the space that puts leave free in a memory store */
     DiskWatch(
             OpenStore opened,
             ActorLoop loop,
@@ -69,7 +69,7 @@ final class DiskWatch implements AutoCloseable {
     }
 
     /**
-     * Runs on the loop, which owns a store in memory. The core itself refuses each put that does not fit; this call
+     * Runs on the event loop, which owns a memory store. The core itself refuses each put that does not fit; this call
      * reports the state to other nodes.
      */
     private void checkMemory(NodeCore core) {
@@ -105,7 +105,7 @@ final class DiskWatch implements AutoCloseable {
         checkExhaustion(nowFull, space.fill().usable());
     }
 
-    /** Checks the room that is left after the ballast was released. */
+    /** Checks the space that is left after the ballast was released. */
     private void checkExhaustion(boolean nowFull, long usableBytes) {
         boolean nowExhausted = nowFull
                 && usableBytes < (exhausted ? EXHAUSTED_BELOW_BYTES * 2 : EXHAUSTED_BELOW_BYTES);
@@ -120,9 +120,9 @@ final class DiskWatch implements AutoCloseable {
     }
 
     /**
-     * Ends the doubt when a node that has a view has no doubtful slots. Runs on the loop. The state must be seen twice,
-     * so that the turn that reached it has been written. The store is synced before the mark is removed, because
-     * another power cut could undo the writes.
+     * Clears the store's suspect flag when the node has a view and no suspect slots. Runs on the loop. The state must
+     * be seen twice, so that the writes that led to it have reached the store. The store is synced before the flag is
+     * cleared, because another power cut could undo the writes.
      */
     private void endDoubtIfInSync(NodeCore core) {
         boolean before = doubtedNothing;

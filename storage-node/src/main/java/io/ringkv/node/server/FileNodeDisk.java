@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Does the slow work of the disk on two threads. One syncs the store and the other saves views and users, so a new view never
- * waits for a sync of the store. Each thread keeps the order of the calls and reports to the core on its loop. An error
- * ends the process, because the node could not keep its promises.
+ * Runs slow disk operations on two threads. One syncs the store and the other saves views and users, so a new view
+ * never waits for a sync of the store. Each thread keeps the order of the calls and reports to the core on its event
+ * loop. An error stops the process, because the node could no longer guarantee durability.
  */
 final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private static final long STOP_SECONDS = 5;
@@ -137,7 +137,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
         }
     }
 
-    /** Finishes all submitted work. Call it after the loop has ended. */
+    /** Finishes all submitted work. Call it after the event loop has stopped. */
     @Override
     public void close() {
         finish(views);

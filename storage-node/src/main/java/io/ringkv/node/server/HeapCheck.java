@@ -18,9 +18,9 @@ final class HeapCheck {
     private HeapCheck() {}
 
     /**
-     * Returns the problem and its correction; null if there is none.
+     * Returns an error message with the fix; null if the heap is large enough.
      *
-     * @param storeBytes the part of the heap for a store in memory; 0 for none
+     * @param storeBytes the part of the heap for a memory store; 0 for none
      */
     static @Nullable String problem(int valueBytesMax, long storeBytes, long heapBytes) {
         long needed = heapWithoutStore(valueBytesMax) + storeBytes;

@@ -19,16 +19,16 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code kv migrate-store}: copies the store of a stopped node into one of another kind. */
+/** {@code kv migrate-store}: copies the store of a stopped node to another storage engine. */
 @Command(
         name = "kv migrate-store",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description = {
-            "Changes what keeps the rows of a stopped node. Its data is copied, and the old store stays in"
+            "Changes the storage engine of a stopped node. Its data is copied, and the old store stays in"
                     + " the data directory until you delete it.",
             "",
-            "A node that is ended or killed meanwhile has its old store as before."
+            "If this command is interrupted or killed, the node keeps its old store."
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
@@ -50,7 +50,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
             names = "--store",
             required = true,
             paramLabel = "rocksdb|log",
-            description = "What keeps the rows from now on.")
+            description = "The storage engine to migrate to.")
     private String store = "";
 
     private final PrintStream out = System.out;

@@ -38,7 +38,7 @@ public final class NodeCommand implements ServerCommand {
     @Option(
             names = "--coordinator",
             paramLabel = "HOST:PORT[,...]",
-            description = "Where the coordinators are; any node of the cluster names them too.")
+            description = "Addresses of the coordinators; the address of any node of the cluster works too.")
     private @Nullable String coordinator;
 
     @Mixin

@@ -17,7 +17,7 @@ import io.ringkv.transport.tls.ServerTls;
 import java.io.IOException;
 import java.util.List;
 
-/** What a node offers over HTTP. */
+/** The HTTP endpoints of a node. */
 final class NodeHttp {
     private NodeHttp() {}
 

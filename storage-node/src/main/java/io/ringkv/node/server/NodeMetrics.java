@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** The metrics of a storage node: what {@code STATS} counts, and the room on its disk. */
+/** The metrics of a storage node: the counters of {@code STATS}, and its disk space. */
 final class NodeMetrics implements MetricSource {
     /** An item of {@code STATS} as a metric. */
     private record Count(String item, boolean rises, String metric, String help) {}
@@ -31,7 +31,7 @@ final class NodeMetrics implements MetricSource {
                     "followers-out",
                     false,
                     "replicas_out_of_sync",
-                    "Replicas of this node's slots that do not have everything."),
+                    "Replicas of this node's slots that are out of sync."),
             new Count(
                     "copy-bytes-sent",
                     true,
@@ -41,11 +41,11 @@ final class NodeMetrics implements MetricSource {
                     "copies-differing",
                     true,
                     "repaired_slots",
-                    "Copies of slots that a comparison found damaged; they were replaced."),
+                    "Slot replicas that a scrub found damaged; they were replaced."),
             new Count(
-                    "forwarded", true, "forwarded_requests", "Requests passed on to another node."),
-            new Count("expired", true, "expired_keys", "Keys deleted because their time was over."),
-            new Count("evicted", true, "evicted_keys", "Keys deleted to make room."));
+                    "forwarded", true, "forwarded_requests", "Requests forwarded to another node."),
+            new Count("expired", true, "expired_keys", "Keys deleted because their TTL expired."),
+            new Count("evicted", true, "evicted_keys", "Keys evicted to free space."));
 
     private final ActorLoop loop;
     private final OpenStore opened;
@@ -57,11 +57,11 @@ final class NodeMetrics implements MetricSource {
 
     @Override
     public CompletionStage<Metrics> read() {
-        // Off the loop: a slow disk must not hold up requests.
+        // Off the event loop: a slow disk must not block requests.
         return loop.ask(Request.of(Verb.STATS)).thenApplyAsync(stats -> metrics(counts(stats)));
     }
 
-    /** Returns the numbers among the items, by their names. */
+    /** Returns the numeric items, by name. */
     private static Map<String, Long> counts(Reply stats) {
         Map<String, Long> counts = new HashMap<>();
         for (Item item : stats.items()) {
@@ -110,13 +110,13 @@ final class NodeMetrics implements MetricSource {
         if (savedAtMs > 0) {
             metrics.gauge(
                     "backup_last_success_timestamp_seconds",
-                    "When kv backup create last told this process of a complete backup.",
+                    "When kv backup create last reported a complete backup to this process.",
                     savedAtMs / 1000);
         }
         DiskSpace.Fill disk = opened.directory().disk().fill();
         return metrics.gauge(
                         "disk_free_bytes",
-                        "Room that is left on the disk of the data directory.",
+                        "Free space on the disk of the data directory.",
                         disk.usable() + disk.ballast())
                 .gauge(
                         "disk_size_bytes",

@@ -35,7 +35,7 @@ public final class NodeOptions {
             names = "--redis-port",
             defaultValue = "0",
             paramLabel = "PORT",
-            description = "One more port, which speaks only the Redis protocol, inline commands"
+            description = "An additional port that speaks only the Redis protocol, inline commands"
                     + " included. With 6379, redis-cli needs no arguments (default: 0, for none).")
     private String redisPort = "0";
 
@@ -46,11 +46,10 @@ public final class NodeOptions {
     @Option(
             names = "--cluster-port",
             paramLabel = "PORT",
-            description = "Port on which clients in the cluster mode of Redis find this node alone;"
-                    + " 0 takes a free one (default: --port plus 10000).")
+            description = "Port on which this node serves Redis Cluster clients; 0 picks a free port (default: --port plus 10000).")
     private @Nullable String clusterPort;
 
-    @Option(names = "--zone", paramLabel = "NAME", description = "Copies are spread over zones.")
+    @Option(names = "--zone", paramLabel = "NAME", description = "Failure zone of this node; replicas are spread across zones.")
     private @Nullable String zone;
 
     @Option(
@@ -64,15 +63,15 @@ public final class NodeOptions {
             names = "--store",
             paramLabel = "log|rocksdb|memory",
             description =
-                    "What keeps the rows: log (the fastest on disk, with all keys in memory), rocksdb or memory"
-                            + " (default: what the data directory has; log for a new one).")
+                    "Storage engine: log (the fastest on disk, with all keys in memory), rocksdb or memory"
+                            + " (default: that of the data directory; log for a new one).")
     private @Nullable String store;
 
     @Option(
             names = "--max-store-bytes",
             paramLabel = "N",
             description =
-                    "Most bytes that the rows of this node take, with its copies for other nodes"
+                    "Size limit for this node's data, including its replicas of other nodes' slots"
                             + " (default: half of the heap for --store=memory, none for a disk).")
     private @Nullable String maxStoreBytes;
 
@@ -81,8 +80,7 @@ public final class NodeOptions {
             defaultValue = "noeviction",
             paramLabel = "POLICY",
             description =
-                    "What leaves a full store: noeviction refuses puts; allkeys-lru, volatile-lru and"
-                            + " volatile-ttl delete values as in Redis (default: ${DEFAULT-VALUE}).")
+                    "Eviction policy of a full store: noeviction refuses puts; allkeys-lru, volatile-lru and volatile-ttl evict keys as in Redis (default: ${DEFAULT-VALUE}).")
     private String eviction = "noeviction";
 
     @Option(
@@ -97,8 +95,7 @@ public final class NodeOptions {
             defaultValue = "confirm",
             paramLabel = "confirm|lease",
             description =
-                    "How reads stay up to date: confirm asks a majority after each read began, once"
-                            + " for all reads of a moment; lease reuses the answer for 0.4 s"
+                    "How reads stay linearizable: confirm checks with a majority after each read arrives, once per batch of reads; lease reuses a confirmation for 0.4 s"
                             + " (default: ${DEFAULT-VALUE}).")
     private String reads = "confirm";
 
@@ -113,7 +110,7 @@ public final class NodeOptions {
             names = "--sweep-interval",
             defaultValue = "24h",
             paramLabel = "DURATION",
-            description = "Time in which all slots are compared with their replicas, from the disks"
+            description = "Scrub interval: the time in which all slots are compared with their replicas, from the disks"
                     + " (default: ${DEFAULT-VALUE}).")
     private String sweepInterval = "24h";
 

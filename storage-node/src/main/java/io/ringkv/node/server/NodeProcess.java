@@ -42,7 +42,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final Logger JOURNAL = LoggerFactory.getLogger("io.ringkv.node");
 
-    /** Stays below the time limit of a whole stop. */
+    /** Stays below the timeout of the whole shutdown. */
     private static final long LEAVE_SECONDS_MAX = 7;
 
     private final NodeSettings settings;
@@ -83,7 +83,7 @@ public final class NodeProcess implements ServerCommand.Running {
     }
 
     /**
-     * Starts the node. It listens before it joins, so that a coordinator never gets an address that does not answer.
+     * Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond.
      */
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
@@ -110,7 +110,7 @@ public final class NodeProcess implements ServerCommand.Running {
             redisPorts = RedisPorts.open(loop, settings);
             http = NodeHttp.open(settings, opened, tls, loop, events);
         } catch (IOException e) {
-            // The start has written nothing, so a power cut can lose nothing.
+            // Nothing has been written yet, so a power cut can lose nothing.
             opened.closeCleanly();
             throw e;
         }
@@ -122,7 +122,7 @@ public final class NodeProcess implements ServerCommand.Running {
         BackgroundThreads background = new BackgroundThreads(loop, settings.heapBytes());
         long incarnation = new SecureRandom().nextLong(1, 1L << 62);
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
-        // and that is another disk.
+        // which has another data id.
         Supplier<NodeConfig> config =
                 () -> config(settings, opened, loop.boundPort(), redisPorts.cluster(), incarnation);
         NodeCore core = opened.createCore(store -> NodeCore.create(
@@ -144,7 +144,7 @@ public final class NodeProcess implements ServerCommand.Running {
         if (saved.epoch() > 0) {
             core.remember(saved);
         }
-        // Releases up to 0.2.0 saved no list while the cluster had no users.
+        // Releases up to 0.2.0 saved no users file while the cluster had no users.
         core.remember(opened.directory()
                 .savedUsers()
                 .map(Users::decode)
@@ -174,8 +174,8 @@ public final class NodeProcess implements ServerCommand.Running {
     }
 
     /**
-     * Returns the error to report. A missing data directory explains a failed store, and another directory may have
-     * taken its place.
+     * Returns the error to report. If the data directory was removed or replaced, that is the real cause of a store
+     * failure.
      */
     private static Throwable explained(
             Throwable failure, OpenStore opened, DirectoryInUse directory) {
@@ -246,7 +246,7 @@ public final class NodeProcess implements ServerCommand.Running {
     }
 
     /**
-     * Hands the slots over first and then stops the loop. The loop does the last writes, so the sync after it covers
+     * Hands off the slots first and then stops the loop. The loop does the last writes, so the sync after it covers
      * everything.
      */
     @Override

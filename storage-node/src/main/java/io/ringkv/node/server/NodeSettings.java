@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The checked options of a node.
+ * The validated options of a node.
  *
  * @param id null to use the directory's id, or a new one
  * @param redisPorts the ports that speak only RESP
- * @param store what keeps the rows; null for the kind that the data directory has, or a log. In memory, the limit for them
- *     is a part of the heap
- * @param leases leases confirm the reads
+ * @param store the storage engine; null for that of the data directory, or the log store in a new one. The limit of a
+ *     memory store is a part of the heap
+ * @param leases whether reads are confirmed by leases
  * @param sweepIntervalNanos the time in which all slots are compared with their replicas
- * @param gossip how often the node gossips, and with how many others
+ * @param gossip gossip interval and fanout
  */
 public record NodeSettings(
         @Nullable String id,
@@ -41,7 +41,7 @@ public record NodeSettings(
         GossipPace gossip) {
     private static final int RESERVED_PART = 8;
 
-    /** Returns the room that puts leave free in a store in memory. Eviction begins at twice this room. */
+    /** Returns the space that puts leave free in a memory store. Eviction starts when twice this space is left. */
     long storeReserveBytes() {
         long bytesMax = storeLimit.bytesMax();
         long reserve = Math.min(bytesMax / 2, bytesMax / RESERVED_PART + limits.valueBytesMax());
@@ -52,7 +52,7 @@ public record NodeSettings(
         return store == StoreKind.MEMORY;
     }
 
-    /** Returns the heap without a store in it. */
+    /** Returns the heap excluding a memory store. */
     long heapBytes() {
         return Runtime.getRuntime().maxMemory() - (inMemory() ? storeLimit.bytesMax() : 0);
     }

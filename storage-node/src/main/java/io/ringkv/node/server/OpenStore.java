@@ -21,7 +21,7 @@ import java.util.function.Function;
 
 /**
  * A data directory and its store, opened and closed together. A store that is corrupt at its opening or first read goes
- * to quarantine. The node then begins a new, empty life and copies the data from other replicas.
+ * to quarantine. The node then starts empty, with a new data id, and copies the data from other replicas.
  */
 final class OpenStore {
     private static final Logger LOG = LoggerFactory.getLogger(OpenStore.class);
@@ -124,7 +124,7 @@ final class OpenStore {
         return directory.kind() == StoreKind.MEMORY;
     }
 
-    /** Returns the room in a store in memory. Only the loop may call it. */
+    /** Returns the free space in a memory store. Only the event loop may call it. */
     long bytesLeft() {
         return store.bytesLeft();
     }
@@ -139,9 +139,9 @@ final class OpenStore {
     }
 
     /**
-     * Marks the store as doubtful after a failed write or sync. The system may have dropped unwritten data and may
-     * report no error the next time. Releasing the ballast makes room for the mark. If the file system refuses even the
-     * mark, it has to be mounted again, and the new mounting makes the store doubtful too.
+     * Marks the store as suspect after a failed write or sync. The system may have dropped unwritten data and may
+     * report no error the next time. Releasing the ballast makes space for the mark. If the file system refuses even
+     * the mark, it has to be remounted, and a remount makes the store suspect too.
      */
     void doubtAfter(RuntimeException failure) {
         try {

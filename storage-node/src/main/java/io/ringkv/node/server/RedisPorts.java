@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 
 /**
- * The open ports of a node that speak only RESP. Only a port that the user asked for must be free: a node does not stay
- * away from its cluster because of a default.
+ * The open ports of a node that speak only RESP. Only a port that the user asked for must be free: a default port that
+ * is taken does not keep the node from starting.
  *
  * @param standalone the port on which the node serves all keys, as a standalone Redis; 0 for none
  * @param cluster the port on which it is one node of a Redis Cluster
@@ -21,7 +21,7 @@ record RedisPorts(int standalone, int cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(RedisPorts.class);
 
     /**
-     * What the options ask for.
+     * The ports requested by the options.
      *
      * @param standalone 0 for none
      * @param standaloneIfFree whether the node starts without that port if it is taken

@@ -12,11 +12,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * The free space of a disk, and a ballast file. RocksDB cannot open on a full disk, so the ballast keeps room that can
- * be released.
+ * The free space of a disk, and a ballast file. RocksDB cannot open on a full disk, so the ballast reserves space that
+ * can be released.
  */
 public final class DiskSpace {
-    /** With less room, opening a store may fail half way. */
+    /** With less space, opening a store may fail halfway. */
     static final long ROOM_TO_OPEN_BYTES = 16L << 20;
 
     private static final int CHUNK_BYTES = 1 << 20;
@@ -43,8 +43,8 @@ public final class DiskSpace {
         private static final double NOT_FULL_BELOW = FULL_ABOVE - 0.01;
 
         /**
-         * Room for data that is still on its way to the disk when puts end: write buffers, their logs, and the tables
-         * that a start makes of both.
+         * Space for data that is still on its way to the disk when puts stop: write buffers, their logs, and the tables
+         * that recovery makes of both.
          */
         private static final long ROOM_BYTES = 192L << 20;
 
@@ -69,8 +69,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns the disk's use. It asks the system directly, because Java's other way first lists all file systems to
-     * find the name of this one.
+     * Returns the disk usage. It uses {@link File}, because Java's other API first lists all file systems to find the
+     * name of this one.
      */
     public Fill fill() {
         File disk = directory.toFile();
@@ -117,7 +117,7 @@ public final class DiskSpace {
         }
     }
 
-    /** Deletes the ballast. Its room is the last reserve for opening the store and for deletes. */
+    /** Deletes the ballast. Its space is the last reserve for opening the store and for deletes. */
     public boolean releaseBallast() {
         try {
             return Files.deleteIfExists(ballast);

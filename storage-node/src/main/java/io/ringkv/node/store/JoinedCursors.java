@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Joins cursors that were all opened at one moment. */
+/** Concatenates cursors that were all opened at the same moment. */
 final class JoinedCursors implements FrozenRows {
     private final Deque<RowCursor> left;
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Iterator;
 import java.util.Map;
 
-/** A range of the listed keys of a store in memory. */
+/** A cursor over a range of a memory store's key list. */
 final class ListedKeys implements KeyCursor {
     private final Iterator<Map.Entry<byte[], Integer>> rest;
     private Map.@Nullable Entry<byte[], Integer> here;

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /**
  * Rows in memory, with one sorted map for each slot. {@code --store memory}, tests and the simulator use it. Nothing
- * survives the process, so each start is a new life of the disk. The store is deterministic and allows one thread only.
+ * survives the process, so each start gets a new data id. The store is deterministic and allows one thread only.
  */
 public final class MemoryStore implements KeyValueStore {
 
@@ -33,7 +33,7 @@ public final class MemoryStore implements KeyValueStore {
     /** An array of half this size or more may occupy whole regions of the heap, which are at least this large. */
     private static final int REGION_BYTES = 1 << 20;
 
-    /** The numbers of all slots, so that listed keys share them. */
+    /** Boxed slot numbers, shared by the entries of the key lists. */
     private static final Integer[] SLOT_NUMBERS = new Integer[RowKeys.SLOTS];
 
     static {
@@ -41,7 +41,7 @@ public final class MemoryStore implements KeyValueStore {
     }
 
     private final Map<RowSpace, @Nullable SlotRows[]> spaces = new EnumMap<>(RowSpace.class);
-    /** The listed keys of each database with their slots. */
+    /** The key list of each database: key to slot. */
     private final List<NavigableMap<byte[], Integer>> listed = new ArrayList<>();
 
     private final long heapBytesMax;

@@ -17,7 +17,7 @@ public final class RowKeys {
     private static final int PREFIX_BYTES = 3;
     private static final byte[] NO_KEY = {};
 
-    /** A number like those of the spaces, and like them a part of the format on disk. */
+    /** The prefixes of the key lists. Like the numbers of the row spaces, they are part of the format on disk. */
     private static final byte LISTED = 4;
 
     private static final byte LISTED_BY_DATABASE = 5;
@@ -52,7 +52,10 @@ public final class RowKeys {
         return new byte[] {(byte) (number(space) + 1)};
     }
 
-    /** Returns the place of a listed key; the keys stand behind all rows, in their own order for each database. */
+    /**
+     * Returns the stored form of a key list entry. These entries are apart from the rows, in key order for each
+     * database.
+     */
     public static byte[] listed(int database, byte[] key) {
         byte[] begin = database == 0
                 ? new byte[] {LISTED}

@@ -21,7 +21,7 @@ public final class StoreCopy implements AutoCloseable {
     private long copied;
     private int changes;
 
-    /** @param progress is told the number of copied rows now and then */
+    /** @param progress periodically receives the number of copied rows */
     public StoreCopy(KeyValueStore from, KeyValueStore to, LongConsumer progress) {
         this.from = from;
         this.to = to;
@@ -29,7 +29,7 @@ public final class StoreCopy implements AutoCloseable {
         this.progress = progress;
     }
 
-    /** Returns the number of rows. They are on the disk then. */
+    /** Copies and syncs. Returns the number of rows. */
     public long copy() {
         for (RowSpace space : RowSpace.values()) {
             try (RowCursor rows = from.scanAll(space)) {

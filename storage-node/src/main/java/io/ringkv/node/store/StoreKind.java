@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** What keeps a node's rows. The files of a store on a disk tell which kind it is. */
+/** The storage engine of a node. The file names of a store on disk identify its engine. */
 public enum StoreKind {
     ROCKSDB("CURRENT", ".sst", ".log"),
     LOG("STORE_ID", ".seg"),
@@ -32,7 +32,7 @@ public enum StoreKind {
         return "--store=" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Opens a store of this kind, which is one on a disk. */
+    /** Opens a store of this kind, which must be an on-disk engine. */
     public KeyValueStore open(Path directory) {
         return switch (this) {
             case ROCKSDB -> RocksDbStore.open(directory, RocksDbConfig.DEFAULT);

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * The number of the last synced write, in a file of its own. Recovery must find at least the writes up to it. Without
- * the mark, a store would pass for an older but whole one after its log was deleted, or after a damaged record that
- * looks like a torn end. The file itself is not synced. After a power cut it may be older, and it is still a lower
+ * the mark, a store would pass for an older but intact one after its log was deleted, or after a damaged record that
+ * looks like a torn write. The file itself is not synced. After a power cut it may be older, and it is still a lower
  * bound.
  */
 public final class SyncMark implements AutoCloseable {

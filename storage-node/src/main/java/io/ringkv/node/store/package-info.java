@@ -1,4 +1,4 @@
-/** The stores on RocksDB and in memory, and the free space of the disk. */
+/** The storage engines, and the free space of the disk. */
 @NullMarked
 package io.ringkv.node.store;
 

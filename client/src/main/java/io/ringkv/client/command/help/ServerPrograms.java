@@ -125,7 +125,7 @@ public final class ServerPrograms {
                             "--version")),
             "migrate-store",
             new ServerProgram(
-                    "Changes what keeps the rows of a stopped node.",
+                    "Changes the storage engine of a stopped node.",
                     List.of("--data-dir=DIR", "--store=log|rocksdb", "--help", "--version")),
             "check-history",
             new ServerProgram(

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Answers {@code BACKUP}. A client asks any node to begin. That node has all primaries freeze their rows at one moment, and
- * the client then reads the parts of each.
+ * Handles {@code BACKUP}. A client sends BEGIN to any node. That node has all primaries snapshot their rows at one
+ * consistent point in time, and the client then reads each primary's snapshot.
  */
 public final class Backups implements Counted {
     private static final int OPEN_MAX = 16;
@@ -47,7 +47,7 @@ public final class Backups implements Counted {
     private final List<Asked> open = new ArrayList<>();
     private long savedAtMs;
 
-    /** @param users returns the present users, which belong to a backup */
+    /** @param users returns the current users, which are part of a backup */
     public Backups(
             NodeConfig config,
             Network network,
@@ -99,7 +99,7 @@ public final class Backups implements Counted {
                     sequence,
                     Reply.error(
                                     ErrorCode.OVERLOADED,
-                                    "too many backups begin on this node; try again later")
+                                    "too many backups are starting on this node; try again later")
                             .with("retry-after", "50ms"));
             return;
         }
@@ -116,7 +116,10 @@ public final class Backups implements Counted {
         open.forEach(asked -> asked.cut.tick(now));
     }
 
-    /** Begins the next rounds. Writes that have waited may go on with them, so this comes before those are sent. */
+    /**
+     * Starts the next steps. A step may release paused writes, so call this before the writes of this event loop turn
+     * are sent.
+     */
     public void beginTurnEnd(long now) {
         for (Asked asked : open) {
             while (asked.cut.isReady()) {
@@ -125,7 +128,7 @@ public final class Backups implements Counted {
         }
     }
 
-    /** Answers what is confirmed. */
+    /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
         unconfirmed.endTurn(now);
         for (Iterator<Asked> all = open.iterator(); all.hasNext(); ) {
@@ -145,7 +148,7 @@ public final class Backups implements Counted {
                 : answer.withBlock(present.encode());
     }
 
-    /** Whether a round can begin at once. */
+    /** Whether a step can start immediately. */
     public boolean unfinished() {
         return !open.isEmpty() && open.stream().anyMatch(asked -> asked.cut.isReady());
     }
@@ -154,7 +157,7 @@ public final class Backups implements Counted {
         parts.disconnected(connection);
     }
 
-    /** Gives all frozen rows up, because the store needs their room. */
+    /** Discards all snapshots, because the store needs their disk space. */
     public void diskFull() {
         parts.endAll();
     }

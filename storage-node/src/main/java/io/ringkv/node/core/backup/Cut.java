@@ -16,17 +16,19 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * One moment over all slots, from a client's request until its answer. First the primaries let writes wait, and only when
- * all do so, each freezes its rows (rule B3).
+ * Coordinates a consistent snapshot of all slots, from a client's request to its reply. First all primaries pause
+ * writes, and only then does each one freeze its rows (rule B3).
  */
 final class Cut {
-    /** Does both other steps at once and in vain, so that no writer waits for what takes long the first time, or fails. */
+    /**
+     * A dry run of HOLD and FREEZE, so that writes are not paused for a step that is slow on first use or that fails.
+     */
     static final String TRY = "TRY";
-    /** Lets the writes of all clients wait. */
+    /** Pauses the writes of all clients. */
     static final String HOLD = "HOLD";
-    /** Freezes the rows, and lets writes go on. */
+    /** Freezes the rows and resumes writes. */
     static final String FREEZE = "FREEZE";
-    /** Ends the backup on a node, however far it has come. */
+    /** Aborts the backup on a node, at any step. */
     static final String END = "END";
 
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
@@ -34,11 +36,11 @@ final class Cut {
     private static final List<String> STEPS = List.of(TRY, HOLD, FREEZE);
 
     private enum State {
-        /** The next step can begin. */
+        /** The next step can start. */
         READY,
-        /** A step is under way. */
+        /** A step is in flight. */
         ASKS,
-        /** The nodes are to be told that it is over. */
+        /** The snapshot has failed, and END has yet to be sent to the nodes. */
         FAILS,
         ENDED
     }
@@ -55,7 +57,7 @@ final class Cut {
     private long heldMicros;
     private @Nullable Reply answer;
 
-    /** @param atMs the time by which it is judged which values have expired */
+    /** @param atMs the time against which expiry is checked */
     Cut(Primaries primaries, View view, String id, long atMs, long now) {
         this.primaries = primaries;
         this.view = view;
@@ -65,7 +67,7 @@ final class Cut {
         this.nodes = primaries.all();
     }
 
-    /** Returns the answer to the client once there is one. */
+    /** Returns the reply for the client; null until the snapshot has succeeded or failed. */
     @Nullable
     Reply answer() {
         return state == State.ENDED ? answer : null;
@@ -81,7 +83,7 @@ final class Cut {
         }
     }
 
-    /** Begins the next step. */
+    /** Starts the next step. */
     void goOn(long now) {
         if (state == State.FAILS) {
             state = State.ENDED;
@@ -136,7 +138,7 @@ final class Cut {
             state = State.FAILS;
             answer = Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    "no moment could be frozen on all nodes: " + why + ". Writes go on; try again");
+                    "could not take a consistent snapshot on all nodes: " + why + ". Writes continue; try again");
         }
     }
 

@@ -12,7 +12,7 @@ import io.ringkv.protocol.record.Row;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The frozen rows of this node's slots, which a client reads page by page. A page has keys of one database. */
+/** A snapshot of the rows of this node's slots, which a client reads page by page. A page has keys of one database. */
 final class FrozenPart {
     /** About a millisecond of work. */
     private static final int ROWS_MAX = 250;
@@ -30,7 +30,7 @@ final class FrozenPart {
         this.atMs = atMs;
     }
 
-    /** @param page counts from 0; the last one can be read again, because its answer may be lost */
+    /** @param page counts from 0; the previous page can be read again, because its reply may have been lost */
     Reply read(long page) {
         if (page == read - 1) {
             return last;

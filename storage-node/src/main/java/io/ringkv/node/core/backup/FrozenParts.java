@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The frozen rows of this node for each backup, until their client has read them. A client that is gone, or asks for nothing
- * for a minute, gets no more: old rows take room.
+ * This node's snapshot for each backup, kept until the client has read it. Old rows take space, so a snapshot is
+ * released when its client disconnects or is idle for a minute.
  */
 final class FrozenParts {
     private static final long IDLE_NANOS_MAX = 60_000_000_000L;
@@ -32,7 +32,7 @@ final class FrozenParts {
 
     private final Map<String, Open> byId = new LinkedHashMap<>();
 
-    /** Adds a part. If there are too many, the oldest backup ends. */
+    /** Adds a snapshot. At the limit, the oldest one is released. */
     void add(long now, String id, FrozenPart part) {
         if (byId.size() >= OPEN_MAX) {
             end(byId.keySet().iterator().next());
@@ -40,7 +40,7 @@ final class FrozenParts {
         byId.put(id, new Open(part, now));
     }
 
-    /** Answers a client that reads a page. */
+    /** Returns the reply to {@code BACKUP READ}: one page, or an error. */
     Reply answer(long now, long connection, Request request) {
         boolean isRead = request.argument(0).toUpperCase(Locale.ROOT).equals("READ");
         if (!isRead || request.arguments().size() != 2) {
@@ -54,8 +54,7 @@ final class FrozenParts {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
                     "this node has no rows of backup " + id
-                            + " any more: it has started anew, has too little room on its disk, or was asked"
-                            + " for nothing for a minute. Begin a new backup");
+                            + " any more: it has restarted, is low on disk space, or received no read for a minute. Start a new backup");
         }
         open.usedAt = now;
         open.reader = connection;

@@ -19,8 +19,8 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 
 /**
- * What this node does for a cut, for the slots that it leads. Writes wait for a second at most, whatever becomes of the
- * other nodes.
+ * This node's part in a {@link Cut}, for the slots of which it is the primary. Writes are paused for a second at most,
+ * whatever happens to the other nodes.
  */
 final class OwnCut {
     private static final long HOLD_NANOS_MAX = 1_000_000_000L;
@@ -34,7 +34,7 @@ final class OwnCut {
     private final DataRequests data;
     private final UnconfirmedParts unconfirmed;
     private final FrozenParts parts;
-    /** The backup for which writes wait. */
+    /** The id of the backup for which writes are paused. */
     private String holding = NONE;
 
     private long heldSince;
@@ -56,7 +56,7 @@ final class OwnCut {
         this.parts = parts;
     }
 
-    /** All nodes must have the same view. Otherwise a slot might be in no part, or in two. */
+    /** All nodes must have the same view. Otherwise a slot might be in no node's snapshot, or in two. */
     void request(long now, Request request, Consumer<Reply> answer) {
         String id = request.arguments().size() < 3 ? NONE : request.argument(1);
         String step = request.argument(0);
@@ -78,7 +78,7 @@ final class OwnCut {
             freeze(now, id, atMs, answer);
         } else if (!holding.isEmpty()) {
             answer.accept(Reply.error(
-                    ErrorCode.UNAVAILABLE, "another backup begins at this moment; try again"));
+                    ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
         } else if (step.equals(Cut.HOLD)) {
             hold(now, id);
             answer.accept(Reply.ok());
@@ -98,7 +98,7 @@ final class OwnCut {
         }
         return request.longOption(Option.EPOCH, -1) == views.epoch()
                 ? unconfirmed.refusal()
-                : Reply.error(ErrorCode.STALE_EPOCH, "the nodes learn of a new view; try again")
+                : Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
                         .with("epoch", views.epoch());
     }
 
@@ -111,8 +111,8 @@ final class OwnCut {
     }
 
     /**
-     * Writes go on at once. What was frozen counts only when it is committed, and majorities have confirmed the terms
-     * (rule B4).
+     * Writes resume at once. The snapshot is valid only when its rows are committed and majorities have confirmed the
+     * terms (rule B4).
      */
     private void freeze(long now, String id, long atMs, Consumer<Reply> answer) {
         if (!holding.equals(id)) {

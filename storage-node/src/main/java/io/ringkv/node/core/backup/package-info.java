@@ -1,4 +1,4 @@
-/** Freezes the rows of all slots at one consistent moment, and hands them to the client that takes a backup. */
+/** Takes a consistent snapshot of all slots, and serves it to the client that takes a backup. */
 @NullMarked
 package io.ringkv.node.core.backup;
 

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The time of day on which the nodes' clocks agree. It is the median of the clocks, so a single wrong clock does not
- * move it. With fewer than three nodes it is the earlier of this node's clock and the coordinator's. Stored and read
- * data do not depend on it. It only decides whether the request ids of a session are still remembered.
+ * The cluster's wall-clock time. It is the median of the nodes' clocks, so a single wrong clock does not move it. With
+ * fewer than three nodes it is the earlier of this node's clock and the coordinator's. Stored and read data do not
+ * depend on it. It only decides whether the request ids of a session are still remembered.
  */
 public final class AgreedClock {
     /** A day. Clocks that an operator maintains never differ that much. */
@@ -34,7 +34,7 @@ public final class AgreedClock {
         return own.millis();
     }
 
-    /** @param millis the coordinator's clock when it answered; 0 if the reply had none */
+    /** @param millis the coordinator's clock when it replied; 0 if the reply had none */
     public void heard(long now, long millis) {
         if (millis > 0) {
             heardMillis = millis;
@@ -42,7 +42,7 @@ public final class AgreedClock {
         }
     }
 
-    /** @param millis another node's clock when it answered; 0 if the reply had none */
+    /** @param millis another node's clock when it replied; 0 if the reply had none */
     public void heardNode(long now, String node, long millis) {
         if (millis > 0) {
             ahead.put(node, millis - now / 1_000_000);
@@ -54,7 +54,7 @@ public final class AgreedClock {
         ahead.keySet().removeIf(isMember.negate());
     }
 
-    /** Whether a time is so far ahead of all known clocks that no process of the cluster can have drawn it. */
+    /** Whether a timestamp is so far ahead of all known clocks that no process of the cluster can have generated it. */
     public boolean isFarAhead(long now, long millis) {
         // This runs for each write, so the costly median comes last.
         return millis > own.millis() + FAR_MILLIS
@@ -71,8 +71,9 @@ public final class AgreedClock {
     }
 
     /**
-     * Returns the agreed time, but never a time ahead of the coordinator's clock. A floor of sessions never falls, so
-     * it must not rise too early. Returns 0 until a coordinator has answered.
+     * Returns the agreed time, but never a time ahead of the coordinator's clock. It is used for the session floor (the
+     * time before which request ids are forgotten), which never falls and so must not rise too early. Returns 0 until a
+     * coordinator has replied.
      */
     public long floorMillis(long now) {
         return heardMillis == 0 ? 0 : Math.min(millis(now), coordinatorMillis(now));

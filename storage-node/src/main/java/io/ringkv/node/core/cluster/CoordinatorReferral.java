@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Supplier;
 
 /**
- * Refers a node to a coordinator when it takes this node for one. The address of any member is therefore enough to join
- * a cluster.
+ * Redirects a node that mistakes this node for a coordinator. The address of any member is therefore enough to join a
+ * cluster.
  */
 public final class CoordinatorReferral {
     /**
-     * The name that a node greets while it looks for a coordinator. Coordinators have no ids of their own at that
-     * point.
+     * The {@code --to} value of a HELLO that is meant for a coordinator. The sender does not know coordinator ids at
+     * that point.
      */
     public static final String SOUGHT = "coordinator";
 

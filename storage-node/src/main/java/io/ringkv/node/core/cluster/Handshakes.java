@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Answers {@code HELLO} on new connections. Clients get the limits and a session. Nodes and coordinators are checked
+ * Handles {@code HELLO} on new connections. Clients get the limits and a session. Nodes and coordinators are checked
  * for cluster, address and secret. A node's newest connection supersedes its older ones.
  */
 public final class Handshakes {
@@ -71,7 +71,7 @@ public final class Handshakes {
         return upstreams.get(connection);
     }
 
-    /** Whether a coordinator opened this connection. Coordinators may ask for probes. */
+    /** Whether a coordinator opened this connection. Coordinators may send {@code PROBE}. */
     public boolean isCoordinator(long connection) {
         return coordinators.contains(connection);
     }
@@ -153,10 +153,10 @@ public final class Handshakes {
     }
 
     /**
-     * Refuses a start of a node while another start of it still answers at the member's address. Otherwise a copy of
-     * the node's data directory, started elsewhere, could cut off the node itself. This also holds if the coordinator's
-     * directory was copied. A restart is refused only briefly, because the cluster soon knows of it or the earlier
-     * start falls silent.
+     * Rejects an incarnation of a node while another incarnation still responds at the member's address. Otherwise a
+     * copy of the node's data directory, started elsewhere, could cut off the original node. This also holds if the
+     * coordinator's directory was copied. A normal restart is rejected only briefly, because the cluster soon learns of
+     * it or the earlier incarnation stops responding.
      */
     private @Nullable Reply refusalOfCopy(Request request) {
         String id = request.option(Option.NODE);

@@ -2,7 +2,7 @@ package io.ringkv.node.core.cluster;
 
 /**
  * A connection that another node opened to this one, after its HELLO. Only a node's newest connection carries its
- * stream. Messages left over from an older one are never applied.
+ * replication stream. Messages left over from an older connection are never applied.
  */
 public final class InboundPeer {
     private final String node;

@@ -3,7 +3,7 @@ package io.ringkv.node.core.cluster;
 import io.ringkv.node.core.slot.StoreRoom;
 import io.ringkv.protocol.Reply;
 
-/** How far a peer's store is over its limit, in millionths, as the peer tells with its answers. */
+/** How far a peer's store is over its size limit, in millionths of the limit, as reported in the peer's replies. */
 public final class PeerExcess {
     private long told;
     private boolean isNew;
@@ -17,7 +17,10 @@ public final class PeerExcess {
         return told;
     }
 
-    /** Returns what was told, once. What is freed for it shows in the next answer. */
+    /**
+     * Returns the reported excess once per report, and 0 afterwards. The next report reflects the evictions that this
+     * one causes.
+     */
     public long take() {
         long taken = isNew ? told : 0;
         isNew = false;

@@ -7,12 +7,12 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotTerms;
 
 /**
- * Makes one peer sync the copies that it received, whatever durability is configured for writes. The previous disks
- * have had the data on disk for long. The data must not depend on the power supply of new disks until these have synced
- * it too.
+ * Makes one peer fsync the slot transfers that it received, whatever durability is configured for writes. The previous
+ * replicas had the data on disk long ago, so a transfer must not expose that data to a power failure of the new
+ * replicas.
  */
 public final class PeerSyncs implements Peer.ReplyHandler {
-    /** The mode of {@code DIGEST} in which the peer answers once everything sent before is on its disk. */
+    /** The mode of {@code DIGEST} in which the peer replies once everything sent before is on its disk. */
     public static final String MODE = "synced";
 
     private final Peer peer;
@@ -25,7 +25,7 @@ public final class PeerSyncs implements Peer.ReplyHandler {
         this.peer = peer;
     }
 
-    /** Returns the number of requests so far. The next one covers everything sent before it. */
+    /** Returns the number of sync requests so far. The next request covers everything sent before it. */
     public long asked() {
         return asked;
     }
@@ -34,12 +34,12 @@ public final class PeerSyncs implements Peer.ReplyHandler {
         return done > askedBefore;
     }
 
-    /** Notes that a copy needs a sync. */
+    /** Records that a slot transfer needs a sync. */
     public void want() {
         wanted = true;
     }
 
-    /** Asks for a sync if a copy needs one. Only one request is open at a time. */
+    /** Only one sync request is in flight at a time. */
     public void ask() {
         if (wanted && !waiting && peer.ready()) {
             wanted = false;
@@ -65,8 +65,8 @@ public final class PeerSyncs implements Peer.ReplyHandler {
     }
 
     /**
-     * No replica on this peer counts as in sync any more. It asks again after the next copy, or when a replica turns
-     * out to be complete.
+     * No retry: the peer's replicas are now out of sync anyway. A sync is requested again after the next transfer, or
+     * when a replica turns out to be complete.
      */
     @Override
     public void lost() {

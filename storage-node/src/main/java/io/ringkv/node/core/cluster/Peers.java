@@ -24,8 +24,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Keeps one connection open to every other node of the view. It connects, sends the introduction, checks the answer,
- * and closes connections that are silent or too slow. {@link Peer} handles the traffic of a connection.
+ * Keeps one connection open to every other node of the view. It connects, sends HELLO, checks the reply, and closes
+ * connections that are silent or too slow. {@link Peer} handles the traffic of a connection.
  */
 public final class Peers implements ViewKeeper.Listener, Counted {
     /** Is notified when connections open and close. */
@@ -77,7 +77,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
         return peers.computeIfAbsent(id, name -> new Peer(network, name));
     }
 
-    /** Returns the member if another start of it answers at its address; otherwise null. */
+    /** Returns the member if another incarnation of it responds at its address; otherwise null. */
     @Nullable
     Member otherStartOf(String id, long incarnation) {
         Member member = views.view().member(id);
@@ -89,8 +89,8 @@ public final class Peers implements ViewKeeper.Listener, Counted {
     }
 
     /**
-     * Returns the members that are UP but not connected, as ids with commas. Returns a star if the list is too long for
-     * a line.
+     * Returns the comma-separated ids of the members that are UP but not connected; {@code *} if the list is too long
+     * for a line.
      */
     public String unconnected() {
         StringJoiner ids = new StringJoiner(",");
@@ -146,7 +146,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
         }
     }
 
-    /** Introduces this node on an open connection and names the node that it expects. */
+    /** Sends HELLO on a newly opened connection, naming the node that is expected there. */
     public void connected(long connection) {
         Peer peer = byConnection.get(connection);
         if (peer != null) {
@@ -159,7 +159,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
 
     public static final String HELLO_TAG = "h";
 
-    /** Returns a node's introduction. It carries both ids and this node's incarnation once for the whole connection. */
+    /** Builds a node's HELLO. It carries both node ids and this node's incarnation, once for the whole connection. */
     public static Request.Builder hello(NodeConfig config, String to) {
         Request.Builder hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
@@ -171,7 +171,6 @@ public final class Peers implements ViewKeeper.Listener, Counted {
         return config.secret().isEmpty() ? hello : hello.option(Option.TOKEN, config.secret());
     }
 
-    /** Handles the peer's answer to the introduction. */
     public void greeted(long now, Peer peer, Reply reply) {
         boolean right = reply.isOk() && peer.id().equals(reply.field("node"));
         if (!right) {

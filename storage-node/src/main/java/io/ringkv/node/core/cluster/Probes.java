@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Answers {@code PROBE}: tries an address for another process, with a connection of its own and one PING. */
+/** Handles {@code PROBE}: checks an address on behalf of another process, with a separate connection and one PING. */
 public final class Probes {
     private record Probe(long askerConnection, long askerSequence, long deadline) {}
 
@@ -26,7 +26,7 @@ public final class Probes {
         this.network = network;
     }
 
-    /** Handles {@code PROBE}. The answer follows when the address has replied or the time is over. */
+    /** Replies when the address has responded or the probe has timed out. */
     public void request(long now, long connection, long sequence, boolean mayAsk, Request request) {
         Reply refusal = refusal(mayAsk, request);
         if (refusal == null) {

@@ -1,6 +1,8 @@
 package io.ringkv.node.core.cluster;
 
-/** How soon a peer confirms reads. The number of a round is the time at which it was sent. */
+/**
+ * A peer's round-trip time for read confirmations. The number of a confirmation round is the time at which it was sent.
+ */
 public final class RoundTrip {
     private long lastNanos;
     private long newestRound;
@@ -19,7 +21,7 @@ public final class RoundTrip {
         awaitedSince = now;
     }
 
-    /** Returns what the last confirmation took, or how long the next one has been awaited if that is longer. */
+    /** Returns the latency of the last confirmation, or the age of the pending one if that is longer. */
     public long nanos(long now) {
         return isAwaited ? Math.max(lastNanos, now - awaitedSince) : lastNanos;
     }

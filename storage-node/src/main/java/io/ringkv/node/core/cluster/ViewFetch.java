@@ -8,8 +8,8 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
 /**
- * Fetches newer views from other nodes, so that views spread even without a coordinator. A node that names a newer
- * epoch is asked for its view. {@link ViewKeeper} decides whether to adopt it.
+ * Fetches newer views from other nodes, so that views spread even without a coordinator. The view is requested from a
+ * node that reports a newer epoch. {@link ViewKeeper} decides whether to adopt it.
  */
 public final class ViewFetch {
     private final ViewKeeper views;
@@ -19,7 +19,6 @@ public final class ViewFetch {
         this.views = views;
     }
 
-    /** Asks the peer for its view if this epoch is newer. */
     public void from(Peer peer, long epoch) {
         if (views.wants(epoch)) {
             Request ask = Request.builder(Verb.GET_VIEW)
@@ -29,7 +28,7 @@ public final class ViewFetch {
         }
     }
 
-    /** Returns the number of views taken from other nodes. */
+    /** Returns the number of views fetched from other nodes. */
     public long taken() {
         return taken;
     }
@@ -47,7 +46,7 @@ public final class ViewFetch {
 
         @Override
         public void lost() {
-            // The next node that names the epoch is asked instead.
+            // The view is requested again from the next node that reports the epoch.
         }
     }
 }

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The view on which this node acts. A view is durable before it is adopted. Adopting it promises to accept no lower
- * terms, for every slot at once, and the promise survives a crash (rules E3 and E4). After a start, the node first has
- * to register and to hold a view at least as new as any that it promised.
+ * The view on which this node acts. A view is durable before it is adopted. Adopting it is a promise to reject lower
+ * terms, for every slot at once, and the promise survives a crash (rules E3 and E4). After a restart, the node first
+ * has to register and to hold a view at least as new as any that it adopted before.
  */
 public final class ViewKeeper {
     /** Is notified of each adopted view, in the order of registration. */
@@ -54,8 +54,8 @@ public final class ViewKeeper {
     }
 
     /**
-     * Keeps the view that was on the disk at the start. The node never acts on it; it helps coordinators that have lost
-     * their metadata.
+     * Keeps the view that was on disk at startup. The node never acts on this view; it is for coordinators that have
+     * lost their metadata.
      */
     public void remember(View saved) {
         remembered = saved;
@@ -70,7 +70,7 @@ public final class ViewKeeper {
         return view.epoch() >= remembered.epoch() ? view : remembered;
     }
 
-    /** Notes the epoch in which the coordinator has admitted this incarnation. */
+    /** Records the epoch in which the coordinator admitted this incarnation. */
     public void registered(long epoch) {
         if (!registered) {
             registered = true;
@@ -78,7 +78,7 @@ public final class ViewKeeper {
         }
     }
 
-    /** Returns false until this start of the process may take part in anything (rule E3). */
+    /** Returns false until this incarnation may take part in replication and serve requests (rule E3). */
     public boolean accepting() {
         return registered && view.epoch() > 0 && view.epoch() >= neededEpoch;
     }
@@ -89,8 +89,8 @@ public final class ViewKeeper {
     }
 
     /**
-     * Whether a received view lacks an epoch that this node has seen. Such a view comes from an older copy of a
-     * coordinator's disk.
+     * Whether the history of a received view lacks an epoch that this node has seen. Such a view comes from an old copy
+     * of a coordinator's disk.
      */
     public boolean isOutdated(View received) {
         return received.gaps().contains(Math.max(newestEpoch(), neededEpoch));
@@ -106,7 +106,8 @@ public final class ViewKeeper {
     }
 
     /**
-     * Takes a received view. Older views are ignored, and so are views from an older copy of the metadata (rule M4).
+     * Saves a received view, to be adopted afterwards. Older views are ignored, and so are views from an old copy of
+     * the metadata (rule M4).
      */
     public void offer(View received) {
         if (isOutdated(received)) {
@@ -128,7 +129,7 @@ public final class ViewKeeper {
         }
     }
 
-    /** Whether an epoch that another process has named is newer than all received views. */
+    /** Whether an epoch that another process has reported is newer than all received views. */
     public boolean wants(long epoch) {
         return epoch > Math.max(newestEpoch(), refusedEpoch);
     }

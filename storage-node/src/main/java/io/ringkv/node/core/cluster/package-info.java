@@ -1,4 +1,4 @@
-/** Other nodes of the cluster: views, connections, introductions and the agreed clock. */
+/** Other nodes of the cluster: views, connections, handshakes and the agreed clock. */
 @NullMarked
 package io.ringkv.node.core.cluster;
 

@@ -4,11 +4,11 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 
 /**
- * A part of a node that has counters. {@code STATS} reports each counter as an item, so that a new counter breaks no
- * client.
+ * A component of a node that has counters. {@code STATS} reports each counter as an item, so that a new counter breaks
+ * no client.
  */
 public interface Counted {
-    /** Returns the reply with this part's counters added. */
+    /** Returns the reply with this component's counters added. */
     Reply counted(Reply stats);
 
     static Item count(String name, long value) {

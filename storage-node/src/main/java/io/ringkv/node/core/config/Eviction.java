@@ -2,15 +2,15 @@ package io.ringkv.node.core.config;
 
 import java.util.Locale;
 
-/** Which values leave a full store to make room for new ones. The names are those of Redis. */
+/** Which keys a full store evicts to make space. The policy names are those of Redis. */
 public enum Eviction {
     /** None: puts are refused while the store is full. */
     NOEVICTION,
-    /** Those that were not used for the longest time. */
+    /** The least recently used keys. */
     ALLKEYS_LRU,
-    /** The same, among the values that expire. */
+    /** The least recently used keys that have a TTL. */
     VOLATILE_LRU,
-    /** Those that expire next. */
+    /** The keys with the shortest remaining TTL. */
     VOLATILE_TTL;
 
     /** Returns the name as options and Redis clients write it. */

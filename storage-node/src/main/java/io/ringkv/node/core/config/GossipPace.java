@@ -1,10 +1,11 @@
 package io.ringkv.node.core.config;
 
 /**
- * How often a node gossips, and with how many others. The cost of gossip grows with these two and not with the cluster.
+ * How often a node gossips, and with how many peers. The cost of gossip per node depends on these two settings and not
+ * on the cluster size.
  *
  * @param intervalNanos time between two rounds
- * @param fanout peers asked in each round
+ * @param fanout peers contacted in each round
  */
 public record GossipPace(long intervalNanos, int fanout) {
     public static final GossipPace DEFAULT = new GossipPace(1_000_000_000L, 3);

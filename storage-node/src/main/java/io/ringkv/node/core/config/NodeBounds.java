@@ -5,18 +5,18 @@ import io.ringkv.protocol.Limits;
 /**
  * All memory limits of a node.
  *
- * @param rowCacheBytes newest rows kept in memory
+ * @param rowCacheBytes size of the row cache
  * @param peerBacklogBytes unacknowledged bytes of one peer; above the limit the peer is dropped and catches up later
- * @param copyChunkBytes size of one piece of a slot's copy
- * @param wholeCopyBytes the longest copy that is one piece where half of it could count; of a longer one, the receiver
- *     keeps the pieces until all are there
- * @param copiesInFlightBytes unacknowledged bytes of copies to one peer
- * @param heldValuesBytes values in answers that wait for their confirmation
- * @param openOperationsMax admitted requests without an answer
- * @param slotRequestIdsMax request ids in one slot, limited because a copy takes a key together with its ids. At the
- *     limit, sessions that do not settle their requests can add no more; at twice the limit, no session can
- * @param storeReserveBytes room that puts to this node's own slots leave free in a store in memory, for the largest
- *     value and for values from other primaries
+ * @param copyChunkBytes size of one chunk of a slot transfer
+ * @param wholeCopyBytes when a transfer must be applied atomically (rule G3), the largest one that is sent as a single
+ *     chunk; the receiver stages the chunks of a larger one until it has them all
+ * @param copiesInFlightBytes unacknowledged bytes of slot transfers to one peer
+ * @param heldValuesBytes values in replies that wait for read confirmation
+ * @param openOperationsMax requests in flight
+ * @param slotRequestIdsMax request ids in one slot, limited because a transfer sends a key together with its ids. At
+ *     the limit, sessions that do not acknowledge their replies can add no more; at twice the limit, no session can
+ * @param storeReserveBytes space that puts to this node's own slots leave free in a memory store, for the largest value
+ *     and for values from other primaries
  * @param scriptBytes memory of one script; its reply and the rows that it reads take up to twice as much again
  * @param limits limits of one connection, enforced by the codec and advertised by HELLO
  */
@@ -41,7 +41,7 @@ public record NodeBounds(
 
     private static final int PIECES_IN_ONE = 64;
 
-    /** The number of copies of one value that a node may have at the same time. */
+    /** The number of in-memory copies of one value that may exist at the same time. */
     private static final int COPIES = 6;
 
     /** The limit for requests of other nodes that refer to views that have not arrived yet. */
@@ -74,8 +74,8 @@ public record NodeBounds(
     }
 
     /**
-     * Returns the limit for values of unanswered PUTs, such as those to slots in a take-over. A larger maximum value
-     * lowers the limit, because each value exists several times for a moment. The limit always allows one value.
+     * Returns the limit for values of in-flight PUTs, such as those to slots in a failover. A larger maximum value size
+     * lowers the limit, because each value is briefly in memory several times. The limit always allows one value.
      */
     public long openValuesBytes() {
         int aboveUsual = limits.valueBytesMax() - Limits.DEFAULT.valueBytesMax();
@@ -86,17 +86,19 @@ public record NodeBounds(
         return Math.max(4L << 20, Math.min(64L << 20, (heapBytes - (48L << 20)) / 3));
     }
 
-    /** Returns the limit for the keys that open scans have found. It grows with the heap, as the row cache does. */
+    /**
+     * Returns the limit for the keys that in-flight scans have collected. It grows with the heap, as the row cache
+     * does.
+     */
     public long scanBytes() {
         return Math.max(heldValuesBytes, rowCacheBytes / 3);
     }
 
     /**
-     * Adapts the limits to the heap and the largest value. The backlog of a peer has room for two of the largest
-     * values.
+     * Adapts the limits to the heap and the maximum value size. The backlog of a peer can hold two values of that size.
      *
-     * @param heapBytes the heap without a store in it; a heap below the usual size lowers all limits on kept data,
-     *     and a larger one gives a quarter of its surplus to the row cache
+     * @param heapBytes the heap excluding a memory store; a heap below the default size lowers all limits on buffered
+     *     data, and a larger one gives a quarter of its surplus to the row cache
      */
     public NodeBounds fitting(Limits configured, long heapBytes) {
         double share = Math.min(1, (double) heapBytes / USUAL_HEAP_BYTES);
@@ -122,7 +124,7 @@ public record NodeBounds(
         return Math.max(0, heapBytes - BASE_BYTES - (long) COPIES * configured.valueBytesMax());
     }
 
-    /** Adapts the limits to a store in memory, which makes a row cache useless. */
+    /** Adapts the limits to a memory store, which makes a row cache useless. */
     public NodeBounds withStoreInMemory(long reserveBytes) {
         return new NodeBounds(
                 0,

@@ -10,15 +10,15 @@ import java.util.List;
 /**
  * The validated configuration of one node process.
  *
- * @param clusterPort where clients of a Redis Cluster reach this node; 0 for nowhere
- * @param incarnation unique id of this start of the process
+ * @param clusterPort the port for Redis Cluster clients; 0 for none
+ * @param incarnation unique id of this run of the process
  * @param previous the incarnation that last registered with this disk, 0 for none; a coordinator that knows a later one
  *     recognises the disk as an old copy
- * @param dataId id of this life of the disk
+ * @param dataId identifies the disk's generation; it changes whenever the store starts empty
  * @param savedEpoch epoch of the newest view on disk; the node accepts nothing before it has a view at least as new
  *     (rule E3)
  * @param clusterId the cluster of this disk; empty before the first registration
- * @param leases leases confirm the reads (rule E6), instead of a confirmation for each round of reads
+ * @param leases whether reads are confirmed by leases (rule E6) instead of a round trip for each batch of reads
  * @param secret proves membership to peers; empty if none is configured
  */
 public record NodeConfig(

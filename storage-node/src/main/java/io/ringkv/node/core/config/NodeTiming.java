@@ -1,11 +1,11 @@
 package io.ringkv.node.core.config;
 
 /**
- * All time limits of a node, in nanoseconds.
+ * All timeouts and intervals of a node, in nanoseconds.
  *
- * @param leaseNanos duration of a confirmation that was requested as a lease; equal on all nodes
- * @param housekeeping intervals of work on stored data
- * @param gossip how often nodes exchange their knowledge, and with how many others
+ * @param leaseNanos duration of a read lease; equal on all nodes
+ * @param housekeeping intervals of background maintenance
+ * @param gossip gossip interval and fanout
  */
 public record NodeTiming(
         long heartbeatNanos,
@@ -20,11 +20,11 @@ public record NodeTiming(
         GossipPace gossip) {
 
     /**
-     * Intervals of the work that a node does on its stored data without a request, in nanoseconds.
+     * Intervals of the background maintenance of stored data, in nanoseconds.
      *
      * @param sessionLifeNanos minimum time for which request ids are recognised after their session was issued
      * @param purgeIntervalNanos time in which all slots are searched for removable tombstones
-     * @param sweepIntervalNanos time in which an idle node compares all slots that it leads with their replicas
+     * @param sweepIntervalNanos time in which an idle primary compares all its slots with their replicas
      */
     public record Housekeeping(
             long sessionLifeNanos, long purgeIntervalNanos, long sweepIntervalNanos) {
@@ -53,7 +53,7 @@ public record NodeTiming(
                 gossip);
     }
 
-    /** Returns a copy with another lease, which must be equal on all nodes of a simulated cluster. */
+    /** Returns a copy with another lease duration, which must be equal on all nodes of a simulated cluster. */
     public NodeTiming withLease(long nanos) {
         return new NodeTiming(
                 heartbeatNanos,

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.config;
 
-/** The cluster refuses this node. The process ends with the coordinator's message. */
+/** The cluster rejects this node. The process exits with the coordinator's message. */
 public final class RefusedByCluster extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.config;
 
 /**
- * The most that the rows of a node may take, its copies of other nodes' slots included.
+ * The size limit for a node's rows, including its replicas of other primaries' slots.
  *
  * @param bytesMax {@link Long#MAX_VALUE} for no limit
  */

@@ -5,7 +5,10 @@ import io.ringkv.protocol.view.SlotTerms;
 
 import org.jspecify.annotations.Nullable;
 
-/** The active terms that no coordinator has acknowledged yet. Only one report is open at a time (rule T3). */
+/**
+ * The terms that became active and that no coordinator has acknowledged yet. Only one report is in flight at a time
+ * (rule T3).
+ */
 final class ActiveReport {
     private @Nullable SlotTerms unreported;
     private byte @Nullable [] reporting;
@@ -18,7 +21,7 @@ final class ActiveReport {
         unreported.add(slot, term);
     }
 
-    /** Returns the report to send now. Returns null if there is none, or while an answer is due. */
+    /** Returns the report to send now. Returns null if there is none, or while a report is in flight. */
     byte @Nullable [] takeDue() {
         if (reporting == null && unreported != null) {
             reporting = unreported.encode();
@@ -31,7 +34,7 @@ final class ActiveReport {
         return reporting;
     }
 
-    /** Ends the report, or repeats it if the coordinator did not accept it. */
+    /** Completes the report, or schedules a retry if the coordinator did not accept it. */
     void answered(Reply reply) {
         sent = false;
         reporting = reply.isOk() ? null : reporting;

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Chooses the coordinator to ask next. A leader named by another coordinator comes first. The others follow in turn,
- * from the configuration and from the newest view. A few redirections in a row are followed at once. If coordinators
- * keep redirecting a node to each other, it continues at the usual pace.
+ * Chooses the coordinator to contact next. A leader named by another coordinator comes first. The others, from the
+ * configuration and the newest view, are tried round-robin. A few consecutive redirects are followed at once; if
+ * coordinators keep redirecting to each other, the normal reconnect delay applies.
  */
 final class CoordinatorAddresses {
     private static final int FOLLOWED_MAX = 3;
@@ -37,7 +37,7 @@ final class CoordinatorAddresses {
         this.view = view;
     }
 
-    /** Returns the coordinator to ask next; null if none is known. */
+    /** Returns the coordinator to contact next; null if none is known. */
     NodeConfig.@Nullable Endpoint next() {
         NodeConfig.Endpoint named = leader;
         leader = null;
@@ -51,9 +51,10 @@ final class CoordinatorAddresses {
     }
 
     /**
-     * Returns the coordinator that another node should ask.
+     * Returns the coordinator to which another node should be redirected.
      *
-     * @param leads whether the last asked coordinator leads; otherwise the coordinators of the view are named in turn
+     * @param leads whether the current coordinator is the leader; otherwise the coordinators of the view are returned
+     *     round-robin
      */
     NodeConfig.@Nullable Endpoint forOthers(boolean leads) {
         if (leads) {
@@ -75,13 +76,13 @@ final class CoordinatorAddresses {
         return new ArrayList<>(all);
     }
 
-    /** Notes that the last asked coordinator is running, whatever its answer was. */
+    /** Records that the current coordinator is running, whatever its reply was. */
     void answered() {
         answered = true;
         silent.remove(asked);
     }
 
-    /** Notes that asking the last coordinator has failed. */
+    /** Records that the connection to the current coordinator has failed. */
     void failed() {
         next++;
         if (!answered && asked != null) {
@@ -90,19 +91,21 @@ final class CoordinatorAddresses {
         }
     }
 
-    /** Whether all coordinators were silent when they were last asked, since one last led. */
+    /** Whether no coordinator responded to its latest connection attempt, since a leader was last found. */
     boolean allSilent() {
         return silent.containsAll(all());
     }
 
-    /** Notes that the last asked coordinator does not lead. Returns true if it named another one to ask at once. */
+    /**
+     * Records that the current coordinator is not the leader. Returns true if it named another one to contact at once.
+     */
     boolean followRedirection(Reply reply) {
         next++;
         leader = NodeConfig.Endpoint.orNull(reply.field("addr"));
         return leader != null && ++followed <= FOLLOWED_MAX;
     }
 
-    /** Describes the answer of a coordinator that does not lead, for logs. */
+    /** Describes a NOT_LEADER reply, for logs. */
     String describeRedirection(Reply reply) {
         NodeConfig.Endpoint named = NodeConfig.Endpoint.orNull(reply.field("addr"));
         if (named == null) {
@@ -117,7 +120,7 @@ final class CoordinatorAddresses {
                 + (silent.contains(named) ? ", which does not answer; start it" : known);
     }
 
-    /** Notes that the last asked coordinator leads. */
+    /** Records that the current coordinator is the leader. */
     void settled() {
         followed = 0;
         silent.clear();

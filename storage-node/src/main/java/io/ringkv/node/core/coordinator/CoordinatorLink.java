@@ -33,13 +33,14 @@ import java.util.function.Supplier;
 
 /**
  * The connection to the leading coordinator. It registers this incarnation, receives views, sends heartbeats, and
- * reports active terms until they are acknowledged. Without a coordinator it keeps trying, and reads and writes go on.
+ * reports active terms until they are acknowledged. Without a coordinator it keeps retrying, and reads and writes
+ * continue.
  */
 public final class CoordinatorLink {
     /** The state of this node in a heartbeat. */
     public record Health(long writes, StoreDoubt doubt, boolean diskFull, byte[] behind) {}
 
-    /** Receives the answer to a request. It is not called if the connection breaks first. */
+    /** Receives the reply to a request. It is not called if the connection breaks first. */
     public interface Answered {
         void answered(long now, Reply reply);
     }
@@ -112,8 +113,8 @@ public final class CoordinatorLink {
     }
 
     /**
-     * Whether this start has asked for admission and has no answer yet. The cluster may already count it while the disk
-     * does not know. The next start would then look like an older copy of the disk.
+     * Whether this incarnation has sent its registration and does not know the outcome. The cluster may have recorded
+     * it while the disk has not. After a shutdown at that point, the disk would look like an old copy of itself.
      */
     public boolean mayBeAdmitted() {
         return mayBeAdmitted;
@@ -129,43 +130,43 @@ public final class CoordinatorLink {
         return addresses.forOthers(registered);
     }
 
-    /** Returns the reason why this node is not registered, for people. */
+    /** Returns the human-readable reason why this node is not registered. */
     public String absence() {
         return lastComplaint.isEmpty() ? "this node is about to register again" : lastComplaint;
     }
 
     /**
-     * Sets the action for each registration. It runs before anything else of the registration and learns whether this
-     * store counts as doubtful.
+     * Sets the callback that runs first on each successful registration. Its argument is whether the coordinator
+     * considers this store suspect (it may have lost recent writes).
      */
     public void whenAdmitted(Consumer<Boolean> action) {
         whenAdmitted = action;
     }
 
-    /** Sets the action that follows each registration, the first and later ones. */
+    /** Sets the callback that runs last on each successful registration. */
     public void whenRegistered(Runnable action) {
         whenRegistered = action;
     }
 
     /**
-     * Adds an option to every heartbeat with the nodes that this one cannot reach.
+     * Adds an option to every heartbeat with the nodes that this node cannot reach.
      *
-     * @param ids returns ids with commas; empty for none
+     * @param ids returns comma-separated ids; empty for none
      */
     public void tell(Option option, Supplier<String> ids) {
         unreached.put(option, ids);
     }
 
     /**
-     * Sets the count of this node's writes. The first one is reported at once, because the coordinators place slots
-     * without a move before any node has a write.
+     * Sets the source of this node's write count. The first write is reported at once, because the coordinators
+     * reassign slots without migrating data as long as no node has a write.
      */
     public void countWrites(LongSupplier count) {
         writes = count;
     }
 
     /**
-     * Sets who learns which version of the users the coordinator has.
+     * Sets the callback that receives the coordinator's version of the user list.
      *
      * @param enforced returns the version that this node enforces
      */
@@ -174,12 +175,15 @@ public final class CoordinatorLink {
         users = enforced;
     }
 
-    /** Has the next tick send a heartbeat. */
+    /** Makes the next tick send a heartbeat. */
     void reportSoon() {
         lastHeartbeat = Long.MIN_VALUE / 2;
     }
 
-    /** Reports that a slot's term is active. The coordinators then use it as the base of later take-overs (rule T3). */
+    /**
+     * Reports that a slot's term is active. The coordinators then use it as the base of later term recoveries (rule
+     * T3).
+     */
     public void active(int slot, long term) {
         active.add(slot, term);
     }
@@ -197,19 +201,19 @@ public final class CoordinatorLink {
         ask(Request.builder(Verb.SUBSCRIBE_VIEW), this::viewAnswered);
     }
 
-    /** Sends a request over the present connection. */
+    /** Sends a request over the current connection. */
     public void ask(Request.Builder request, Answered answered) {
         String tag = "q" + nextTag++;
         asked.put(tag, answered);
         network.request(connection, request.tag(tag).build());
     }
 
-    /** Begins a request that names this node. */
+    /** Returns a request builder with this node's id. */
     public Request.Builder fromThisNode(Verb verb) {
         return Request.builder(verb).argument(config.id());
     }
 
-    /** Begins a request that names this node and this start of it. */
+    /** Returns a request builder with this node's id and incarnation. */
     public Request.Builder fromThisStart(Verb verb) {
         return fromThisNode(verb).option(Option.INCARNATION, config.incarnation());
     }
@@ -291,8 +295,8 @@ public final class CoordinatorLink {
     }
 
     /**
-     * Ends the process with the reason if this start has not taken part in anything yet. Later the fault is the
-     * coordinator's, which may have lost its disk. It must not stop a cluster that serves.
+     * Exits the process with the reason if this incarnation has not taken part in the cluster yet. Later, the fault is
+     * the coordinator's, which may have lost its disk, and that must not stop a serving cluster.
      */
     private void refuse(long now, String why) {
         if (!views.accepting()) {
@@ -342,7 +346,9 @@ public final class CoordinatorLink {
         retryAt = nextTryAt;
     }
 
-    /** Leaves a coordinator that does not lead, for the one that it names or for the next one. */
+    /**
+     * Disconnects from a coordinator that is not the leader, and connects to the one that it names or to the next one.
+     */
     private void follow(long now, Reply reply) {
         boolean atOnce = addresses.followRedirection(reply);
         if (!atOnce) {
@@ -374,7 +380,7 @@ public final class CoordinatorLink {
         reportActive();
     }
 
-    /** Tells the coordinator at once that this node can take over no more slots. */
+    /** Notifies the coordinator at once that this node is shutting down and must not be given more slots. */
     public void leave(long now) {
         leaving = true;
         if (registered) {
@@ -383,8 +389,8 @@ public final class CoordinatorLink {
     }
 
     /**
-     * Signs this node off, so that the cluster does not wait for it. No heartbeat may follow, because it would bring
-     * the node back.
+     * Unregisters this node, so that the cluster does not wait for it. No heartbeat may follow, because it would mark
+     * the node UP again.
      */
     public void signOff(Answered answered) {
         signedOff = true;

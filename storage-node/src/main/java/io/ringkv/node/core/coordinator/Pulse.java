@@ -16,12 +16,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A heartbeat that no disk can delay. It runs on its own loop with its own connection, and reports only the time since
- * the node's loop last finished a turn. If that loop hangs, most likely in a call to the disk, the coordinator does not
- * take the process for dead. Instead it soon gives the node's slots to other primaries.
+ * A heartbeat that disk stalls cannot delay. It runs on its own event loop with its own connection, and reports only
+ * the time since the node's main loop last finished an event loop turn. If the main loop hangs, most likely in a disk
+ * call, the coordinator does not declare the process dead. Instead it soon assigns the node's slots to other primaries.
  */
 public final class Pulse implements ClientActor {
-    /** After this many answers without a known leader, the pulse asks another coordinator. */
+    /** After this many replies without a known leader, the pulse tries another coordinator. */
     private static final int IN_VAIN_MAX = 3;
 
     private final NodeConfig config;
@@ -37,7 +37,7 @@ public final class Pulse implements ClientActor {
 
     /**
      * @param turnAgeNanos returns the time since the node's loop last finished a turn
-     * @param view returns the newest view of the node, which names the present coordinators
+     * @param view returns the newest view of the node, which names the current coordinators
      */
     public Pulse(
             NodeConfig config, Network network, LongSupplier turnAgeNanos, Supplier<View> view) {
@@ -90,10 +90,7 @@ public final class Pulse implements ClientActor {
                         .build());
     }
 
-    /**
-     * Handles an answer. Errors other than a missing leader are ignored, because a node that is not registered yet
-     * keeps sending heartbeats.
-     */
+    /** Errors other than NOT_LEADER are ignored, because a node that is not registered yet keeps sending heartbeats. */
     @Override
     public void reply(long now, long from, Reply reply) {
         if (from != connection) {

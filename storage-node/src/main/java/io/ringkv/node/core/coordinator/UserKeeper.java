@@ -12,8 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The users that this node enforces. It fetches them when the coordinator names a newer version, and saves them first,
- * so that a restart without a coordinator enforces the same. Changes that clients send here go on to the coordinator.
+ * The users that this node enforces. It fetches them when the coordinator reports a newer version, and saves them
+ * before enforcing them, so that a restart without a coordinator enforces the same users. Changes that clients send
+ * here are forwarded to the coordinator.
  */
 public final class UserKeeper {
     private static final long PATIENCE_NANOS = 4_000_000_000L;
@@ -39,12 +40,13 @@ public final class UserKeeper {
         return users;
     }
 
-    /** Enforces the users that the disk had at the start; {@link Users#UNKNOWN} for a new one. */
+    /** Enforces the users that were on disk at startup; {@link Users#UNKNOWN} for a new disk. */
     public void remember(Users saved) {
         fetched = saved.version();
         enforce(saved);
         if (!saved.areKnown()) {
-            // Before any view: a view without a list of users says that the cluster has none.
+            // Must be saved before any view: a saved view without a users file means that the
+            // cluster has no users.
             disk.saveUsers(saved);
         }
     }
@@ -54,13 +56,13 @@ public final class UserKeeper {
         network.admit(next);
     }
 
-    /** Learns which version the leading coordinator has. */
+    /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
     public void heard(long version) {
         if (version <= fetched) {
             return;
         }
         if (version == Users.NONE.version()) {
-            // A coordinator of version 0.1.0 could not be asked for them.
+            // Nothing to fetch, and a coordinator of version 0.1.0 does not know GET_USERS.
             save(Users.NONE);
             return;
         }
@@ -88,7 +90,7 @@ public final class UserKeeper {
         }
     }
 
-    /** Passes a client's change on to the coordinator that leads. */
+    /** Forwards a client's change to the leading coordinator. */
     public void change(long now, long connection, long sequence, Request request) {
         if (!coordinator.registered() || open.size() >= OPEN_MAX) {
             network.answer(

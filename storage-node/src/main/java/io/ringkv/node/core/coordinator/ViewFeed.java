@@ -8,8 +8,8 @@ import io.ringkv.protocol.view.ViewCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The views of one connection to a coordinator: first a whole view, then the changes from one view to the next. A
- * change is never applied to a view from elsewhere, because that view may have another history.
+ * The views received on one connection to a coordinator: first a full view, then a delta from each view to the next. A
+ * delta is never applied to a view from another source, because that view may have another history.
  */
 final class ViewFeed {
     private final ViewKeeper views;
@@ -19,28 +19,28 @@ final class ViewFeed {
         this.views = views;
     }
 
-    /** Begins a new connection, on which no view has arrived yet. */
+    /** Resets the state for a new connection. */
     void begin() {
         newest = View.none();
     }
 
     /**
-     * Takes a whole view. An answer without a block means that there is no newer view. Returns the reason if this
-     * coordinator must be refused.
+     * Applies a full view. A reply without a block means that there is no newer view. Returns the reason if this
+     * coordinator must be rejected; otherwise null.
      */
     @Nullable
     String takeWhole(byte @Nullable [] block) {
         return block == null || block.length == 0 ? null : take(ViewCodec.decode(block));
     }
 
-    /** Whether the push changes the last view of this connection. */
+    /** Whether the push is a delta against the last view of this connection. */
     boolean continues(Push push) {
         return push.block() != null && push.longField("base", -1) == newest.epoch();
     }
 
     /**
-     * Applies a change, for which {@link #continues} must be true. Returns the reason if this coordinator must be
-     * refused.
+     * Applies a delta, for which {@link #continues} must be true. Returns the reason if this coordinator must be
+     * rejected; otherwise null.
      */
     @Nullable
     String takeChange(Push push) {
@@ -48,7 +48,7 @@ final class ViewFeed {
         return block == null ? null : take(ViewCodec.decodeChange(newest, block));
     }
 
-    /** Takes a view. Returns the reason if this coordinator must be refused; otherwise null. */
+    /** Returns the reason if this coordinator must be rejected; otherwise null. */
     private @Nullable String take(View view) {
         newest = view;
         if (views.isForeign(view)) {

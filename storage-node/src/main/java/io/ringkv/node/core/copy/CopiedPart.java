@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * The part of a slot that a replica already has up to some version. Of this part a copy sends only newer keys; the rest
- * is sent whole.
+ * The key range at the start of a slot that a replica already has, up to some version. A slot transfer sends only newer
+ * keys from this range, and all keys after it.
  *
- * @param through the last key of the part; null for the end of the slot
- * @param version the replica has all writes to the part's keys up to this version
+ * @param through the last key of the range; null for the end of the slot
+ * @param version the replica has all writes to the range's keys up to this version
  */
 public record CopiedPart(byte @Nullable [] through, Version version) {
-    /** Whether the next piece, which begins after this key, begins in the part. */
+    /** Whether the next chunk, which starts after this key, starts inside the range. */
     public boolean continuesAfter(byte @Nullable [] key) {
         return through == null || key == null || Arrays.compareUnsigned(key, through) < 0;
     }

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A piece of a slot's content: everything stored for the keys after one key and through another. The last piece carries
- * the position of the whole copy and the digest that the receiver must reach.
+ * A chunk of a slot transfer: everything stored for one key range. The last chunk carries the log position of the whole
+ * transfer and the digest that the receiver must reach.
  *
- * @param tailOnly the piece has only keys with a change after the receiver's position
- * @param marks the marks of the primary's slot, which tell what it has forgotten
- * @param after exclusive; null for the start of the slot, where the receiver begins a new copy
- * @param through inclusive; null for the end of the slot, which completes the copy
+ * @param tailOnly the chunk has only keys that changed after the receiver's position
+ * @param marks the primary's watermarks, below which it has dropped request ids and tombstones
+ * @param after exclusive; null for the start of the slot, where the receiver starts a new transfer
+ * @param through inclusive; null for the end of the slot, which completes the transfer
  */
 public record CopyChunk(
         boolean tailOnly,
@@ -102,9 +102,9 @@ public record CopyChunk(
     }
 
     /**
-     * Decodes a piece.
+     * Decodes a chunk.
      *
-     * @throws IllegalArgumentException if the block is no piece of a copy
+     * @throws IllegalArgumentException if the block is not a valid chunk
      */
     public static CopyChunk decode(byte[] block) {
         Reader reader = new Reader(block);
@@ -156,7 +156,7 @@ public record CopyChunk(
 
         byte[] take(int length) {
             if (length < 0 || length > block.length - at) {
-                throw new IllegalArgumentException("a piece of a copy is cut short");
+                throw new IllegalArgumentException("a chunk of a slot transfer is truncated");
             }
             byte[] part = new byte[length];
             System.arraycopy(block, at, part, 0, length);

@@ -5,9 +5,13 @@ import io.ringkv.node.core.slot.Slot;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads a slot in pieces. Each piece has a few whole keys, or a single key whatever its size. */
+/**
+ * Reads a slot in chunks, for a slot transfer. Each chunk has a few complete keys, or a single key whatever its size.
+ */
 public final class CopyReader {
-    /** The mode of {@code FETCH_SLOT} in which the answer has everything at once, unless it is very long. */
+    /**
+     * The mode of {@code FETCH_SLOT} in which the reply has the whole slot in one chunk, unless the slot is very large.
+     */
     public static final String WHOLE = "whole";
 
     private final Rows rows;
@@ -21,16 +25,16 @@ public final class CopyReader {
     }
 
     /**
-     * Begins the piece after the given key. A piece that begins in the part that the replica has also ends there.
+     * Starts reading the chunk after the given key. A chunk that starts in the replica's synced range also ends there.
      *
-     * @param after null for the first piece
-     * @param has the part for which only newer keys are sent; null to send all keys
+     * @param after null for the first chunk
+     * @param has the range for which only newer keys are sent; null to send all keys
      */
     public PieceReading begin(Slot slot, byte @Nullable [] after, @Nullable CopiedPart has) {
         return begin(slot, after, has, chunkBytes);
     }
 
-    /** Begins a piece with the whole slot, unless that is very long (rule G3). */
+    /** Starts reading a chunk with the whole slot, unless the slot is very large (rule G3). */
     public PieceReading beginWhole(Slot slot, @Nullable CopiedPart has) {
         return begin(slot, null, has, wholeBytes);
     }

@@ -25,13 +25,14 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Applies a copy to a slot. The copy replaces the old content and never merges (rule T8). Rows that the copy lacks were
- * left by writes that no recovery found. The label changes only after the last piece is stored, when the caller raises
- * it (rule T2). An incomplete copy loses nothing that the label promises. Each key has either its old state or the
- * sender's, with the ids of all requests that led to it (rule I1).
+ * Applies a slot transfer. The transfer replaces the old content and never merges with it (rule T8): local rows that
+ * the transfer lacks were left by writes that no recovery found. The slot's label (synced term and position) changes
+ * only after the last chunk is stored, when the caller advances it (rule T2). An incomplete transfer loses nothing that
+ * the label promises. Each key has either its old state or the sender's, with the ids of all requests that led to that
+ * state (rule I1).
  */
 public final class CopyWriter {
-    /** Looking a key up takes about as long as reading this many in their order. */
+    /** A point lookup takes about as long as scanning this many keys. */
     private static final long FEW = 4;
 
     private final Rows rows;
@@ -49,8 +50,8 @@ public final class CopyWriter {
     }
 
     /**
-     * Applies a piece. Returns false if the copy has failed: either the piece has a damaged row, and nothing of it is
-     * applied, or the slot did not reach the digest of the last piece.
+     * Applies a chunk. Returns false if the transfer has failed: either the chunk has a corrupt row, and nothing of it
+     * is applied, or the slot did not reach the digest of the last chunk.
      */
     public boolean apply(Slot slot, long term, CopyChunk chunk) {
         if (!isIntact(slot, chunk)) {
@@ -71,15 +72,15 @@ public final class CopyWriter {
         }
         raiseMarks(slot, chunk.marks());
         if (slot.digest() != chunk.digest()) {
-            // The rows were not those that were counted here, so they are counted again.
+            // The incrementally maintained digest may not match the rows on disk, so recompute it.
             recount(slot);
         }
         return slot.digest() == chunk.digest() || !replaces;
     }
 
     /**
-     * Returns the piece with this disk's row wherever it is newer. Of two disks at the same position, each may have
-     * lost rows that the other one has. A key keeps the request ids of both disks.
+     * Returns the chunk with the local row wherever that is newer. Of two replicas at the same position, each may have
+     * lost rows that the other one has. A key keeps the request ids of both replicas.
      */
     public CopyChunk newest(Slot slot, CopyChunk chunk) {
         List<StoredKey> newest = new ArrayList<>(chunk.keys().size());
@@ -105,8 +106,8 @@ public final class CopyWriter {
     }
 
     /**
-     * Raises the floor before the ids go that the sender has forgotten. A repetition of such an id then never looks
-     * like a new request (rule I2).
+     * Raises the session floor before deleting the request ids that the sender has dropped, so that a retry of such an
+     * id never looks like a new request (rule I2).
      */
     private void raiseFloor(Slot slot, long floorMs) {
         if (floorMs > slot.marks().floorMs()) {
@@ -114,7 +115,10 @@ public final class CopyWriter {
         }
     }
 
-    /** Gives the slot the sender's marks. This disk may have applied a higher one that no recovery found. */
+    /**
+     * Sets the slot's watermarks to the sender's. This replica may have applied a higher watermark that no recovery
+     * found.
+     */
     private void raiseMarks(Slot slot, SlotMarks marks) {
         if (marks.equals(slot.marks())) {
             return;
@@ -129,8 +133,8 @@ public final class CopyWriter {
     }
 
     /**
-     * Deletes the old content of the piece's range. The deletes wait in the batch, so everything is still seen. They are
-     * stored together with the new rows or not at all.
+     * Deletes the old content of the chunk's key range. The deletes stay in the batch, so reads still see all old rows.
+     * They are written atomically with the new rows.
      */
     private void dropOldContent(Slot slot, CopyChunk chunk) {
         if (chunk.tailOnly() && chunk.keys().size() * FEW < slot.counts().keys()) {
@@ -188,7 +192,7 @@ public final class CopyWriter {
         }
     }
 
-    /** Checks rule W1. A damaged row has no version, and the copy repairs it. */
+    /** Checks rule W1. A corrupt row has no version, and the transfer repairs it. */
     private static void requireSameContent(Slot slot, byte[] key, byte[] here, byte[] copied) {
         Row row = Row.of(here);
         if (row.intactFor(slot.number(), key)
@@ -216,7 +220,7 @@ public final class CopyWriter {
         CopiedRows.added(slot, key, one);
     }
 
-    /** Drops everything below the marks, and then recomputes digest and counts from the rows. */
+    /** Drops everything below the watermarks, and then recomputes digest and counts from the rows. */
     public void recount(Slot slot) {
         MarkCleanup.dropBelow(rows, slot, Version.NONE);
         SlotScan scan = new SlotScan(rows, slot).readAll();

@@ -3,10 +3,10 @@ package io.ringkv.node.core.copy;
 import io.ringkv.protocol.actor.Actor;
 
 /**
- * Estimates how much work this node's thread can do besides serving clients. Late ticks mean that the thread or the
- * machine is overloaded. The rate is then halved; while ticks are punctual it grows in equal steps, as the congestion
- * window of TCP does (Jacobson, Congestion Avoidance and Control, 1988). The usual lateness is measured while no slots
- * move, because client load alone also delays ticks.
+ * Estimates the slot transfer rate that this node's event loop can sustain besides serving clients. Late ticks (event
+ * loop lag) mean that the thread or the machine is overloaded. The rate is then halved; while ticks are on time it
+ * grows additively, as the congestion window of TCP does (Jacobson, Congestion Avoidance and Control, 1988). The
+ * baseline lag is measured while no slots move, because client load alone also delays ticks.
  */
 final class Headroom {
     /** The minimum rate lets every move finish, whatever the load. */
@@ -18,14 +18,14 @@ final class Headroom {
     private static final long LOOK_NANOS = 500_000_000L;
 
     /**
-     * Clients do not notice a delay below the minimum. They notice any delay above the maximum, even if the machine is
-     * usually that late.
+     * Clients do not notice lag below the minimum. They notice any lag above the maximum, even if the baseline is that
+     * high.
      */
     private static final long LATE_NANOS_MIN = 5_000_000L;
 
     private static final long LATE_NANOS_MAX = 30_000_000L;
 
-    /** The weight of one measurement in the usual lateness is 1 / this. */
+    /** The weight of one sample in the baseline's moving average is 1 / this. */
     private static final int USUAL_OF_LOOKS = 8;
 
     private long bytesPerSecond = BYTES_PER_SECOND_MIN;
@@ -54,14 +54,14 @@ final class Headroom {
     }
 
     /**
-     * Returns the lateness from which on the rate falls. Ticks twice as late as usual made clients wait four times as
-     * long, because a request passes several threads, and all of them are delayed.
+     * Returns the lag above which the rate is halved. Twice the baseline lag made clients wait four times as long,
+     * because a request passes through several threads, and all of them are delayed.
      */
     private long lateFrom() {
         return Math.max(LATE_NANOS_MIN, Math.min(usual + usual / 4, LATE_NANOS_MAX));
     }
 
-    /** Notes that copies were sent, so the present lateness is not due to clients alone. */
+    /** Records that chunks were sent, so the current lag is not due to clients alone. */
     void noteUse() {
         used = true;
     }

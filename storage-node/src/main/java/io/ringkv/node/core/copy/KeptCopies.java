@@ -14,11 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Copies that are kept beside their slots while pieces are missing. A take-over that could find half a copy finds the old
- * content instead (rule G3). A complete copy {@linkplain Replacements replaces} the slot's content.
+ * Slot transfers that are staged apart from their slots until all chunks have arrived, so that a term recovery finds
+ * the old content and never a partial transfer (rule G3). A complete transfer {@linkplain Replacements replaces} the
+ * slot's content.
  */
 public final class KeptCopies {
-    /** The mode of {@code SYNC_SLOT} in which the receiver keeps a piece instead of applying it. */
+    /** The mode of {@code SYNC_SLOT} in which the receiver stages a chunk instead of applying it. */
     public static final String MODE = "kept";
 
     private static final class Copy {
@@ -35,7 +36,7 @@ public final class KeptCopies {
     private final Rows rows;
     private final Map<Integer, Copy> copies = new LinkedHashMap<>();
 
-    /** Drops what an earlier process has kept, except for complete copies. */
+    /** Drops the incomplete transfers that an earlier process has staged. */
     public KeptCopies(SlotTable slots, Rows rows) {
         this.slots = slots;
         this.rows = rows;
@@ -49,9 +50,9 @@ public final class KeptCopies {
     }
 
     /**
-     * Keeps a piece. Returns false if it does not follow the kept ones, or is damaged.
+     * Stages a chunk. Returns false if it is out of order or corrupt.
      *
-     * @param term the term with which the slot is in sync once it has the copy
+     * @param term the term with which the slot is in sync once the transfer is applied
      */
     public boolean add(Slot slot, long term, CopyChunk piece) {
         if (piece.first()) {
@@ -74,14 +75,14 @@ public final class KeptCopies {
         return true;
     }
 
-    /** Keeps a record of a slot whose copy is kept. Returns false if the slot has no such copy. */
+    /** Stages a replicated record for a slot with a staged transfer. Returns false if the slot has no such transfer. */
     public boolean add(Slot slot, ReplicatedRecord record) {
         Copy copy = copyOf(slot);
         if (copy == null) {
             return false;
         }
         byte[] through = copy.through;
-        // Of a later key, the next pieces bring the newest state.
+        // For a key after the staged range, a later chunk brings the newest state.
         if (through != null && Arrays.compareUnsigned(record.key(), through) <= 0) {
             put(slot, copy, KeptEntry.encode(copy.term, record));
         }
@@ -103,7 +104,7 @@ public final class KeptCopies {
         }
     }
 
-    /** Drops the copies that have ended without their last piece. */
+    /** Drops the transfers that were aborted before their last chunk. */
     public void endTurn() {
         if (!copies.isEmpty()) {
             copies.entrySet().removeIf(one -> {

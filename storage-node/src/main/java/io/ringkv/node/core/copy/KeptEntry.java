@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * One row of {@code RowSpace.COPY}: a piece of a copy, or a record that arrived between two pieces.
+ * One row of {@code RowSpace.COPY}: a staged chunk of a slot transfer, or a replicated record that arrived between two
+ * chunks.
  *
- * @param term the term with which the slot is in sync once it has the copy
+ * @param term the term with which the slot is in sync once the transfer is applied
  * @param piece null for a record
- * @param record null for a piece
+ * @param record null for a chunk
  */
 record KeptEntry(
         long term, @Nullable CopyChunk piece, @Nullable ReplicatedRecord record) {

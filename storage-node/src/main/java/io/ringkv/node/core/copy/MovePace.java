@@ -5,9 +5,9 @@ import io.ringkv.protocol.Reply;
 import java.util.random.RandomGenerator;
 
 /**
- * Limits how fast this node sends copies to learners. The coordinator sets a rate, and client load lowers it. The limit
- * is a token bucket of bytes. Copies to voters are not limited, because their slot has too few copies until they
- * finish.
+ * Throttles the slot transfers that this node sends to learners, with a token bucket of bytes. The coordinator sets a
+ * rate, and client load lowers it. Transfers to voters are not throttled, because their slot is under-replicated until
+ * they finish.
  */
 public final class MovePace {
     /** The bucket holds a tenth of a second's worth, which may be sent at once after a pause. */
@@ -15,7 +15,7 @@ public final class MovePace {
 
     private static final long SECOND_NANOS = 1_000_000_000L;
 
-    /** At this many requests in a second, clients would notice a delay. */
+    /** From this many ops/s on, the node counts as busy: clients would notice a delay. */
     private static final long BUSY_PER_SECOND = 100;
 
     /**
@@ -24,8 +24,8 @@ public final class MovePace {
     private static final int SLOT_BYTES_MIN = 128 << 10;
 
     /**
-     * Time between two groups of slots that change hands. Each group needs a new view, which delays the loop of every
-     * node.
+     * Time between two batches of slots that change their primary or replica set. Each batch needs a new view, which
+     * delays the event loop of every node.
      */
     private static final int BUSY_PAUSE_SECONDS = 3;
 
@@ -43,7 +43,7 @@ public final class MovePace {
         this.random = random;
     }
 
-    /** Reads the limits from the answer to a heartbeat. */
+    /** Reads the pause flag and the rate limit. */
     public void heard(Reply reply) {
         paused = "paused".equals(reply.field("moves"));
         long rate = reply.longField("throttle", 0);
@@ -54,7 +54,7 @@ public final class MovePace {
         }
     }
 
-    /** @param servedSoFar client requests since the process began */
+    /** @param servedSoFar client requests since the process started */
     public void tick(long now, long servedSoFar) {
         headroom.tick(now);
         if (now - countedAt >= SECOND_NANOS) {
@@ -73,15 +73,15 @@ public final class MovePace {
         return paused;
     }
 
-    /** Whether this node serves enough clients that would notice long work. */
+    /** Whether client load is high enough that clients would notice long background work. */
     public boolean busy() {
         return busy;
     }
 
     /**
-     * Returns how many slots may change hands at once, with {@link #pauseNanos} between two groups.
+     * Returns how many slots may be reassigned in one batch, with {@link #pauseNanos} between two batches.
      *
-     * @param unhindered the number without client load, which is also the maximum
+     * @param unhindered the batch size without client load, which is also the maximum
      */
     public int part(int unhindered) {
         if (!busy) {
@@ -92,8 +92,8 @@ public final class MovePace {
     }
 
     /**
-     * Returns the pause between two groups of slots. Its random length around {@link #BUSY_PAUSE_SECONDS} separates
-     * nodes that began together, so that their changes do not wait for each other.
+     * Returns the pause between two batches of slots. Jitter around {@link #BUSY_PAUSE_SECONDS} separates nodes that
+     * started together, so that their changes do not wait for each other.
      *
      * @param unhindered the pause without client load
      */
@@ -123,9 +123,9 @@ public final class MovePace {
     }
 
     /**
-     * Charges a sent piece. The balance may fall below zero, so a large piece delays the next one.
+     * Charges a sent chunk. The balance may fall below zero, so a large chunk delays the next one.
      *
-     * @param whole this was the last piece of its slot
+     * @param whole whether this was the last chunk of its slot
      */
     public void sent(int bytes, boolean whole) {
         headroom.noteUse();

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads one piece of a copy in steps, because a slot may have millions of keys and other requests wait for each step.
- * What records change meanwhile is read again at the end, so the piece is the slot's content at one moment.
+ * Reads one chunk of a slot transfer incrementally, because a slot may have millions of keys and each step blocks other
+ * requests. Keys that are written meanwhile are read again at the end, so the chunk is a point-in-time image of its key
+ * range.
  */
 public final class PieceReading implements AutoCloseable {
     private final Rows rows;
@@ -41,7 +42,8 @@ public final class PieceReading implements AutoCloseable {
 
     /**
      * @param after exclusive; null for the start of the slot
-     * @param within the part of the slot that the receiver has, if the piece begins there; then it also ends there
+     * @param within the range that the receiver already has, if the chunk starts inside it; the chunk then also ends
+     *     inside it
      */
     PieceReading(
             Rows rows,
@@ -61,7 +63,7 @@ public final class PieceReading implements AutoCloseable {
         this.next = keys.next();
     }
 
-    /** Reads up to so many keys. Returns how many they were: fewer only at the end of the piece. */
+    /** Reads up to {@code keysMax} keys. Returns the number read, which is smaller only at the end of the chunk. */
     public int read(int keysMax) {
         int count = 0;
         while (!done && count < keysMax) {
@@ -93,11 +95,11 @@ public final class PieceReading implements AutoCloseable {
         return done;
     }
 
-    /** Returns the piece as it is now; allowed once the reading is done. */
+    /** Returns the chunk with the current state of its keys. Call only once {@link #done} is true. */
     public CopyChunk piece() {
         List<StoredKey> present =
                 changed.isEmpty() && marks.equals(slot.marks()) ? read : readAgain();
-        // The receiver would refuse a damaged row again and again.
+        // Fail here, because the receiver would reject a corrupt row on every retry.
         present.forEach(one -> Rows.requireIntact(slot.number(), one));
         return new CopyChunk(
                 newerThan != null,
@@ -135,7 +137,7 @@ public final class PieceReading implements AutoCloseable {
         return List.copyOf(present.values());
     }
 
-    /** Whether a raised mark may have removed something of the key. */
+    /** Whether raising a watermark may have removed the key's tombstone or request ids. */
     private static boolean mayBeForgotten(StoredKey one) {
         return one.row() == null || !one.ids().isEmpty() || Row.of(one.row()).isTombstone();
     }

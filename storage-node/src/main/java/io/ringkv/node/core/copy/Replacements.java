@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Replaces the content of slots with complete {@linkplain KeptCopies kept copies}, in steps. Until that is done, also
- * after a restart, such a slot counts for nothing (rule G3).
+ * Replaces the content of slots with complete {@linkplain KeptCopies staged transfers}, a part in each event loop turn.
+ * Until the installation is finished, even across a restart, the slot is excluded from quorums (rule G3).
  */
 public final class Replacements {
     private static final class Replacement {
@@ -42,9 +42,9 @@ public final class Replacements {
     private Runnable ended = () -> {};
 
     /**
-     * Goes on with what an earlier process has begun, unless its store may have lost a part of it.
+     * Resumes the installations of an earlier process, unless the store may have lost a part of them.
      *
-     * @param bytesInATurn other requests wait while so much is applied
+     * @param bytesInATurn limits the work that blocks other requests
      */
     public Replacements(SlotTable slots, Rows rows, CopyWriter writer, int bytesInATurn) {
         this.rows = rows;
@@ -60,19 +60,19 @@ public final class Replacements {
         }
     }
 
-    /** @param action runs whenever a slot counts again */
+    /** @param action runs whenever an installation has finished, so that its slot can be reported again */
     public void whenEnded(Runnable action) {
         ended = action;
     }
 
-    /** @param done is told whether the slot has reached the digest of the copy */
+    /** @param done receives whether the slot has reached the digest of the transfer */
     public void begin(Slot slot, Consumer<Boolean> done) {
         slot.startReplacing();
         rows.putLabel(slot.number(), slot.encodeLabel());
         waiting.add(new Replacement(slot, done));
     }
 
-    /** Whether the next turn should begin at once. */
+    /** Whether the next turn should start at once. */
     public boolean unfinished() {
         return !waiting.isEmpty();
     }
@@ -87,8 +87,8 @@ public final class Replacements {
     }
 
     /**
-     * Applies some entries and drops each in the same batch, so that a restart goes on behind it. Returns whether the
-     * replacement has ended.
+     * Applies some entries and deletes each in the same batch, so that a restart resumes after it. Returns whether the
+     * installation has finished.
      */
     private boolean apply(Replacement replacement) {
         Slot slot = replacement.slot;

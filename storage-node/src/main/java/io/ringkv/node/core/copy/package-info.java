@@ -1,4 +1,4 @@
-/** Copies of slots: reading and writing their pieces, and the pace of copying. */
+/** Slot transfers (full sync): reading, staging and applying their chunks, and throttling. */
 @NullMarked
 package io.ringkv.node.core.copy;
 

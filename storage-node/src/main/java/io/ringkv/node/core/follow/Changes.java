@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What was read of one slot, until it may be shown. That is when everything is committed that the slot had at that time:
- * a failure could take a newer value back, and then the older one, which was not shown, counts again (rule F1).
+ * Changes read from one slot, buffered until they may be sent to the subscriber. That is when all writes that the slot
+ * had at the time of the read are committed. Otherwise a failover could roll back a newer value and restore an older
+ * one that the subscriber never received (rule F1).
  */
 final class Changes {
     private static final int BYTES_BESIDE_VALUE = 100;
@@ -41,7 +42,7 @@ final class Changes {
         return bytes;
     }
 
-    /** Notes that something may be missing before these changes, which are all keys of the slot. */
+    /** Marks that the subscriber may have missed earlier changes, so all keys of the slot are sent. */
     void afterGap() {
         isGap = true;
     }
@@ -66,17 +67,17 @@ final class Changes {
         bytes += BYTES_BESIDE_VALUE + key.length;
     }
 
-    /** Notes that the slot's rows were read, as they are now. */
+    /** Records the slot's current sequence, which must be committed before these changes are sent. */
     void read() {
         newest = role.lastSequence();
     }
 
-    /** @param version a follower has everything up to this one once it has these changes */
+    /** @param version the subscriber's position once it has received these changes */
     void reach(Version version) {
         through = version;
     }
 
-    /** Returns the version that a follower reaches with these changes; null if more of the slot follows. */
+    /** Returns the subscriber's position after these changes; null if more changes of the slot follow. */
     @Nullable
     Version through() {
         return through;

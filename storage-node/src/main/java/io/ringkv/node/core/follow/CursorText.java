@@ -13,8 +13,8 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Positions as the text that a client keeps: {@code checksum 4 | compressed positions}, in base 64. The checksum covers
- * the cluster and the scope too, so a cursor fits nothing else.
+ * Encodes a subscriber's positions as the cursor that the client keeps: {@code checksum 4 | compressed positions}, in
+ * Base64. The checksum also covers the cluster and the scope, so a cursor is valid only for those.
  */
 final class CursorText {
     private static final String NO_CURSOR =
@@ -22,7 +22,7 @@ final class CursorText {
     private static final int CHECKSUM = 4;
     private static final int VARINT_BYTES_MAX = 10;
 
-    /** All slots with the longest numbers. Nothing longer is unpacked. */
+    /** The size for all slots with the longest varints. Decompression stops at this size. */
     private static final int BYTES_MAX = 3 * VARINT_BYTES_MAX * (Slots.ALL + 1);
 
     private CursorText() {}
@@ -48,8 +48,8 @@ final class CursorText {
     }
 
     /**
-     * Returns the positions of a cursor; none if it belongs to another cluster or scope. Throws an IllegalArgumentException
-     * if it is no cursor.
+     * Returns the positions of a cursor; empty positions if it belongs to another cluster or scope. Throws an
+     * IllegalArgumentException if the text is not a cursor.
      */
     static Positions decode(String cluster, Scope scope, byte[] text) {
         byte[] packed = unpack(text);
@@ -79,7 +79,7 @@ final class CursorText {
 
     private static byte[] unpack(byte[] text) {
         try {
-            // A file that a person has edited may end in a line end.
+            // A hand-edited cursor file may end with a newline.
             String line = new String(text, StandardCharsets.ISO_8859_1).trim();
             return Base64.getUrlDecoder().decode(line);
         } catch (IllegalArgumentException e) {

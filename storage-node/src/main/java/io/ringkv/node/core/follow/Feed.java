@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What a client gets that follows the cluster. It asks each primary for the changes behind the positions that the client
- * has reached. If a primary is lost, or the view changes, the questions begin anew from there.
+ * The change feed of one subscriber, on the node to which it is connected. It long-polls each primary for the changes
+ * after the subscriber's positions. If a primary is lost or the view changes, polling restarts from those positions.
  */
 final class Feed {
     private static final long RETRY_NANOS = 50_000_000L;
@@ -27,17 +27,17 @@ final class Feed {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long CURSOR_NANOS = 1_000_000_000L;
 
-    /** So many bytes of cursors leave in a second. */
+    /** Rate limit for cursor pushes. */
     private static final int CURSOR_BYTES = 16 << 10;
 
-    /** One primary, and the slots that it leads. */
+    /** One primary and its slots. */
     private static final class Part {
         final String node;
         final SlotSet slots;
         boolean begun;
         boolean asked;
         long askAt;
-        /** When the first question was asked of those that have no good answer. */
+        /** When the first request was sent since the last successful reply. */
         long unansweredSince = NEVER;
 
         long behind;
@@ -60,7 +60,7 @@ final class Feed {
     private boolean wasBehind = true;
     private long cursorAt;
 
-    /** @param id tells this feed from all others of the cluster */
+    /** @param id unique among the feeds of the cluster */
     Feed(Primaries primaries, Scope scope, String id, Positions positions, Consumer<Push> client) {
         this.primaries = primaries;
         this.scope = scope;
@@ -69,7 +69,7 @@ final class Feed {
         this.client = client;
     }
 
-    /** Notes that all primaries have begun in this view, so that they only go on. */
+    /** Records that all primaries have started this feed in this view, so that NEXT is the next request. */
     void hasBegunIn(View view) {
         divide(view);
         for (Part part : parts) {
@@ -95,7 +95,7 @@ final class Feed {
         led.forEach((node, slots) -> parts.add(new Part(node, SlotSet.of(slots))));
     }
 
-    /** Asks the primaries that have nothing to answer. */
+    /** Polls the primaries that have no request in flight. */
     void ask(long now, View view) {
         if (epoch != primaries.epoch()) {
             divide(view);
@@ -110,7 +110,7 @@ final class Feed {
         }
     }
 
-    /** Whether a primary does not answer for so long that another node may reach more. */
+    /** Whether a primary has been unreachable for so long that the client should try another node. */
     boolean isCutOff(long now) {
         return parts.stream().anyMatch(part -> part.unansweredSince < now - UNREACHABLE_NANOS_MAX);
     }
@@ -127,8 +127,8 @@ final class Feed {
         return question.build().in(scope.database());
     }
 
-    /** An answer to an older question than the last one is too late: what it has will come again. */
-    private void answered(long asked, Part part, Reply reply) {
+    /** A reply to a request from an earlier view is ignored; its changes will be sent again. */
+    private void answered(long sentAt, Part part, Reply reply) {
         if (!parts.contains(part)) {
             return;
         }
@@ -136,7 +136,7 @@ final class Feed {
         byte[] reached = reply.block();
         if (reply.isError() || reached == null) {
             part.begun = false;
-            part.askAt = asked + RETRY_NANOS;
+            part.askAt = sentAt + RETRY_NANOS;
             return;
         }
         part.begun = true;
@@ -148,7 +148,7 @@ final class Feed {
         hasMoved |= !positions.take(reached).isEmpty();
     }
 
-    /** Tells the client where it is: about once a second, and once it has caught up. */
+    /** Pushes the cursor to the client about once a second, and when it has caught up. */
     void endTurn(long now, String cluster) {
         long behind = parts.stream().mapToLong(part -> part.behind).sum();
         boolean hasCaughtUp = wasBehind && behind == 0 && !parts.isEmpty();

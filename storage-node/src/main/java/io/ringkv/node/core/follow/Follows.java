@@ -22,12 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Answers {@code FOLLOW}: keeps a feed for each client that follows, and slows it down to the pace of the client. */
+/**
+ * Handles {@code FOLLOW}: keeps a change feed for each subscriber, and applies backpressure when the subscriber reads
+ * slowly.
+ */
 public final class Follows {
     private static final int OPEN_MAX = 32;
     private static final long BEGIN_NANOS_MAX = 4_000_000_000L;
 
-    /** While a client has so much to read, nothing more is asked for. */
+    /** Polling pauses while a client has this many unread bytes. */
     private static final long UNREAD_BYTES_MAX = 512 << 10;
 
     private static final long UNREAD_NANOS_MAX = 60_000_000_000L;
@@ -137,7 +140,7 @@ public final class Follows {
 
     private Feed feed(Follower follower, Positions positions) {
         return new Feed(primaries, follower.scope, follower.id, positions, push -> {
-            // The last answer may come after the client has left.
+            // The last reply may arrive after the client has disconnected.
             if (byConnection.get(follower.connection) == follower) {
                 network.push(follower.connection, push);
             }
@@ -157,7 +160,7 @@ public final class Follows {
         }
     }
 
-    /** Tells every client that this node stops. */
+    /** Notifies every subscriber that this node is shutting down. */
     public void leave() {
         for (Follower follower : List.copyOf(byConnection.values())) {
             if (follower.feed == null) {
@@ -188,12 +191,15 @@ public final class Follows {
                                 + ". See the nodes with: kv status"));
     }
 
-    /** Asks for changes. That may need confirmations, so this comes before those are asked for. */
+    /**
+     * Polls for changes. Polling may need read confirmations, so call this before the confirmations of this event loop
+     * turn are requested.
+     */
     public void beginTurnEnd(long now) {
         List.copyOf(byConnection.values()).forEach(follower -> ask(now, follower));
     }
 
-    /** Answers other nodes, and tells clients where they are. */
+    /** Replies to other nodes, and pushes cursors to the subscribers. */
     public void endTurn(long now) {
         own.endTurn(now);
         for (Follower follower : List.copyOf(byConnection.values())) {
@@ -221,7 +227,7 @@ public final class Follows {
         }
     }
 
-    /** Whether there is more to read at once. */
+    /** Whether more changes can be read immediately. */
     public boolean unfinished() {
         return own.unfinished();
     }

@@ -10,8 +10,8 @@ import io.ringkv.protocol.view.SlotSet;
 import java.util.List;
 
 /**
- * Has all primaries begin to note what a new follower will get. Only when all do so in one view, the client is told that
- * it follows: it gets everything that is written from then on.
+ * Starts the change feed of a new subscriber on all primaries. The client gets its OK only when all of them have
+ * started it in the same view, and then receives everything that is written from that point on.
  */
 final class NewFeed {
     private static final long RETRY_NANOS = 50_000_000L;
@@ -27,7 +27,7 @@ final class NewFeed {
     private long askAt;
     private String why = "this node has no view of the cluster yet";
 
-    /** @param id tells this feed from all others of the cluster */
+    /** @param id unique among the feeds of the cluster */
     NewFeed(Primaries primaries, Scope scope, String id) {
         this.primaries = primaries;
         this.scope = scope;
@@ -38,12 +38,12 @@ final class NewFeed {
         return positions;
     }
 
-    /** Returns why it has not begun, for people. */
+    /** Returns the human-readable reason why the feed has not started. */
     String why() {
         return why;
     }
 
-    /** Whether all primaries have begun in this epoch. */
+    /** Whether all primaries have started the feed in this epoch. */
     boolean hasBegunIn(long present) {
         return asks && missing == 0 && epoch == present;
     }

@@ -28,20 +28,21 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What one follower has not seen yet of the slots that this node leads. The node that the follower is connected to asks
- * for it again and again. It ends with the view, and then begins anew from what that node has received.
+ * The primary's side of one subscriber's change feed: the changes in this node's slots that the subscriber has not
+ * received yet. The node to which the subscriber is connected long-polls for them. A view change closes the feed, and
+ * that node then restarts it from the last positions that it received.
  */
 final class OwnFeed {
     /** About a millisecond of work. */
     private static final int ROWS_IN_A_TURN = 1_000;
 
-    /** Reading a slot costs as much as looking at this many rows. */
+    /** Reading a slot costs as much as scanning this many rows. */
     private static final int ROWS_OF_A_SLOT = 10;
 
-    /** About as much is read in a turn, and fits into an answer. */
+    /** The approximate limit for one event loop turn's reads, and for one reply. */
     private static final int BYTES_MAX = 256 << 10;
 
-    /** So much may wait until it is committed. */
+    /** The limit for changes that wait to be committed. */
     private static final int WAITING_BYTES_MAX = 4 << 20;
 
     /** As many slots as fit into a line. */
@@ -49,11 +50,11 @@ final class OwnFeed {
 
     private static final long PAUSE_NANOS = 5_000_000L;
     private static final long PATIENCE_NANOS = 1_000_000_000L;
-    /** A position of a later term belongs to a later view, which should arrive within this time. */
+    /** A position in a later term belongs to a later view, which should arrive within this time. */
     private static final long NEXT_VIEW_NANOS = 30_000_000_000L;
 
     private static final Reply OVER = Reply.error(
-            ErrorCode.STALE_EPOCH, "the nodes learn of a new view; begin anew with the positions");
+            ErrorCode.STALE_EPOCH, "the cluster view is changing; restart the feed from its positions");
 
     private final Rules rules;
     private final RoleTable roles;
@@ -62,13 +63,16 @@ final class OwnFeed {
     private final Scope scope;
     private final SlotSet slots;
     private final long begunAt;
-    /** The slots with something new, and what the follower has of each. */
+    /** The slots with unread changes, and the subscriber's position in each. */
     private final Map<Integer, Version> unread = new TreeMap<>();
-    /** The slots that were behind in the beginning, and still are. */
+    /** The slots in which the subscriber has not caught up since the feed started. */
     private final BitSet behind = new BitSet(SlotSet.SLOTS);
 
     private final Deque<Changes> read = new ArrayDeque<>();
-    /** The slots of these. Each waits for itself, so that one without a majority does not hold up others. */
+    /**
+     * The slots with buffered changes. Each waits for its own commit, so that a slot without a majority does not block
+     * others.
+     */
     private final BitSet waiting = new BitSet(SlotSet.SLOTS);
 
     private int readBytes;
@@ -90,7 +94,7 @@ final class OwnFeed {
         this.askedAt = now;
     }
 
-    /** Begins behind these positions. */
+    /** Starts the feed after these positions. */
     void beginAt(byte[] positions) {
         SlotVersions.decode(positions, (slot, version) -> {
             PrimaryRole role = roles.of(slot);
@@ -102,7 +106,7 @@ final class OwnFeed {
         });
     }
 
-    /** Notes that the slot has a new record. */
+    /** Records that the slot has a new record. */
     void appended(PrimaryRole role, long sequence) {
         int slot = role.slot().number();
         boolean isBeingRead = reading != null && reading.role() == role;
@@ -111,7 +115,7 @@ final class OwnFeed {
         }
     }
 
-    /** @param answer gets what is new, or after a second that nothing is */
+    /** @param answer receives the next changes, or an empty reply after a second */
     void ask(long now, Consumer<Reply> answer) {
         end();
         asked = answer;
@@ -122,7 +126,7 @@ final class OwnFeed {
         return askedAt;
     }
 
-    /** Answers an open question, because the feed is over. */
+    /** Closes the feed, and fails a pending poll. */
     void end() {
         if (asked != null) {
             Consumer<Reply> answer = asked;
@@ -131,7 +135,7 @@ final class OwnFeed {
         }
     }
 
-    /** Whether more can be read at once. */
+    /** Whether more changes can be read immediately. */
     boolean unfinished() {
         return isFull && asked != null;
     }
@@ -194,7 +198,10 @@ final class OwnFeed {
                 .withBlock(positions.encode());
     }
 
-    /** Reads what was written last, and then as much as possible of the slots of which that is not known. */
+    /**
+     * Reads the recently written keys, and then scans slots whose written keys are not known, as far as the budget
+     * allows.
+     */
     private void read(long now) {
         readAt = now + PAUSE_NANOS;
         int left = ROWS_IN_A_TURN;
@@ -231,7 +238,7 @@ final class OwnFeed {
         return readBytes < most && gaps < GAPS_MAX;
     }
 
-    /** Whether the slot has its recovered state, and everything is shown that was read of it before. */
+    /** Whether the slot's term is recovered, and all changes that were read from it earlier have been sent. */
     private boolean canBeRead(PrimaryRole role) {
         return role.serves()
                 && role.committed() >= 0
@@ -249,7 +256,7 @@ final class OwnFeed {
         return position.term() > role.term() && now - begunAt < NEXT_VIEW_NANOS;
     }
 
-    /** Returns the keys that were written after this position; null if the whole slot has to be read for them. */
+    /** Returns the keys that were written after this position; null if finding them needs a scan of the slot. */
     private @Nullable Map<Key, Long> recent(PrimaryRole role, Version position) {
         if (position.term() == role.term()) {
             return position.sequence() > role.lastSequence()
@@ -263,8 +270,8 @@ final class OwnFeed {
     }
 
     /**
-     * Reads the rows of these keys, those first that were written first. Returns the version that the follower reaches with
-     * them: not the newest one if they are too many for one answer.
+     * Reads the rows of these keys, oldest write first. Returns the subscriber's resulting position, which is not the
+     * slot's newest version if the rows do not fit into one reply.
      */
     private Version readNewest(PrimaryRole role, Map<Key, Long> keys) {
         Changes changes = new Changes(role);
@@ -294,7 +301,7 @@ final class OwnFeed {
         return through;
     }
 
-    /** Reads on in the slot that is half read. Returns about how many rows it has looked at. */
+    /** Continues the slot scan in progress. Returns about how many rows it has examined. */
     private int readOn(int rowsMax) {
         SlotReading open = reading;
         if (open == null) {

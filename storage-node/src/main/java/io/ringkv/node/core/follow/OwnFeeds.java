@@ -23,19 +23,25 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Answers the nodes that ask for what their followers lack of this node's slots. */
+/**
+ * The primary's side of change feeds: serves the nodes that poll, on behalf of their subscribers, for changes in this
+ * node's slots.
+ */
 final class OwnFeeds implements AppendListener {
-    /** Begins with what is written from now on, and answers with the present positions. */
+    /** Starts a feed at the current positions, and replies with them. */
     static final String START = "START";
-    /** Begins behind the positions in the block. */
+    /** Starts a feed after the positions in the block. */
     static final String FROM = "FROM";
-    /** Goes on. */
+    /** Polls an open feed. */
     static final String NEXT = "NEXT";
 
     private static final int OPEN_MAX = 256;
     private static final long CONFIRM_NANOS_MAX = 2_000_000_000L;
 
-    /** Some time after the last question, a feed ends. A follower that connects anew soon finds the notes of its keys. */
+    /**
+     * A feed is closed this long after its last poll. A subscriber that reconnects sooner still finds the recently
+     * written keys tracked.
+     */
     private static final long IDLE_NANOS_MAX = 10_000_000_000L;
 
     private final NodeConfig config;
@@ -47,7 +53,7 @@ final class OwnFeeds implements AppendListener {
     private final UnconfirmedParts unconfirmed;
     private final Map<String, OwnFeed> open = new LinkedHashMap<>();
     private long epoch = -1;
-    /** Null while nobody follows, so that writes cost nothing more. */
+    /** Null while there are no subscribers, so that writes have no extra cost. */
     private @Nullable WrittenKeys written;
 
     private long usedAt;
@@ -68,12 +74,12 @@ final class OwnFeeds implements AppendListener {
         unconfirmed = new UnconfirmedParts(config.id(), views, roles, table, data.reads());
     }
 
-    /** Both nodes must have the same view. Otherwise nobody might read a slot. */
+    /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
     void request(long now, Request request, Consumer<Reply> answer) {
         endIfViewChanged();
         if (request.longOption(Option.EPOCH, -1) != epoch) {
             answer.accept(
-                    Reply.error(ErrorCode.STALE_EPOCH, "the nodes learn of a new view; try again")
+                    Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
                             .with("epoch", epoch));
             return;
         }
@@ -93,7 +99,7 @@ final class OwnFeeds implements AppendListener {
                 OwnFeed feed = open.get(id);
                 if (feed == null) {
                     answer.accept(Reply.error(
-                            ErrorCode.STALE_EPOCH, "this node has forgotten the follower"));
+                            ErrorCode.STALE_EPOCH, "this node has no feed for the subscriber"));
                 } else {
                     feed.ask(now, answer);
                 }
@@ -103,8 +109,8 @@ final class OwnFeeds implements AppendListener {
     }
 
     /**
-     * What is written after the answer must reach the follower. So the positions are the present ones, and the answer waits
-     * until they are committed in confirmed terms.
+     * Every write after the reply must reach the subscriber. So the reply has the current positions, and waits until
+     * they are committed and majorities have confirmed the terms.
      */
     private void start(long now, String id, Request request, Consumer<Reply> answer) {
         Reply refusal = unconfirmed.refusal();

@@ -6,8 +6,8 @@ import io.ringkv.protocol.view.SlotSet;
 import java.util.BitSet;
 
 /**
- * For each slot, the version up to which a follower has everything. A slot without one is a slot of which the follower
- * has nothing.
+ * For each slot, the version up to which a subscriber has received all changes. A slot without a version is one from
+ * which it has received nothing.
  */
 final class Positions {
     private final long[] terms = new long[SlotSet.SLOTS];
@@ -29,7 +29,7 @@ final class Positions {
         return versions.encode();
     }
 
-    /** Takes the positions that the block has, and returns the slots that it has. */
+    /** Sets the positions in the block, and returns their slots. */
     SlotSet take(byte[] block) {
         BitSet slots = new BitSet(SlotSet.SLOTS);
         SlotVersions.decode(block, (slot, version) -> {

@@ -5,7 +5,7 @@ import io.ringkv.protocol.view.SlotSet;
 
 import java.util.Arrays;
 
-/** What somebody follows: the keys of one database with a prefix, which may be empty. */
+/** The scope of a subscription: the keys of one database with a prefix, which may be empty. */
 record Scope(int database, byte[] prefix) {
     /** Returns the slots that can have such keys. */
     SlotSet slots() {

@@ -11,11 +11,11 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks through all rows of a slot for those that a follower lacks, in steps. What is written after it began is left out,
- * because {@link WrittenKeys} has that.
+ * Scans a slot incrementally for the rows that a subscriber lacks. Rows written after the scan started are skipped,
+ * because {@link WrittenKeys} tracks those.
  */
 final class SlotReading {
-    /** Every row is read whole, also one that the follower has. */
+    /** Counts every scanned row in full, including rows that the subscriber already has. */
     private static final int LOOKED_BYTES_MAX = 256 << 10;
 
     private final Rows rows;
@@ -26,7 +26,7 @@ final class SlotReading {
     private boolean isGap;
     private byte @Nullable [] after;
 
-    /** @param position what the follower has */
+    /** @param position the subscriber's position in the slot */
     SlotReading(Rows rows, PrimaryRole role, Scope scope, Version position) {
         this.rows = rows;
         this.role = role;
@@ -37,8 +37,8 @@ final class SlotReading {
     }
 
     /**
-     * Whether the follower may have missed deletes: it has nothing of the slot, or tombstones above its position are purged.
-     * The same holds if its position was never reached here, because the slot has lost writes.
+     * Whether the subscriber may have missed deletes: it has no position in the slot, or tombstones above its position
+     * are purged. The same holds if its position is ahead of this node's log, because the slot has lost writes.
      */
     private static boolean isGap(PrimaryRole role, Version position) {
         SlotReport began = role.recovered();
@@ -66,13 +66,13 @@ final class SlotReading {
     }
 
     /**
-     * Reads on. The last changes have the version that the slot has reached.
+     * Continues the scan. Only the last batch carries the subscriber's new position.
      *
-     * @param rowsMax the most rows to look at
+     * @param rowsMax the maximum number of rows to examine
      */
     Changes read(int rowsMax) {
         if (!isGap && from.compareTo(role.slot().marks().purged()) < 0) {
-            // Tombstones that were not read yet are gone meanwhile.
+            // Tombstones that were not read yet have been purged meanwhile, so start over.
             isGap = true;
             from = Version.NONE;
             after = null;

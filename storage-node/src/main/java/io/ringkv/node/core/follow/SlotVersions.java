@@ -8,12 +8,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Slots with one version each, in ascending order, as bytes. Neighbours have similar versions, so each number is the
- * difference to the one before it. All slots come first, then all terms, then all sequences, because a compressor finds
- * more in each of these than in a mixture.
+ * Encodes one version per slot, in ascending slot order. Neighbouring slots have similar versions, so the numbers are
+ * delta-encoded. The layout is columnar (all slots, then all terms, then all sequences), because that compresses
+ * better.
  */
 final class SlotVersions {
-    /** Receives what a block has. */
+    /** Receives the decoded entries. */
     @FunctionalInterface
     interface Receiver {
         void version(int slot, Version version);
@@ -26,7 +26,7 @@ final class SlotVersions {
     private long[] numbers = new long[COLUMNS * 16];
     private int count;
 
-    /** Adds a slot above all that were added. */
+    /** Slots must be added in ascending order. */
     void add(int slot, Version version) {
         if (numbers.length < COLUMNS * (count + 1)) {
             numbers = Arrays.copyOf(numbers, 2 * numbers.length);
@@ -52,7 +52,7 @@ final class SlotVersions {
         return Arrays.copyOf(to.array(), to.position());
     }
 
-    /** Throws an IllegalArgumentException if the block has anything else. */
+    /** Throws an IllegalArgumentException if the block is malformed. */
     static void decode(byte[] block, Receiver receiver) {
         ByteBuffer from = ByteBuffer.wrap(block);
         try {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The keys that were written last to the slots that this node leads, so that followers need not search for them. If
- * there is too little room for all, the oldest are forgotten.
+ * The most recently written keys of this primary's slots, so that change feeds need not scan for them. At the memory
+ * limit, the oldest entries are evicted.
  */
 final class WrittenKeys {
     private static final long BYTES_MAX = 4 << 20;
@@ -27,7 +27,7 @@ final class WrittenKeys {
         }
     }
 
-    /** The notes of one term. They have every key that was written after {@code since}. */
+    /** The writes of one slot in one term. They include every key that was written after {@code since}. */
     private static final class OfSlot {
         final long term;
         long since;
@@ -40,12 +40,12 @@ final class WrittenKeys {
     }
 
     private final @Nullable OfSlot[] bySlot = new @Nullable OfSlot[SlotSet.SLOTS];
-    /** The slot of each note, oldest first. */
+    /** The slot of each write, oldest first. */
     private final Deque<OfSlot> order = new ArrayDeque<>();
 
     private long bytes;
 
-    /** Begins to take notes. Of these roles, it knows nothing that was written before. */
+    /** Starts tracking. Earlier writes of these roles are unknown. */
     WrittenKeys(List<PrimaryRole> roles) {
         for (PrimaryRole role : roles) {
             bySlot[role.slot().number()] = new OfSlot(role.term(), role.lastSequence());

@@ -1,4 +1,7 @@
-/** Tells clients what changes in the whole cluster, and where to go on after an interruption. */
+/**
+ * The change feed: streams the changes of the whole cluster to subscribers, with a cursor to resume after an
+ * interruption.
+ */
 @NullMarked
 package io.ringkv.node.core.follow;
 

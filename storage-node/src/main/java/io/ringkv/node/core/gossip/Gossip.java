@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Exchanges knowledge between nodes while no coordinator answers (SWIM: Das, Gupta, Motivala 2002). In every round a
- * node sends one bounded message to a few peers, in random order, and each sends one back. If a peer does not answer,
- * other nodes try to reach it. It becomes suspect only if they fail too. A suspicion has no further effect here: the
- * coordinator declares nodes DOWN, and {@link ViewKeeper} decides which view counts.
+ * Exchanges liveness and epochs between nodes, which also works while no coordinator responds (SWIM: Das, Gupta,
+ * Motivala 2002). In every round a node sends one bounded message to a few peers, in random order, and each sends one
+ * back. If a peer does not reply, other nodes probe it. It becomes suspect only if they fail too. A suspicion has no
+ * further effect here: the coordinator declares nodes DOWN, and {@link ViewKeeper} decides which view applies.
  */
 public final class Gossip {
-    /** Sends the messages. Answers come back through the methods of the same names. */
+    /** Sends the messages. Results arrive through the callbacks of {@link Gossip}. */
     public interface Wire {
         boolean isConnected(String node);
 
@@ -37,8 +37,8 @@ public final class Gossip {
     private static final int HELPERS = 3;
     private static final long NOT_BEGUN = Long.MIN_VALUE;
     /**
-     * Views that coordinators push arrive without a request. The pause avoids fetching them again, because whole views
-     * are large.
+     * Coordinators push views unasked. This grace period avoids fetching such a view as well, because full views are
+     * large.
      */
     private static final long VIEW_GRACE_NANOS = 200_000_000L;
 
@@ -74,7 +74,7 @@ public final class Gossip {
         turns.clear();
     }
 
-    /** Takes another node's message and returns the answer. */
+    /** Merges another node's message and returns the reply. */
     public GossipMessage asked(long now, GossipMessage message) {
         take(now, message);
         return messageFor(message.from());
@@ -84,7 +84,7 @@ public final class Gossip {
         take(now, message);
     }
 
-    /** Handles a connection that broke before the answer. */
+    /** Handles a connection that broke before the reply. */
     public void lost(long now, String node) {
         GossipQuestion question = open.get(node);
         if (question != null && !question.isIndirect()) {
@@ -108,7 +108,7 @@ public final class Gossip {
         }
     }
 
-    /** Takes a message. Its sender is alive, whichever connection carried it. */
+    /** Merges a message into the table. Its sender is alive, whichever connection carried it. */
     private void take(long now, GossipMessage message) {
         open.remove(message.from());
         table.heard(now, message.from(), message.epoch());
@@ -156,7 +156,7 @@ public final class Gossip {
         }
     }
 
-    /** Returns the next peer. Every peer has one turn in each random order, so none is left out for long. */
+    /** Returns the next peer of a shuffled round-robin, so that none is skipped for long. */
     private String nextInTurn() {
         if (turns.isEmpty()) {
             turns = new ArrayList<>(table.others());
@@ -165,7 +165,7 @@ public final class Gossip {
         return turns.remove(turns.size() - 1);
     }
 
-    /** Moves this many randomly drawn nodes to the front. */
+    /** Moves this many randomly chosen nodes to the front. */
     private void shuffle(List<String> nodes, int first) {
         for (int i = 0; i < first; i++) {
             int other = random.nextInt(i, nodes.size());
@@ -239,7 +239,7 @@ public final class Gossip {
         return suspicions;
     }
 
-    /** Returns the number of sent messages, answers included. */
+    /** Returns the number of sent messages, replies included. */
     public long sent() {
         return sent;
     }

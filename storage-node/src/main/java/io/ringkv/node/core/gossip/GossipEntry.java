@@ -5,12 +5,11 @@ import java.util.function.Predicate;
 
 /**
  * One member's entry in a message, on one line: {@code n2 start=8123 inc=3 addr=10.0.0.2:5002 state=suspect by=n1,n4}.
- * Readers skip unknown names.
+ * Parsers skip unknown fields.
  *
- * @param start the incarnation of this start of the member's process, as in the view; entries about other starts are
- *     ignored
- * @param inc a number that only the member itself raises, to contradict a suspicion
- * @param address the member's address, for people only; connections use the address in the view
+ * @param start the incarnation of the member's process, as in the view; entries about other incarnations are ignored
+ * @param inc SWIM's incarnation number, which only the member itself raises, to refute a suspicion
+ * @param address the member's address, for display only; connections use the address in the view
  * @param suspectors the first few nodes that could not reach the member; empty if it is not suspect
  */
 public record GossipEntry(
@@ -18,8 +17,7 @@ public record GossipEntry(
     static final int SUSPECTORS_MAX = 3;
 
     /**
-     * No member contradicts suspicions this often. An entry with this number could not be contradicted, so a suspicion
-     * with it is rejected.
+     * No member refutes suspicions this often. A suspicion with this number could not be refuted, so it is rejected.
      */
     static final long INC_MAX = 1L << 53;
 
@@ -60,7 +58,7 @@ public record GossipEntry(
         }
     }
 
-    /** @throws IllegalArgumentException if the line is no entry */
+    /** @throws IllegalArgumentException if the line is not a valid entry */
     static GossipEntry parse(String line) {
         String[] words = line.split(" ", -1);
         String by = field(words, "by=");

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Runs {@link Gossip} over the connections between nodes. {@code GOSSIP} with a block is a message; without one it asks
- * for the table.
+ * Runs {@link Gossip} over the connections between nodes. {@code GOSSIP} with a block is a gossip message; without a
+ * block it queries the table.
  */
 public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Counted {
-    /** The limit for one heartbeat. If more nodes are gone, these suffice to show it. */
+    /** The limit for one heartbeat. If more nodes are unreachable, this many suffice to show the problem. */
     private static final int SUSPECTS_MAX = 8;
 
     private static final String PROBE_TIMEOUT = "500ms";
@@ -89,7 +89,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
         }
     }
 
-    /** Returns the suspects for a heartbeat, as ids with commas; empty for none. */
+    /** Returns the suspects for a heartbeat, as comma-separated ids; empty for none. */
     public String suspects() {
         List<String> all = gossip.suspects();
         return String.join(",", all.subList(0, Math.min(all.size(), SUSPECTS_MAX)));
@@ -102,7 +102,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
                 .withItem(Counted.count("gossip-views", fetch.taken()));
     }
 
-    // The wire
+    // Gossip.Transport
 
     @Override
     public boolean isConnected(String node) {
@@ -145,20 +145,20 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
 
         @Override
         public void reply(Reply reply) {
-            // The answer came after the last tick. With that tick's time, the other clock would
+            // The reply arrived after the last tick. With that tick's time, the peer's clock would
             // seem ahead.
             clock.heardNode(peers.of(node).lastHeard(), node, reply.longField("clock", 0));
             gossip.answered(now, message(reply));
         }
 
-        /** Returns the peer's message. A refusal or an unreadable answer still proves that the peer is alive. */
+        /** Returns the peer's message. An error or an unparsable reply still proves that the peer is alive. */
         private GossipMessage message(Reply reply) {
             try {
                 if (reply.isOk()) {
                     return GossipMessage.of(reply);
                 }
             } catch (IllegalArgumentException e) {
-                // The answer may come from a newer version.
+                // The reply may come from a newer version.
             }
             return new GossipMessage(node, 0, List.of());
         }
@@ -186,7 +186,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
 
         @Override
         public void lost() {
-            // A missing answer of a helper says nothing about the target.
+            // A helper's missing reply says nothing about the target.
         }
     }
 }

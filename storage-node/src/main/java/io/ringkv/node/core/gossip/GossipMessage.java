@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One message of {@code GOSSIP}, with the same content as request and as answer: the epoch of the sender's view and one
- * line for each of a few members, the sender first. Both are text, so that a person can type them.
+ * One message of {@code GOSSIP}, with the same content as request and as reply: the epoch of the sender's view and one
+ * line for each of a few members, the sender first. Both are text, so that they can be typed by hand.
  *
  * @param from the sender
  */

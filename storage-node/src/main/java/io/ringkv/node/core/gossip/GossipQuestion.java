@@ -1,8 +1,8 @@
 package io.ringkv.node.core.gossip;
 
 /**
- * An open check of one peer, first directly and then through other nodes. It counts their answers, and {@link Gossip}
- * draws the conclusion.
+ * An in-flight check of one peer, first direct and then through other nodes (helpers). It counts the helpers' replies,
+ * and {@link Gossip} draws the conclusion.
  */
 final class GossipQuestion {
     final String target;
@@ -29,8 +29,8 @@ final class GossipQuestion {
     }
 
     /**
-     * Whether at least one helper answered that it cannot reach the peer either. Without any answer, this node itself
-     * may be cut off.
+     * Whether at least one helper replied that it cannot reach the peer either. Without any reply, this node itself may
+     * be partitioned.
      */
     boolean isDenied() {
         return denied > 0;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * This node's knowledge about one start of a member. A suspicion lasts until the member itself contradicts it with a
- * higher number. No other node can withdraw it (Das, Gupta, Motivala 2002).
+ * What this node knows about one incarnation of a member. A suspicion lasts until the member itself refutes it with a
+ * higher {@code inc}. No other node can withdraw it (Das, Gupta, Motivala 2002).
  */
 final class GossipRow {
     final String id;
@@ -21,14 +21,14 @@ final class GossipRow {
     /** Whether this node itself could not reach the member, directly or through others. */
     boolean mine;
 
-    /** The number of further messages that carry this row as news. */
+    /** The number of further messages that carry this row as a recent update. */
     int sends;
 
     long newsAt;
     /** The epoch of the member's view, as it last reported itself; 0 before that. */
     long epoch;
 
-    /** The last time at which this node asked for the member's view. */
+    /** The last time at which this node requested the member's view. */
     long fetchedAt = Long.MIN_VALUE;
 
     GossipRow(String id, long start, String address, long now) {
@@ -42,7 +42,7 @@ final class GossipRow {
         return !suspectors.isEmpty();
     }
 
-    /** Takes an entry. Returns true if it was news. */
+    /** Merges an entry. Returns true if the row has changed. */
     boolean take(GossipEntry entry) {
         if (entry.inc() > inc) {
             inc = entry.inc();
@@ -59,8 +59,8 @@ final class GossipRow {
     }
 
     /**
-     * Adds a suspector. Returns true if it was new; only the first few are kept. A member with the highest number is
-     * never suspected, because it could not contradict that. Only a forged entry can have that number.
+     * Adds a suspector. Returns true if it was new; only the first few are kept. A member with the highest {@code inc}
+     * is never suspected, because it could not refute the suspicion. Only a forged entry can have that number.
      */
     boolean addSuspector(String node) {
         boolean contradictable = inc < GossipEntry.INC_MAX;

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 
 /**
  * A table with one row for each member of the view, which also chooses the rows of the next message. A message carries
- * the newest news, and some other rows in turn to make up for lost messages. How often news is repeated grows with the
- * logarithm of the cluster's size. Only the view adds and removes members.
+ * the most recent updates, and some other rows round-robin to make up for lost messages. How often an update is
+ * retransmitted grows with the logarithm of the cluster's size. Only the view adds and removes members.
  */
 final class GossipTable {
     private static final int NEWS_MAX = 12;
@@ -69,7 +69,7 @@ final class GossipTable {
         return rows.keySet().stream().filter(id -> !id.equals(self)).toList();
     }
 
-    /** Notes a message from the node itself. Its epoch replaces the one that it reported before. */
+    /** Records a message that came directly from this member. Its epoch replaces the one that it reported before. */
     void heard(long now, String id, long epoch) {
         GossipRow row = rows.get(id);
         if (row != null) {
@@ -84,9 +84,9 @@ final class GossipTable {
     }
 
     /**
-     * Returns the member whose view to fetch next: one with a view newer than this epoch. A member is not asked again
-     * before all others were asked, so a member that promises too much blocks nothing. Among equals, the newest view
-     * wins. Returns null if there is none.
+     * Returns the member whose view to fetch next: one with a view newer than this epoch. A member is not tried again
+     * before all others were, so a member that reports a view it cannot deliver blocks nothing. Among equals, the
+     * newest view wins. Returns null if there is none.
      */
     @Nullable
     GossipRow fetchNext(long now, long epoch, Predicate<String> isConnected) {
@@ -113,7 +113,7 @@ final class GossipTable {
         }
     }
 
-    /** Contradicts a suspicion of this node. Only the suspected member can end a suspicion. */
+    /** Refutes a suspicion about this node. Only the suspected member can clear a suspicion. */
     private void contradict(long now, GossipEntry entry) {
         boolean answerable = entry.inc() < GossipEntry.INC_MAX;
         if (entry.isSuspect() && entry.inc() >= own().inc && answerable) {
@@ -139,8 +139,8 @@ final class GossipTable {
     }
 
     /**
-     * Returns the entries for a message to a node: this node's own, the receiver's if it is suspect, news, and some
-     * others in turn.
+     * Returns the entries for a message to a node: this node's own, the receiver's if it is suspect, recent updates,
+     * and some others round-robin.
      */
     List<GossipEntry> linesFor(String to) {
         List<GossipRow> chosen = new ArrayList<>();
@@ -180,7 +180,7 @@ final class GossipTable {
         return (int) rows.values().stream().filter(GossipRow::isSuspect).count();
     }
 
-    /** Returns the table for people. */
+    /** Returns the table for display. */
     List<Item> items(long now) {
         return rows.values().stream().map(row -> row.item(now)).toList();
     }

@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Hands primary roles over to other nodes (rule T9). Roles return to the preferred primary once it is in sync, a part
- * of the slots at a time. If this node stops or its disk is full, all roles go. The coordinator begins the terms of the
- * new primaries.
+ * Hands off primary roles to other nodes (rule T9). Roles return to the preferred primary once it is in sync, one batch
+ * of slots at a time. If this node is shutting down or its disk is full, all roles are handed off. The coordinator
+ * starts the terms of the new primaries.
  */
 public final class HandOver implements Yielding.Reason {
     private static final int PART_OF_SLOTS = 512;
@@ -61,7 +61,7 @@ public final class HandOver implements Yielding.Reason {
         return yielding;
     }
 
-    /** Hands over all roles that another node can take, from now on. */
+    /** From now on, hands off every role that another node can take. */
     public void leave() {
         leaving = true;
         yielding.lookSoon();
@@ -75,7 +75,7 @@ public final class HandOver implements Yielding.Reason {
         }
         int most = partMax();
         for (PrimaryRole role : roleKeeper.all()) {
-            // Unless the coordinator has left roles here, the first candidates suffice.
+            // Unless the coordinator has declined a handoff, the first candidates suffice.
             if (candidates.size() >= most && yielding.failedTries() == 0) {
                 break;
             }
@@ -87,8 +87,8 @@ public final class HandOver implements Yielding.Reason {
     }
 
     /**
-     * Returns the next part of the candidates. Roles that the coordinator has left here are skipped for one turn, so
-     * that others do not wait behind them. The coordinator may know that their next primary is unwell.
+     * Returns the next batch of candidates. Each failed attempt moves on to another batch, so that roles that the
+     * coordinator declined do not block the others. The coordinator may know that their successor is unhealthy.
      */
     private List<PrimaryRole> nextPart(List<PrimaryRole> able, int most) {
         int parts = Math.max(1, (able.size() + most - 1) / most);
@@ -97,8 +97,8 @@ public final class HandOver implements Yielding.Reason {
     }
 
     /**
-     * Returns the size of a part. Only roles that return to their preferred primary slow down for clients, because no
-     * shutdown or full disk waits for them.
+     * Only roles that return to their preferred primary are throttled under client load, because no shutdown or full
+     * disk waits for them.
      */
     private int partMax() {
         if (leaving) {
@@ -160,7 +160,8 @@ public final class HandOver implements Yielding.Reason {
     }
 
     /**
-     * Whether this node leads slots whose preferred primary is another node that is well again. Usually there are none.
+     * Whether this node is the primary of slots whose preferred primary is another node that is healthy again. Usually
+     * there are none.
      */
     private boolean preferredIsBack() {
         View view = views.view();
@@ -182,7 +183,7 @@ public final class HandOver implements Yielding.Reason {
 
     /**
      * Returns the follower that should become primary; null if there is none. A follower that has every write comes
-     * first. After a failed hand-over the choice moves on to the next follower.
+     * first. After a failed handoff the choice moves on to the next follower.
      */
     private @Nullable Follower heir(PrimaryRole role) {
         boolean anybody = toAnyReplica();

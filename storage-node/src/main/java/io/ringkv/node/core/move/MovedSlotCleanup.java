@@ -23,8 +23,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Drops the rows of slots that moved away, a few at a time. The coordinator must first confirm that the term of a list
- * without this disk is active (rule T7). Until then a take-over may need the rows.
+ * Drops the rows of slots that moved away, a few at a time. The coordinator must first confirm that a term whose
+ * replica set excludes this disk is active (rule T7). Until then a term recovery may need the rows.
  */
 public final class MovedSlotCleanup {
     /**
@@ -93,8 +93,8 @@ public final class MovedSlotCleanup {
             if (!assignment.holds(self)) {
                 share.slots().forEach(number -> {
                     Slot slot = slots.get(number);
-                    // An empty slot may have lost its rows. That matters as long as the earlier
-                    // list still counts.
+                    // A suspect slot may be empty because it lost its rows. That matters as long as
+                    // the earlier replica set still counts for recovery.
                     boolean isDoubted = slot.doubtful() && assignment.counts(self);
                     if (!slot.isEmpty() || isDoubted) {
                         left.add(number, assignment.term());
@@ -105,7 +105,9 @@ public final class MovedSlotCleanup {
         return left;
     }
 
-    /** Returns the slot's assignment if neither the present nor the next list has this disk; otherwise null. */
+    /**
+     * Returns the slot's assignment if this disk is in neither the current nor the pending replica set; otherwise null.
+     */
     private @Nullable Assignment assignmentOfOthers(Slot slot) {
         Assignment assignment = views.view().assignment(slot.number());
         return assignment == null || assignment.holds(self) ? null : assignment;
@@ -135,8 +137,8 @@ public final class MovedSlotCleanup {
     }
 
     /**
-     * Drops rows of one slot. A half dropped slot looks like a half applied copy, also after a restart, so it counts
-     * for nothing.
+     * Drops rows of one slot. A partly dropped slot looks like a partly applied transfer, even after a restart, so it
+     * is excluded from quorums.
      */
     private int drop(Slot slot, int rowsMax) {
         if (slot.copyTerm() != 0 || !slot.copying() || slot.syncedTerm() > 0) {

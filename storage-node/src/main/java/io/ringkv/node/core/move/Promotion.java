@@ -19,14 +19,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Completes moves: gives slots their next list in a new term, once all of that list is in sync (rule T4). The slot's
- * primary asks for the term when the learners have every write, because only the primary knows that moment.
+ * Completes slot moves: switches slots to their pending replica set in a new term, once all of that set is in sync
+ * (rule T4). The slot's primary requests the term when the learners have every write, because only the primary knows
+ * that moment.
  */
 public final class Promotion implements Yielding.Reason {
-    /** Each part needs a new view on every node, and its slots wait for some syncs of disks. */
+    /** Each batch needs a new view on every node, and its slots wait for a few fsyncs. */
     private static final int PART_OF_SLOTS = 1024;
 
-    /** The first parts are small. Nodes that take part for the first time hold the slots longest. */
+    /** The first batches are small, because a switch takes longest on nodes that take part for the first time. */
     private static final int FIRST_PART = 4;
 
     private static final int PART_GROWTH = 8;
@@ -75,13 +76,13 @@ public final class Promotion implements Yielding.Reason {
                 candidates.add(role);
             }
         }
-        // The next part grows even if these slots turn out to be busy, so that other slots get
-        // their turn.
+        // The next batch grows even if these slots turn out to be busy, so that other slots are not
+        // starved.
         partMax = candidates.isEmpty() ? partMax : Math.min(PART_GROWTH * partMax, PART_OF_SLOTS);
         return candidates;
     }
 
-    /** Whether a slot that this node leads has a next list. Usually there is none. */
+    /** Whether any slot of this primary has a pending replica set. Usually none has. */
     private boolean anyListIsToFollow() {
         return views.view().shares().stream()
                 .map(View.Share::assignment)
@@ -90,8 +91,8 @@ public final class Promotion implements Yielding.Reason {
     }
 
     /**
-     * Predicts the coordinator's choice of the next primary. A new node gets the slots that prefer it, and the others
-     * stay here.
+     * Predicts the coordinator's choice of the next primary. A new node gets the slots for which it is the preferred
+     * primary, and the others stay here.
      */
     @Override
     public boolean goesToAnother(PrimaryRole role) {
@@ -113,9 +114,9 @@ public final class Promotion implements Yielding.Reason {
     }
 
     /**
-     * Whether the next list can take over. Every learner must meet the condition, and so must a majority of the next
-     * list. If that list is shorter than the present one, all of it must. Otherwise the slot would give up a copy while
-     * another replica is away or out of sync.
+     * Whether the pending replica set can replace the current one. Every learner must meet the condition, and so must a
+     * majority of the pending set. If that set is smaller than the current one, all of it must. Otherwise the slot
+     * would give up a replica while another one is down or out of sync.
      */
     private boolean canFollow(PrimaryRole role, Predicate<Follower> like) {
         List<Disk> next = role.assignment().next();

@@ -8,8 +8,8 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
 
 /**
- * Reports to the coordinator the size of each slot that this node leads. The coordinator uses it to estimate the cost of
- * moves.
+ * Reports to the coordinator the size of each slot of which this node is the primary. The coordinator uses the sizes to
+ * estimate the cost of moves.
  */
 public final class SizeReport {
     private static final long EVERY_NANOS = 10_000_000_000L;

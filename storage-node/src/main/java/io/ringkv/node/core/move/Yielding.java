@@ -10,39 +10,38 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Ends the terms of slots without an effect on clients. If another node may lead the next term, new requests wait while
- * the open ones finish, so that none ends UNKNOWN. Then the coordinator is asked for the next term. If it refuses, the
- * slots continue here in the same term. Only a part of the slots yields at a time, and no slot waits for long.
+ * Moves slots to their next term without an effect on clients, for a handoff or a promotion. If the primary may change,
+ * new requests are held while in-flight requests drain, so that none fails with UNKNOWN. Then the next term is
+ * requested from the coordinator. If it refuses, the slots continue here in the same term. Slots switch in batches, and
+ * no slot is held for long.
  */
 public final class Yielding {
     /** Chooses the slots that should get a next term. */
     public interface Reason {
-        /**
-         * Returns roles that can yield now, without those that already do. Their number is limited to what may wait at
-         * once.
-         */
+        /** Returns roles that can switch now and are not switching already, at most as many as may be held at once. */
         Collection<PrimaryRole> candidates();
 
-        /** Whether a role should still yield after its open requests have finished. */
+        /** Whether a role should still switch after its in-flight requests have drained. */
         boolean stillStands(PrimaryRole role);
 
-        /** Whether another node may lead the next term. Only then do requests have to wait. */
+        /** Whether another node may be the primary of the next term. Only then do requests have to be held. */
         boolean goesToAnother(PrimaryRole role);
 
         /**
-         * Whether the next primary has every write, those at level {@code one} included. Those were answered before any
-         * replica had them. The condition soon becomes true, because no new writes are accepted.
+         * Whether the next primary has every write, including those at consistency level {@code one}, which were
+         * acknowledged before any replica had them. The condition soon becomes true, because no new writes are
+         * accepted.
          */
         boolean isPassedOn(PrimaryRole role);
 
         /** Whether the change is not urgent. Idle slots then go first and do not wait for busy ones. */
         boolean hasTime();
 
-        /** Asks for the next terms. This node must be registered. The reply goes to {@link #answered}. */
+        /** Requests the next terms. This node must be registered. The reply goes to {@link #answered}. */
         void ask(List<PrimaryRole> roles);
     }
 
-    /** The pause when no slot can yield. New candidates come with views, and when learners get in sync. */
+    /** The pause when no slot can switch. New candidates appear with new views, and when learners catch up. */
     private static final long LOOK_AGAIN_NANOS = 200_000_000L;
 
     private static final long REFUSED_PAUSE_NANOS = 1_000_000_000L;
@@ -55,7 +54,8 @@ public final class Yielding {
     private static final long REFUSED_PAUSE_NANOS_MAX = 30_000_000_000L;
 
     /**
-     * The time that open requests have to finish. It doubles each time some did not finish, for example on a slow disk.
+     * The time that in-flight requests have to finish. It doubles each time some did not finish, for example on a slow
+     * disk.
      */
     private static final long FINISH_NANOS_MIN = 20_000_000L;
 
@@ -66,22 +66,21 @@ public final class Yielding {
     private final LongSupplier pauseNanos;
     private final CoordinatorLink coordinator;
     private final List<PrimaryRole> yielded = new ArrayList<>();
-    /** The number of yielding roles that are idle; these are the first ones in the list. */
+    /** The number of roles at the start of the batch that are known to be drained. */
     private int atRest;
 
     private boolean givesAway;
     private boolean asked;
     private boolean granted;
     private boolean refused;
-    /** Some of these slots have begun their next term. Those still here were not granted. */
+    /** Some slots of the batch have started their next term. The remaining ones were not granted a term. */
     private boolean someWent;
     /**
-     * Some slots of the last part stayed. The next part then includes busy slots, which would otherwise never get their
-     * turn. Not every part does, because a slot that never becomes idle would delay all others.
+     * Some slots of the last batch did not switch. The next batch then includes busy slots, which would otherwise
+     * starve. Not every batch does, because a slot that never becomes idle would delay all others.
      */
     private boolean someStayed;
 
-    /** The present part includes busy slots. */
     private boolean busyToo;
 
     private long since;
@@ -90,21 +89,21 @@ public final class Yielding {
     private long pause = REFUSED_PAUSE_NANOS;
     private long finish = FINISH_NANOS_MIN;
 
-    /** @param pauseNanos the pause between two parts of the slots */
+    /** @param pauseNanos the pause between two batches */
     Yielding(Reason reason, CoordinatorLink coordinator, LongSupplier pauseNanos) {
         this.reason = reason;
         this.pauseNanos = pauseNanos;
         this.coordinator = coordinator;
     }
 
-    /** Looks for candidates soon, because something has changed. */
+    /** Checks for candidates on the next tick, because something has changed. */
     void lookSoon() {
         nextAt = 0;
         refused = false;
         failedTries = 0;
     }
 
-    /** Whether no slot is waiting, and the coordinator would accept no further ones. */
+    /** Whether no slot is switching, and no further switch is possible. */
     public boolean done() {
         return yielded.isEmpty()
                 && (refused && failedTries >= TRIES
@@ -112,12 +111,14 @@ public final class Yielding {
                         || reason.candidates().isEmpty());
     }
 
-    /** Whether some slots are about to go to another node. */
+    /** Whether some slots are about to get another primary. */
     public boolean givesAway() {
         return givesAway && !yielded.isEmpty();
     }
 
-    /** Returns how many times in a row slots have stayed here. Another node may then be a better next primary. */
+    /**
+     * Returns the number of consecutive failed attempts. After a failure, another node may be a better next primary.
+     */
     int failedTries() {
         return failedTries;
     }
@@ -166,7 +167,7 @@ public final class Yielding {
         return !reason.goesToAnother(role) || role.atRest() && reason.isPassedOn(role);
     }
 
-    /** Asks for the new terms once the slots are idle. Slots that do not become idle in time stay here. */
+    /** Requests the new terms once the slots are drained. Slots that do not drain in time stay in their term. */
     public void endTurn(long now) {
         if (yielded.isEmpty() || asked) {
             return;
@@ -194,7 +195,7 @@ public final class Yielding {
         }
     }
 
-    /** Whether the role need not wait longer. A role that no other node can take any more does not wait either. */
+    /** Whether the role need not wait longer. That includes a role that no other node can take any more. */
     private boolean hasComeToRest(PrimaryRole role) {
         return !role.holding()
                 || role.atRest() && (reason.isPassedOn(role) || !reason.stillStands(role));

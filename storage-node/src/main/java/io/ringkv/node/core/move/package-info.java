@@ -1,4 +1,4 @@
-/** Changes of a slot's nodes: hand-over, promotion, and the removal of moved slots. */
+/** Changes of a slot's nodes: primary handoff, promotion of learners, and the removal of moved slots. */
 @NullMarked
 package io.ringkv.node.core.move;
 

@@ -24,10 +24,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Brings followers in sync. It asks a follower for its state and then sends what it lacks, in the cheapest correct way.
- * An equal digest and position need no message; equal digests alone need one message for all slots together. A follower
- * with a prefix of this term, or of the state in which the term began, gets only the tail. Any other follower gets the
- * whole slot. The unacknowledged bytes of a peer limit the pace of copies.
+ * Brings followers in sync. It queries a follower's state and then sends what the follower lacks, in the cheapest
+ * correct way. An equal digest and position need no message. Equal digests alone need a term bump, which is one message
+ * for all slots together. A follower with a prefix of this term, or of the state with which the term started, gets only
+ * the tail. Any other follower gets the whole slot. The limit on a peer's unacknowledged bytes throttles slot
+ * transfers.
  */
 public final class CatchUp implements Counted {
     private static final long RETRY_NANOS = 100_000_000L;
@@ -99,7 +100,7 @@ public final class CatchUp implements Counted {
 
     /**
      * Whether the replica has the same position and digest. The digest is needed because a disk may have lost a row
-     * while its node was away.
+     * while its node was down.
      */
     private static boolean isAsHere(SlotReport report, PrimaryRole role) {
         return report.position() == role.lastSequence()
@@ -107,9 +108,9 @@ public final class CatchUp implements Counted {
     }
 
     /**
-     * Returns the version up to which the replica has everything that this node has, and beyond which it has nothing.
-     * The version belongs to this term, or to the term whose recovered state began this one. Returns null if it is
-     * unknown, or if tombstones above it have been purged. The digest at the end of the copy detects a wrong version.
+     * Returns the version up to which the replica's log equals this node's, and beyond which it has nothing. The
+     * version belongs to this term, or to the term from which this one was recovered. Returns null if it is unknown, or
+     * if tombstones above it have been purged. The digest at the end of the transfer detects a wrong version.
      */
     private static @Nullable Version sharedThrough(PrimaryRole role, SlotReport report) {
         SlotReport began = role.recovered();
@@ -125,14 +126,14 @@ public final class CatchUp implements Counted {
                 : null;
     }
 
-    /** Sends raises, and as much of the copies as the limits of the peers allow. */
+    /** Sends the term bumps, and as many transfer chunks as the peers' limits allow. */
     public void endTurn(long now) {
         raises.forEach(CatchUp::raise);
         raises.clear();
         copies.endTurn(now);
     }
 
-    /** Whether the next turn should begin at once, to read on. */
+    /** Whether the next event loop turn should start at once, to continue reading a chunk. */
     public boolean unfinished() {
         return copies.unfinished();
     }
@@ -167,7 +168,7 @@ public final class CatchUp implements Counted {
                 new Raise(told, raised));
     }
 
-    /** A message that raises the term of many slots on one peer. */
+    /** A message that advances the synced term of many slots on one peer, whose content already matches. */
     private record Raise(List<Follower> followers, List<SlotReport> raised)
             implements Peer.StreamEntry {
         @Override
@@ -178,12 +179,12 @@ public final class CatchUp implements Counted {
         }
     }
 
-    /** Makes the next tick check the followers, because a change may allow one to come in sync. */
+    /** Makes the next tick check the followers, because a change may allow one to catch up. */
     public void lookSoon() {
         lookAt = 0;
     }
 
-    /** Asks every peer for the slots in which it is out of sync, with one request for each peer. */
+    /** Queries every peer for the state of its out-of-sync slots, with one request for each peer. */
     public void ask(long now) {
         if (now < lookAt) {
             return;

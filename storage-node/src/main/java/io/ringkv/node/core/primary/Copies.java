@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The copies of slots that wait to be sent, for each peer. Each peer's acknowledgements limit its pace. Copies for
- * voters come first; {@link MovePace} slows down those for learners.
+ * The slot transfers that wait to be sent, queued by peer. Each peer's acknowledgements provide flow control. Transfers
+ * to voters come first; {@link MovePace} throttles those to learners.
  */
 final class Copies {
     private static final class Queue {
@@ -19,10 +19,10 @@ final class Copies {
         final Deque<SlotCopy> ofLearners = new ArrayDeque<>();
     }
 
-    /** Even a small piece causes work, and the receiver also serves clients. */
+    /** Even a small chunk causes work, and the receiver also serves clients. */
     private static final int PIECES_IN_FLIGHT = 4;
 
-    /** Other requests wait while keys are read. */
+    /** The budget of one event loop turn: other requests wait while keys are read. */
     private static final int KEYS_IN_A_TURN = 4_000;
 
     private final NodeBounds bounds;
@@ -37,12 +37,12 @@ final class Copies {
         this.pace = pace;
     }
 
-    /** Returns the number of completely sent copies. */
+    /** Returns the number of completely sent transfers. */
     long finished() {
         return finished;
     }
 
-    /** Returns the bytes of all sent pieces, those of incomplete copies included. */
+    /** Returns the bytes of all sent chunks, including those of incomplete transfers. */
     long bytes() {
         return bytes;
     }
@@ -53,7 +53,7 @@ final class Copies {
         (follower.isVoter() ? queue.ofVoters : queue.ofLearners).add(copy);
     }
 
-    /** Whether a piece is half read. */
+    /** Whether a chunk is partly read. */
     boolean unfinished() {
         return keysLeft == 0;
     }
@@ -74,13 +74,13 @@ final class Copies {
                 || peer.copyBytes() >= bounds.copiesInFlightBytes();
     }
 
-    /** Whether the copy's next piece can be sent in this turn. */
+    /** Reads within this turn's budget. Returns whether the transfer's next chunk is ready to send. */
     private boolean isRead(SlotCopy copy) {
         keysLeft -= copy.read(keysLeft);
         return copy.isRead();
     }
 
-    /** Sends copies of one queue. Returns true if some are left that have to wait. */
+    /** Sends the transfers of one queue. Returns true if some are left that have to wait. */
     private boolean send(long now, Peer peer, Deque<SlotCopy> waiting, boolean paced) {
         while (!waiting.isEmpty()) {
             SlotCopy copy = waiting.element();

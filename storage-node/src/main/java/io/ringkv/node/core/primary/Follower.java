@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The primary's record of one other replica of its slot. Its state goes from OUT to ASKED, COPYING and IN_SYNC. It
- * returns to OUT when the connection breaks or the replica refuses. Records are sent only while it is COPYING or
- * IN_SYNC. An acknowledgement counts only for a stream position at or after {@link #validFrom} (rule W0).
+ * The primary's state for one other replica of its slot. The state goes from OUT to ASKED, COPYING and IN_SYNC. It
+ * returns to OUT when the connection breaks or the replica refuses a message. Records are sent only in COPYING and
+ * IN_SYNC. An acknowledgement counts only for a replication stream position at or after {@link #validFrom} (rule W0).
  */
 public final class Follower {
     public enum State {
-        /** The replica is not known to have anything of this term, and nothing is sent to it. */
+        /** Out of sync: the replica is not known to have anything of this term, and nothing is sent to it. */
         OUT,
-        /** The primary has asked for the replica's report. */
+        /** The primary has requested the replica's report. */
         ASKED,
-        /** A copy is being sent. New records follow it on the same stream. */
+        /** A slot transfer is in progress. New records follow it on the same stream. */
         COPYING,
-        /** The replica has a prefix of the slot's order and applies records as they arrive. */
+        /** The replica has a prefix of the slot's log and applies records as they arrive. */
         IN_SYNC
     }
 
@@ -45,7 +45,7 @@ public final class Follower {
     private @Nullable SlotCopy copy;
     private @Nullable CopiedPart copied;
 
-    /** @param index place in the list; -1 for a learner, which never counts */
+    /** @param index the position in the replica set; -1 for a learner, which counts for no majority */
     public Follower(
             PrimaryRole role,
             Disk voter,
@@ -68,8 +68,8 @@ public final class Follower {
     }
 
     /**
-     * Keeps the follower in the list of those that are OUT if it still is. Returns whether it stays listed. A follower
-     * that leaves the list adds itself when it is OUT again.
+     * Returns whether the follower should stay in the out-of-sync list, because it is still OUT. A follower that leaves
+     * the list adds itself when it is OUT again.
      */
     boolean keepListedIfOut() {
         listedOut = state == State.OUT && !role.isOver();
@@ -105,7 +105,7 @@ public final class Follower {
         return state == State.IN_SYNC || state == State.COPYING || countsAsItIs();
     }
 
-    /** Whether the connected disk is the one that the list names. */
+    /** Whether the peer is connected and has the disk that the replica set names. */
     public boolean reachable() {
         return peer.ready() && peer.dataId().equals(voter.dataId());
     }
@@ -118,7 +118,7 @@ public final class Follower {
         state = State.ASKED;
     }
 
-    /** Begins a copy. Refusals from this stream position on concern the copy. */
+    /** Starts a slot transfer. Refusals from this stream position on concern that transfer. */
     void copyingFrom(long streamPosition, SlotCopy newCopy) {
         state = State.COPYING;
         sentFrom = streamPosition;
@@ -131,9 +131,7 @@ public final class Follower {
         return copy;
     }
 
-    /**
-     * Remembers the part that the replica already has. If the copy is interrupted, the next one does not send it again.
-     */
+    /** Remembers the key range that the replica already has, so that an interrupted transfer can resume after it. */
     void copied(@Nullable CopiedPart part) {
         copied = part;
     }
@@ -155,17 +153,14 @@ public final class Follower {
         copy = null;
     }
 
-    /**
-     * Whether a refusal of this stream position still matters, because no copy that began after it has repaired the
-     * replica.
-     */
+    /** Whether a refusal of this stream position still matters, because no later transfer has repaired the replica. */
     public boolean refusedAt(long streamPosition) {
         return receivesRecords() && streamPosition >= sentFrom;
     }
 
     /**
-     * Takes the replica out of sync after a refusal. The pause grows with each refusal, because a replica with a full
-     * disk would otherwise get the same copies all the time.
+     * Marks the replica as out of sync after a refusal. Retries back off exponentially, because a replica with a full
+     * disk would otherwise get the same transfers all the time.
      */
     public void refused(long now, long pauseNanos) {
         copied = null;
@@ -173,8 +168,8 @@ public final class Follower {
     }
 
     /**
-     * Whether the replica has again refused the end of a copy, or a raise. Returns true at the second refusal, and then
-     * less and less often.
+     * Whether the replica has again refused the last chunk of a transfer, or a term bump. Returns true at the second
+     * refusal, and then less and less often.
      */
     public boolean refusesAllAgain(long streamPosition) {
         return Integer.bitCount(refusals) == 1
@@ -182,7 +177,7 @@ public final class Follower {
                 && streamPosition == validFrom;
     }
 
-    /** Stops sending to the replica and asks it again after the given time. */
+    /** Stops sending to the replica, and queries it again at the given time. */
     public void out(long retryAtNanos) {
         state = State.OUT;
         listOut();
@@ -194,7 +189,7 @@ public final class Follower {
     }
 
     /**
-     * Marks the replica's rows as different from this node's. It stays out of sync until a copy has replaced them,
+     * Marks the replica's rows as different from this node's. It stays out of sync until a transfer has replaced them,
      * whatever it reports.
      */
     public void differ() {
@@ -219,7 +214,7 @@ public final class Follower {
         }
     }
 
-    /** Notes that the replica has everything up to this sequence. */
+    /** Records that the replica has everything up to this sequence, like the match index of Raft. */
     void held(long sequence) {
         refusals = 0;
         copied = null;
@@ -230,12 +225,15 @@ public final class Follower {
         role.held(this, sequence);
     }
 
-    /** Whether the replica's copy survives a power cut. A learner must first have synced it. */
+    /** Whether the replica's data survives a power failure. A learner must first have fsynced its transfer. */
     public boolean isOnDisk() {
         return isVoter() || peer.syncs().haveCovered(syncsBefore);
     }
 
-    /** Whether the replica's disk has everything that this term began with. If that is unknown, the replica is asked. */
+    /**
+     * Whether the replica has fsynced the state with which this term started. If that is unknown, this call requests a
+     * sync.
+     */
     boolean hasTermOnDisk() {
         if (!isVoter() || state != State.IN_SYNC) {
             return false;

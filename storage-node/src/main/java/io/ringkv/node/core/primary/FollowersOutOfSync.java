@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The followers that are OUT, grouped by peer. They are usually few, even if a node has many roles. A follower that has
- * come in sync, or whose role has ended, is dropped at the next look.
+ * The followers in state OUT, grouped by peer. They are usually few, even if a node has many roles. A follower that has
+ * caught up, or whose role has ended, is removed lazily at the next check.
  */
 public final class FollowersOutOfSync {
     private final Map<Peer, List<Follower>> followers = new LinkedHashMap<>();
@@ -29,8 +29,8 @@ public final class FollowersOutOfSync {
     }
 
     /**
-     * Returns the followers that can be asked now. This runs in each tick and usually finds none, so it avoids work for
-     * unchanged lists.
+     * Returns the followers that can be queried now. This runs in each tick and usually finds none, so it avoids work
+     * for unchanged lists.
      */
     List<Follower> due(Peer peer, long now) {
         List<Follower> due = new ArrayList<>();

@@ -5,15 +5,15 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
 /**
- * A write that has a version and waits for its replicas. Any failure from now on is UNKNOWN (rule W3).
+ * A write that has a version and waits for its replicas. From now on, any failure is reported as UNKNOWN (rule W3).
  *
- * @param sequence the sequence that replicas must have before the answer; 0 for a repeated write of an earlier term
- * @param success the answer once the write is committed; the number of acknowledgements is added
+ * @param sequence the sequence that replicas must have before the reply; 0 for a retried write of an earlier term
+ * @param success the reply once the write is committed; the number of acknowledgements is added
  */
 public record PendingWrite(Operation operation, Version version, long sequence, Reply success) {
     /**
-     * Returns the write for the next term. That term begins with the write, so every replica with its recovered state
-     * has it.
+     * Returns this write carried over to the next term. That term's recovered state includes the write, so every
+     * replica with that state has it.
      */
     PendingWrite inNextTerm() {
         return new PendingWrite(operation, version, 0, success);

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The writes of one role that have versions and wait for replicas: a queue for one level, in the order of their sequences, with
- * the queues of other levels behind it. A node has thousands of roles, so each further object of a role would cost a write a
- * cache miss. Most roles never see a second level.
+ * The writes of one role that have versions and wait for replicas: a queue for one consistency level, in sequence
+ * order, chained to the queues of other levels. A node has thousands of roles, so each further object per role would
+ * cost a write a cache miss. Most roles never see a second level.
  */
 final class PendingWrites {
     private static final class Link {
@@ -38,7 +38,7 @@ final class PendingWrites {
         return level;
     }
 
-    /** Returns the queue of the next level that was ever used. */
+    /** Returns the next queue in the chain; null if no other level was ever used. */
     @Nullable
     PendingWrites others() {
         return others;
@@ -52,7 +52,7 @@ final class PendingWrites {
         return wanted == level ? first != null : others != null && others.anyAt(wanted);
     }
 
-    /** Adds a write of any level. A repeated one may be older than others that wait. */
+    /** Adds a write of any level. A retried write may be older than others in the queue. */
     void add(PendingWrite write) {
         if (write.operation().level() != level) {
             others = others == null ? new PendingWrites(write.operation().level()) : others;

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * This node's role as primary of one slot in one term. It keeps the order of writes, counts the replicas that have
- * them, and answers clients. {@code TakeOver} begins the term, and {@link CatchUp} brings followers in sync.
+ * This node's role as primary of one slot in one term. It orders the writes, counts the replicas that have them, and
+ * replies to clients. {@code TermRecovery} starts the term, and {@link CatchUp} brings followers in sync.
  */
 public final class PrimaryRole {
     /** The progress of the term. It only moves forward, except when a fetch loses its source. */
@@ -33,9 +33,9 @@ public final class PrimaryRole {
         PROMISES,
         /** The primary is fetching the recovered state from another replica. */
         FETCHING,
-        /** A majority of the list is receiving the recovered state. */
+        /** A majority of the replica set is receiving the recovered state. */
         SYNCING,
-        /** A majority has the recovered state, so the next take-over will find it. */
+        /** A majority has the recovered state, so the next term recovery will find it. */
         ACTIVE
     }
 
@@ -50,7 +50,7 @@ public final class PrimaryRole {
     private final Consumer<PrimaryRole> busy;
     private final Promises promises = new Promises();
     private final PendingWrites pending = new PendingWrites(Operation.Level.QUORUM);
-    /** Immutable, because such a list holds two followers without an array, which each write would have to fetch. */
+    /** Immutable, because {@code List.of} holds two followers without an array, which saves each write a cache miss. */
     private List<Follower> followers = List.of();
 
     private @Nullable KeptIds keptIds;
@@ -67,7 +67,10 @@ public final class PrimaryRole {
     private int openReads;
     private long committed = QuorumTracker.NOTHING;
 
-    /** @param busy lists this role when writes begin to wait, until {@link #expire} finds none */
+    /**
+     * @param busy adds this role to the list of roles with pending writes, where it stays until {@link #expire} finds
+     *     none
+     */
     public PrimaryRole(
             RoleTable roles,
             Slot slot,
@@ -91,19 +94,19 @@ public final class PrimaryRole {
         return slot;
     }
 
-    /** Returns the number without a look at the slot, which a read needs for nothing else. */
+    /** Returns the slot number without dereferencing the slot, which a read does not otherwise need. */
     public int slotNumber() {
         return slotNumber;
     }
 
     /**
-     * Returns the slot's present role on this node. This may be a later role, or null if another node is the primary.
+     * Returns the slot's current role on this node. This may be a later role, or null if another node is the primary.
      */
     public @Nullable PrimaryRole current() {
         return roles.of(slotNumber);
     }
 
-    /** Whether the slot's next term has begun, here or on another node. */
+    /** Whether the slot's next term has started, here or on another node. */
     public boolean isOver() {
         return current() != this;
     }
@@ -112,10 +115,13 @@ public final class PrimaryRole {
         return assignment;
     }
 
-    /** Replaces the assignment after a change of the list that is to follow. Term and present list are unchanged. */
+    /**
+     * Replaces the assignment after a change of the pending replica set. The term and the current replica set are
+     * unchanged.
+     */
     public void assignment(Assignment changed) {
         InvariantViolation.require(
-                changed.term() == term(), "only the next list may change within a term");
+                changed.term() == term(), "only the pending replica set may change within a term");
         assignment = changed;
     }
 
@@ -136,13 +142,13 @@ public final class PrimaryRole {
         return phase == Phase.ACTIVE;
     }
 
-    /** Whether this node has asked for the slot's next term. */
+    /** Whether this node has requested the slot's next term. */
     public boolean giving() {
         return giving;
     }
 
     /**
-     * Whether new requests wait because another node may become the primary. The requests under way can then finish.
+     * Whether new requests are held because another node may become the primary, so that in-flight requests can drain.
      */
     public boolean holding() {
         return holding;
@@ -153,7 +159,7 @@ public final class PrimaryRole {
         holding = toAnother;
     }
 
-    /** Continues the term after a request for the next one was given up. */
+    /** Continues in this term after the request for the next one was abandoned. */
     public void keep() {
         giving = false;
         holding = false;
@@ -185,8 +191,8 @@ public final class PrimaryRole {
     }
 
     /**
-     * Whether this node serves requests, because it has the recovered state. Answers that need a majority wait until
-     * one has that state and the write.
+     * Whether this node serves requests, because it has the recovered state. Replies that need a majority wait until a
+     * majority has that state and the write.
      */
     public boolean serves() {
         return serves;
@@ -211,7 +217,7 @@ public final class PrimaryRole {
         return phase == Phase.SYNCING || phase == Phase.ACTIVE;
     }
 
-    /** Returns the report of the replica whose state this term began with. */
+    /** Returns the report of the replica whose state this term started with. */
     public @Nullable SlotReport recovered() {
         return recovered;
     }
@@ -228,7 +234,7 @@ public final class PrimaryRole {
         return lastSequence;
     }
 
-    /** Returns the version of the slot's newest record, or of the beginning of this term. */
+    /** Returns the version of the slot's newest record, or of the start of this term. */
     public Version newest() {
         return new Version(term(), lastSequence);
     }
@@ -237,12 +243,12 @@ public final class PrimaryRole {
         return ++lastSequence;
     }
 
-    /** Returns the highest sequence that a majority has. Only writes up to it may be shown. */
+    /** Returns the highest sequence that a majority has. Only writes up to it may be visible to clients. */
     public long committed() {
         return committed;
     }
 
-    /** Whether this node is in its own list. A primary outside its list would be a bug. */
+    /** A primary outside its replica set would be a bug. */
     public boolean inOwnList() {
         return selfIndex >= 0;
     }
@@ -257,7 +263,7 @@ public final class PrimaryRole {
         pending.add(write);
     }
 
-    /** Adds a repeated write. If enough replicas already have it, it is answered at once. */
+    /** Adds a retried write. If enough replicas already have it, the reply is sent at once. */
     public void addRepeated(PendingWrite write) {
         if (write.sequence() <= held(write.operation().level())) {
             succeed(write);
@@ -267,8 +273,8 @@ public final class PrimaryRole {
     }
 
     /**
-     * Takes over the open writes of this node's previous term. This node's rows contain all of them. If the new term
-     * begins with these rows, each write is answered once a majority has them. Clients then do not notice the new term.
+     * Inherits the pending writes of this node's previous term. This node's rows contain all of them. If the new term
+     * starts with these rows, each write succeeds once a majority has them, and clients do not notice the new term.
      */
     public void continueFrom(PrimaryRole before) {
         continues = true;
@@ -279,22 +285,17 @@ public final class PrimaryRole {
         }
     }
 
-    /** Whether this term continues the open writes of the previous one. */
+    /** Whether this term has inherited the pending writes of the previous one. */
     public boolean continues() {
         return continues;
     }
 
-    /**
-     * Returns the arrival time of the oldest write taken over from the previous term; {@link Long#MAX_VALUE} for none.
-     */
+    /** Returns the arrival time of the oldest inherited write; {@link Long#MAX_VALUE} for none. */
     public long underWaySince() {
         return underWaySince;
     }
 
-    /**
-     * Ends the writes taken over from the previous term, because this term begins with another replica's rows. Those
-     * may lack the writes.
-     */
+    /** Fails the inherited writes, because this term starts with another replica's rows, which may lack them. */
     public void endContinuedWrites() {
         if (continues) {
             continues = false;
@@ -302,7 +303,7 @@ public final class PrimaryRole {
         }
     }
 
-    /** Returns the sequence up to which writes at this level can be answered. */
+    /** Returns the sequence up to which writes at this consistency level can be acknowledged. */
     private long held(Operation.Level level) {
         return switch (level) {
             case ONE -> tracker.held(selfIndex);
@@ -311,7 +312,7 @@ public final class PrimaryRole {
         };
     }
 
-    /** Notes that this node's disk has everything that this term began with. */
+    /** Records that this node has fsynced the state with which this term started. */
     public void onDisk() {
         isOnDisk = true;
     }
@@ -320,7 +321,7 @@ public final class PrimaryRole {
         return isOnDisk;
     }
 
-    /** Notes that this node itself has everything up to this sequence. */
+    /** Records that this node itself has everything up to this sequence. */
     public void storedHere(long sequence) {
         tracker.raise(selfIndex, sequence);
         progress();
@@ -337,9 +338,9 @@ public final class PrimaryRole {
     }
 
     /**
-     * Returns the committed sequence if every replica is in sync or away; otherwise -1, also while a write waits for all
-     * replicas. What is deleted up to there need not be kept for a replica that is away: it gets the whole slot when it
-     * returns.
+     * Returns the committed sequence if every replica is in sync or unreachable; otherwise -1, also while a write waits
+     * for all replicas. Tombstones up to there need not be kept for an unreachable replica, which gets the whole slot
+     * when it returns.
      */
     public long heldByAllThere() {
         boolean settled = !pending.anyAt(Operation.Level.ALL);
@@ -349,10 +350,10 @@ public final class PrimaryRole {
         return settled ? committed : QuorumTracker.NOTHING;
     }
 
-    /** Notes that a follower has everything up to this sequence. Learners never count (rules T4 and W2). */
+    /** Records that a follower has everything up to this sequence. Learners never count (rules T4 and W2). */
     void held(Follower follower, long sequence) {
         if (follower.isVoter() || !rules.keep(Rule.T4)) {
-            // Without rule T4, a learner counts in the place of the last voter.
+            // Without rule T4, a learner counts instead of the last voter.
             tracker.raise(follower.isVoter() ? follower.index() : tracker.voters() - 1, sequence);
             progress();
         }
@@ -391,7 +392,10 @@ public final class PrimaryRole {
         return holders;
     }
 
-    /** Answers the writes whose time is over. They may still take effect (rule W5). Returns whether none is left. */
+    /**
+     * Fails the writes that have timed out. They may still take effect (rule W5). Returns whether no write is pending
+     * any more.
+     */
     public boolean expire(long now) {
         if (!idle()) {
             pending.removeIf(write -> answerIfExpired(write, now));
@@ -423,7 +427,7 @@ public final class PrimaryRole {
                         .with("need", need));
     }
 
-    /** Ends the term on this node. Open writes end UNKNOWN (rule E5). */
+    /** Ends the term on this node. Pending writes fail with UNKNOWN (rule E5). */
     public void stepDown() {
         endPending();
         roles.end(this);
@@ -436,7 +440,7 @@ public final class PrimaryRole {
         pending.removeAll().forEach(write -> unknown(write, ErrorCode.TERM_ENDED, text));
     }
 
-    /** Returns false if followers with a backlog above the limit leave too few quick ones for a majority. */
+    /** Returns false if so many followers have a backlog above the limit that the others are no majority. */
     public boolean followersKeepUp(long backlogBytesMax) {
         int slow = 0;
         int quick = 1;
@@ -450,7 +454,7 @@ public final class PrimaryRole {
         return slow == 0 || quick >= majority();
     }
 
-    /** Notes that a read or a negative answer waits for its confirmation. */
+    /** Records that a read, or a reply that reports no change, waits for its read confirmation. */
     public void readBegun() {
         openReads++;
     }
@@ -459,12 +463,12 @@ public final class PrimaryRole {
         openReads--;
     }
 
-    /** Reads both ends of this object, to bring it into the processor's cache. The result means nothing. */
+    /** Loads the first and last fields of this object into the CPU cache. The result is meaningless. */
     public long touch() {
         return slotNumber + lastSequence + (serves ? 1 : 0) + followers.size();
     }
 
-    /** Does the same for the objects that a write needs besides. */
+    /** Prefetches the other objects that a write needs. */
     public long touchForWrite() {
         long read = slot.touch() + touchForAnswer();
         for (int i = 0; i < followers.size(); i++) {
@@ -473,7 +477,7 @@ public final class PrimaryRole {
         return read;
     }
 
-    /** Does the same for the objects that the answer to a write needs. */
+    /** Prefetches the objects that the reply to a write needs. */
     public long touchForAnswer() {
         return committed + tracker.held(selfIndex) + (pending.isEmpty() ? 0 : 1);
     }
@@ -483,7 +487,7 @@ public final class PrimaryRole {
         return pending.isEmpty();
     }
 
-    /** Whether no request is under way, so that the term can end without any effect on clients. */
+    /** Whether no request is in flight, so that the term can end without any effect on clients. */
     public boolean atRest() {
         return idle() && openReads == 0;
     }

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The promises of replicas for one slot while its term begins, in the order of their arrival. There are few promises
- * for each slot, but very many slots. Searching a short list costs less than hashing.
+ * The promises that replicas have made for one slot during term recovery, in the order of their arrival. There are few
+ * promises for each slot, but very many slots. Searching a short list costs less than hashing.
  */
 public final class Promises {
-    /** A replica that refuses lower terms from now on, and its report. */
+    /** A replica that rejects lower terms from now on, and its report. */
     public record Promise(Disk voter, SlotReport report) {}
 
     private final List<Promise> promises = new ArrayList<>(3);

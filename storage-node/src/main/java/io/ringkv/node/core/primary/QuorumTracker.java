@@ -6,8 +6,8 @@ import java.util.Arrays;
 
 /**
  * Counts acknowledgements. For each voter it keeps the highest sequence that the voter has, or {@link #NOTHING} before
- * the voter has the term's recovered state. It knows nothing of messages. The size of a list never changes within a
- * term.
+ * the voter has the term's recovered state. It knows nothing of messages. The size of a replica set never changes
+ * within a term.
  */
 final class QuorumTracker {
     static final long NOTHING = -1;
@@ -35,7 +35,8 @@ final class QuorumTracker {
     }
 
     /**
-     * Returns the highest sequence that a majority has. This runs for every acknowledgement, and the lists are short.
+     * Returns the highest sequence that a majority has. This runs for every acknowledgement, and replica sets are
+     * small.
      */
     long majority() {
         int needed = Majority.of(held.length);
@@ -66,7 +67,7 @@ final class QuorumTracker {
         return count;
     }
 
-    /** Returns how many of how many voters have this sequence, as a reply says it. */
+    /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
     String acks(long sequence) {
         return held.length == 3 ? OF_THREE[count(sequence)] : count(sequence) + "/" + held.length;
     }

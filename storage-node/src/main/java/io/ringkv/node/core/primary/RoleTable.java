@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The present roles of this node, one for each slot that it leads. */
+/** The current primary roles of this node, by slot. */
 public final class RoleTable {
     private final @Nullable PrimaryRole[] bySlot = new PrimaryRole[SlotSet.SLOTS];
 

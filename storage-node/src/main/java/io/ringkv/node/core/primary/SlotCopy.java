@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * One copy of a slot from its primary to one follower, sent in pieces on the stream. New records of the slot follow on
- * the same stream, so the follower is in sync once it has applied the last piece.
+ * One transfer of a slot from its primary to one follower, sent in chunks on the replication stream. New records of the
+ * slot follow on the same stream, so the follower is in sync once it has applied the last chunk.
  */
 final class SlotCopy {
     private final Follower follower;
@@ -34,7 +34,7 @@ final class SlotCopy {
 
     /**
      * @param syncedTerm the last term in which the follower was in sync
-     * @param has the part that the follower already has; null to send everything
+     * @param has the range that the follower already has; null to send everything
      */
     SlotCopy(Follower follower, long syncedTerm, CopyReader reader, @Nullable CopiedPart has) {
         this.syncedTerm = syncedTerm;
@@ -48,8 +48,8 @@ final class SlotCopy {
     }
 
     /**
-     * Whether the copy is useless now. The role may have ended, the connection may be broken, the follower may have
-     * refused and need a new copy, or it may need the whole slot.
+     * Whether the transfer is useless now. The role may have ended, the connection may be broken, the follower may have
+     * refused a chunk and need a new transfer, or it may need the whole slot.
      */
     boolean isOver() {
         boolean tooLittle = follower.differs() && has != null;
@@ -58,12 +58,12 @@ final class SlotCopy {
         return follower.role().isOver() || tooLittle || !(waiting || sending);
     }
 
-    /** Whether the last piece was sent. */
+    /** Whether the last chunk was sent. */
     boolean isSent() {
         return sent;
     }
 
-    /** Reads up to so many keys of the next piece. Returns how many they were. */
+    /** Reads up to {@code keysMax} keys of the next chunk. Returns the number read. */
     int read(int keysMax) {
         PieceReading open = reading;
         if (open == null) {
@@ -85,12 +85,11 @@ final class SlotCopy {
         return after == null ? reader.beginWhole(slot, tail) : reader.begin(slot, after, tail);
     }
 
-    /** Whether the next piece is read and can be sent. */
     boolean isRead() {
         return reading != null && reading.done();
     }
 
-    /** Ends the reading of a piece that will not be sent. */
+    /** Closes the reader of the current chunk. */
     void end() {
         if (reading != null) {
             reading.close();
@@ -98,7 +97,7 @@ final class SlotCopy {
         }
     }
 
-    /** Sends the piece that was read and returns its size. */
+    /** Sends the chunk that was read and returns its size. */
     int sendNext() {
         PrimaryRole role = follower.role();
         Peer peer = follower.peer();
@@ -128,9 +127,9 @@ final class SlotCopy {
     }
 
     /**
-     * Whether the follower may apply the pieces one by one, and have half of some operations for a while (rule G3). No
-     * take-over may find that: a majority of the other voters must have this term on their disks, and the follower must
-     * not.
+     * Whether the follower may apply the chunks one by one, and so temporarily have only a part of a multi-key
+     * operation (rule G3). No term recovery may choose that state: a majority of the other voters must have this term
+     * on their disks, and the follower must not.
      */
     private boolean mayBeHalf() {
         PrimaryRole role = follower.role();
@@ -145,7 +144,8 @@ final class SlotCopy {
     }
 
     /**
-     * Notes that the follower has the slot through this key. If the copy is interrupted, the next one continues there.
+     * Records that the follower has the slot through this key. If the transfer is interrupted, the next one resumes
+     * there.
      */
     private void acknowledged(byte[] through, long sequence) {
         if (!isOver() && (has == null || !has.continuesAfter(through))) {
@@ -154,8 +154,8 @@ final class SlotCopy {
     }
 
     /**
-     * One piece on the stream. Only the last piece has no end key, and only its acknowledgement makes the follower
-     * count.
+     * One chunk on the stream. Only the last chunk has no end key, and only its acknowledgement makes the follower
+     * count for quorums.
      */
     private record Piece(SlotCopy copy, long sequence, byte @Nullable [] through)
             implements Peer.StreamEntry {

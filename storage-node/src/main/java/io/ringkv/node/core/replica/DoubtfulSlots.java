@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * The slots of a doubtful store that still count for nothing. Each slot counts again when its primary has brought it in
- * sync, or when a term is committed in which it counts as it is. Views from before this start are ignored, because they
- * may have accepted an earlier doubt.
+ * The slots of a suspect store (one that may have lost recent writes) that are still excluded from quorums. A slot
+ * counts again when its primary has brought it in sync, or when a forced term accepts it as it is. Views from before
+ * this incarnation are ignored, because they may have accepted an earlier loss.
  */
 public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
     private final NodeConfig config;
@@ -53,8 +53,8 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
     }
 
     /**
-     * Handles the admission of this start, before it has taken part in anything. The cluster may know that the disk is
-     * an older copy.
+     * Handles the first registration of this incarnation, before it has taken part in anything. The cluster may know
+     * that the disk is an old copy.
      */
     public void admitted(boolean doubtful) {
         if (!admitted) {
@@ -75,7 +75,10 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
         }
     }
 
-    /** Ends the doubt of slots whose term was committed although this store was known to be doubtful. */
+    /**
+     * Clears the suspect flag of slots with a forced term: one that was committed although this store was known to be
+     * suspect.
+     */
     public void settle() {
         if (noneIsLeft || !views.accepting()) {
             return;
@@ -89,7 +92,7 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
         noneIsLeft = Arrays.stream(slots.all()).noneMatch(Slot::doubtful);
     }
 
-    /** Returns the assignment of a doubtful slot; null for any other slot. */
+    /** Returns the assignment of a suspect slot; null for any other slot. */
     private @Nullable Assignment assignmentOf(Slot slot) {
         return slot.doubtful() ? views.view().assignment(slot.number()) : null;
     }
@@ -105,9 +108,9 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
     }
 
     /**
-     * Returns the number of doubtful slots. Before the node has its view, this counts all slots that were doubtful at
-     * the start. After that it counts only slots in whose list this disk is. Any other slot returns empty, if ever
-     * (rule T6).
+     * Returns the number of suspect slots. Before the node has its view, this counts all slots that were suspect at
+     * startup. After that it counts only slots whose replica set has this disk. Any other slot starts empty if it ever
+     * returns (rule T6).
      */
     public int slots() {
         if (noneIsLeft) {
@@ -133,8 +136,8 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
     }
 
     /**
-     * Whether any slot in whose present list this disk is may lack writes. Within one view, doubt only ends and never
-     * begins.
+     * Whether any slot whose current replica set has this disk may lack writes. Within one view, slots only stop being
+     * suspect, so the search resumes where it left off.
      */
     boolean any() {
         if (noneIsLeft) {

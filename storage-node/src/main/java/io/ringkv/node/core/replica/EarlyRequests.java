@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Requests of other nodes that refer to a view which has not arrived here yet. For each connection and verb only the
- * newest request waits, because it covers the earlier ones. The total size is bounded.
+ * Requests from other nodes that refer to a view which has not arrived here yet. For each connection and verb only the
+ * newest request waits, because it supersedes the earlier ones. The total size is bounded.
  */
 final class EarlyRequests {
     static final long BYTES_MAX = NodeBounds.EARLY_QUESTION_BYTES;
@@ -40,8 +40,8 @@ final class EarlyRequests {
     private long bytes;
 
     /**
-     * Keeps a request. Returns the requests to answer now: the one that it replaces, and the request itself if there is
-     * no room.
+     * Defers a request. Returns the requests to reply to now: the one that it replaces, and the request itself if the
+     * buffer is full.
      */
     List<Question> keep(Question question) {
         List<Question> due = new ArrayList<>(2);

@@ -8,8 +8,9 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 
 /**
- * Checks the term of everything that other nodes send (rule E4), and the confirmations that a primary asks for (rule
- * Q1). No other class does this. The fence knows only the adopted view, which is this node's promise.
+ * Checks the term of everything that other nodes send (rule E4), and the read confirmations that a primary requests
+ * (rule Q1). No other class does this. The fence knows only the adopted view, which is this node's promise to reject
+ * lower terms.
  */
 public final class Fence {
     private final ViewKeeper views;
@@ -34,8 +35,8 @@ public final class Fence {
     }
 
     /**
-     * Whether this incarnation still has every slot that it served at that epoch, according to this node's promises. If
-     * this node cannot tell, it does not confirm.
+     * Whether the sender's incarnation is still the primary of every slot that it served at that epoch, according to
+     * this node's view. If this node cannot tell, it does not confirm.
      */
     boolean confirms(InboundPeer from, long epoch) {
         if (from.superseded() || !views.accepting() || views.epoch() < epoch) {

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The leases that this node has granted to primaries (rule E6). When a slot leaves a primary that has a lease, this
- * node makes no promises to other primaries until the lease has run out. Adopting the new view is a promise too, but it
+ * The read leases that this node has granted to primaries (rule E6). When a primary with a lease loses a slot, this
+ * node makes no promises to other primaries until the lease has expired. Adopting the new view is a promise too, but it
  * has no effect until this node reports it to the next primary. A restarted node does not know its earlier leases, so
- * it first waits for the length of one.
+ * it first waits for one lease duration.
  */
 public final class GrantedLeases implements ViewKeeper.Listener {
-    /** The mode of a confirmation that asks for a lease. */
+    /** The mode of {@code CONFIRM} that requests a lease. */
     public static final String MODE = "lease";
 
     /** The other node's clock may run slower than this one's. */
@@ -38,12 +38,12 @@ public final class GrantedLeases implements ViewKeeper.Listener {
         enforced = config.rules().keep(Rule.E6);
     }
 
-    /** Sets the action that runs within a turn when promises are allowed again. */
+    /** Sets the callback that runs on the event loop when promises are allowed again. */
     public void whenFree(Runnable action) {
         whenFree = action;
     }
 
-    /** @param grantedBefore earlier starts of this node may have granted leases */
+    /** @param grantedBefore earlier incarnations of this node may have granted leases */
     public void start(long now, boolean grantedBefore) {
         if (grantedBefore) {
             waitUntil(now, now + nanos);
@@ -51,10 +51,10 @@ public final class GrantedLeases implements ViewKeeper.Listener {
     }
 
     /**
-     * Notes the answer to a primary's confirmation. The primary either asked for a lease or has given up the one that
-     * it had.
+     * Records a read confirmation that was sent to a primary. The primary either requested a lease or has given up the
+     * one that it had.
      *
-     * @param at the arrival of the request, which is never before its sending
+     * @param at when the request arrived, which is never before it was sent
      * @param epoch the epoch of this node's view
      */
     void confirmed(long at, InboundPeer to, boolean asked, long epoch) {
@@ -89,7 +89,7 @@ public final class GrantedLeases implements ViewKeeper.Listener {
         }
     }
 
-    /** Whether promises must wait for another primary's lease to run out. */
+    /** Whether promises must wait for another primary's lease to expire. */
     public boolean holdBackPromises() {
         return waiting;
     }

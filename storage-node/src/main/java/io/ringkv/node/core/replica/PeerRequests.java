@@ -7,7 +7,7 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.NodesOnly;
 
 /**
- * Passes requests of other nodes to the part of the replica that handles them. Requests of other clients are refused.
+ * Dispatches replication requests from other nodes to their handlers. Such requests from ordinary clients are rejected.
  */
 public final class PeerRequests {
     private final Network network;

@@ -20,8 +20,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Answers {@code FETCH_SLOT}: sends a piece of a slot to the primary that takes over from this replica. If the request
- * names a version, only newer keys are sent. All requests share a limit of keys in each turn.
+ * Handles {@code FETCH_SLOT}: sends a chunk of a slot to a new primary that recovers its state from this replica. If
+ * the request names a version, only newer keys are sent. All requests share a budget of keys in each event loop turn.
  */
 public final class PieceRequests {
     private static final int KEYS_IN_A_TURN = 4_000;
@@ -35,7 +35,7 @@ public final class PieceRequests {
     private final Fence fence;
     private final Network network;
     private final Deque<Question> open = new ArrayDeque<>();
-    /** The terms of the primaries that have begun to fetch a whole slot, by slot. */
+    /** For each slot, the term of the last primary that started to fetch all of it. */
     private final Map<Integer, Long> begun = new LinkedHashMap<>();
 
     public PieceRequests(
@@ -72,8 +72,8 @@ public final class PieceRequests {
     }
 
     /**
-     * A primary that begins again has not reached the slot's digest. Then the rows on the disk are not those that were
-     * counted, and are counted again.
+     * A primary that restarts its fetch has not reached the slot's digest. Then the digest in memory does not match the
+     * rows on disk, and is recomputed.
      */
     private void countIfRepeated(Slot slot, long term) {
         Long before = begun.put(slot.number(), term);
@@ -117,7 +117,7 @@ public final class PieceRequests {
         }
     }
 
-    /** Whether the next turn should begin at once. */
+    /** Whether the next turn should start at once. */
     public boolean unfinished() {
         return !open.isEmpty();
     }

@@ -19,7 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers a primary's requests for information: promises with a report, digests, and confirmations. A promise has no stored state of its own. A replica gives it only for the term in its adopted, durable view.
+ * Handles a primary's queries: promises with a slot report, digests, and read confirmations. A promise has no stored
+ * state of its own. A replica gives it only for the term in its adopted, durable view.
  */
 public final class ReplicaReports {
     private final SlotTable slots;
@@ -53,14 +54,16 @@ public final class ReplicaReports {
 
     /** Handles {@code TAKE_OVER}: waits for the view of the term, then promises and reports. */
     void promise(long now, InboundPeer from, long sequence, Request request) {
-        // Decode now, while an error can still be answered. The request may wait for its view.
+        // Decode now, while an error can still be returned. The request may have to wait for its
+        // view.
         List<SlotTerms.Entry> unused = SlotTerms.decode(request.requiredValue());
         ask(new EarlyRequests.Question(now, from, sequence, request));
     }
 
     /**
-     * Handles {@code DIGEST}. A serving primary gets the same report as in a promise. In one mode the report is
-     * computed from the rows, for a check. In another the answer is empty and follows once everything is on the disk.
+     * Handles {@code DIGEST}. By default, a serving primary gets the same report as in a promise. With {@code
+     * --mode=rows} the report is computed from the rows, for a scrub. With {@code --mode=synced} the reply is empty and
+     * is sent once everything is on disk.
      */
     void digest(InboundPeer from, long sequence, Request request) {
         String mode = request.option(Option.MODE);
@@ -90,9 +93,9 @@ public final class ReplicaReports {
     }
 
     /**
-     * Handles {@code CONFIRM}: tells whether the primary's terms are still valid according to this node's promises.
-     * These promises are views, which every start fetches again, and not rows. A doubtful store therefore confirms like
-     * any other. A request that refers to a later view waits for it.
+     * Handles {@code CONFIRM}: replies whether the primary's terms are still valid according to this node's promises.
+     * These promises are views, which every incarnation fetches again, and not rows. A store that may have lost recent
+     * writes therefore confirms like any other. A request that refers to a later view waits for it.
      */
     void confirm(long now, InboundPeer from, long sequence, Request request) {
         ask(new EarlyRequests.Question(now, from, sequence, request));
@@ -115,7 +118,7 @@ public final class ReplicaReports {
         if (question.request().verb() == Verb.CONFIRM) {
             judge(question);
         } else {
-            // The primary soon asks again for promises that it did not get.
+            // The primary soon retries for the promises that it did not get.
             report(
                     question.from(),
                     question.sequence(),

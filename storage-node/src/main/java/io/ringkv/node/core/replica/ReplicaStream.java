@@ -29,9 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The receiving end of a primary's stream. It applies records in order, without reading old rows, and acknowledges them
- * cumulatively once they are durable here. A slot that is not in sync in the record's term is refused by name. The
- * refusal comes before the acknowledgement that covers its position (rule W0).
+ * The receiving end of a primary's replication stream. It applies records in order, without reading old rows, and
+ * acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's term is refused
+ * individually. The refusal comes before the acknowledgement that covers its position (rule W0).
  */
 public final class ReplicaStream implements Counted {
     private static final Reply TYPED_COMES_LATER = Reply.error(
@@ -52,7 +52,7 @@ public final class ReplicaStream implements Counted {
     private long refused;
     private boolean diskExhausted;
 
-    /** The compiler would drop reads whose results go nowhere. */
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
@@ -87,14 +87,14 @@ public final class ReplicaStream implements Counted {
     }
 
     /**
-     * Starts or stops refusing values because the disk is exhausted. They are refused like records out of order, and
+     * Starts or stops refusing values because the disk is exhausted. They are refused like out-of-order records, and
      * the primary sends them again once there is space.
      */
     public void diskExhausted(boolean now) {
         diskExhausted = now;
     }
 
-    /** Handles a message of records. */
+    /** Handles {@code REPLICATE}. */
     void replicate(InboundPeer from, long sequence, Request request) {
         if (request.has(Option.SLOT)) {
             network.answer(from.connection(), sequence, TYPED_COMES_LATER);
@@ -129,14 +129,14 @@ public final class ReplicaStream implements Counted {
         acknowledge(from, sequence, refusals);
     }
 
-    /** In this short loop the processor waits for the memory of many slots at once. */
+    /** In this short loop the cache misses of many slots overlap. */
     private void prefetch(List<ReplicatedRecord> records) {
         for (int i = 0; i < records.size(); i++) {
             touched += slots.get(records.get(i).slot()).touch();
         }
     }
 
-    /** Returns the records of the operation that begins at this index. */
+    /** Returns the records of the multi-key operation that starts at this index. */
     private static List<ReplicatedRecord> group(List<ReplicatedRecord> records, int first) {
         int last = first;
         while (records.get(last).joined()) {
@@ -146,8 +146,8 @@ public final class ReplicaStream implements Counted {
     }
 
     /**
-     * Applies the records of one operation, or refuses all of them. Returns their number. Whether they can be applied is
-     * known before the first one is (rule G1).
+     * Applies the records of one multi-key operation, or refuses all of them. Returns their number. Whether they can be
+     * applied is decided before the first one is (rule G1).
      */
     private int applyGroup(
             InboundPeer from, List<ReplicatedRecord> group, long position, List<Item> refusals) {
@@ -184,13 +184,13 @@ public final class ReplicaStream implements Counted {
         return !diskExhausted && rows.bytesLeft() >= bytes;
     }
 
-    /** Deletes need no room, since a purge removes them. */
+    /** Deletes count as 0 bytes, since a purge removes their tombstones. */
     private static int bytesThatStay(ReplicatedRecord record) {
         Row row = record.row();
         return row.isPut() || row.isNote() ? row.bytes().length : 0;
     }
 
-    /** @param bytes the room that the operation needs which begins with this record */
+    /** @param bytes the space needed by the operation that starts with this record */
     private boolean accepts(InboundPeer from, ReplicatedRecord record, long bytes) {
         if (!fence.isCurrent(from, record.slot(), record.term())) {
             return false;
@@ -213,7 +213,7 @@ public final class ReplicaStream implements Counted {
                 && record.row().sequence() == slot.position() + 1;
     }
 
-    /** Handles a raise of many slots or one piece of a copy. */
+    /** Handles {@code SYNC_SLOT}: a term bump for many slots whose content matches, or one chunk of a slot transfer. */
     void sync(InboundPeer from, long sequence, Request request) {
         if (refuseIfOutOfOrder(from, sequence, request)) {
             return;
@@ -278,8 +278,8 @@ public final class ReplicaStream implements Counted {
     }
 
     /**
-     * Returns false for the last piece. The primary then asks again, and gets no report until the copy has replaced the
-     * slot's content.
+     * Returns false for the last chunk. The primary then queries the slot again, and gets no report until the transfer
+     * has replaced the slot's content.
      */
     private boolean keep(Slot slot, long term, CopyChunk chunk) {
         boolean hasAll = kept.add(slot, term, chunk);

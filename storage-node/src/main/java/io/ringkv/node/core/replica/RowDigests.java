@@ -17,10 +17,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The replica's part of a check, {@code DIGEST --mode=rows}. It reports slots with digests recomputed from the disk, at
- * the slot's position when the request arrived. The primary asks on the connection of its stream, so this is the
- * primary's position too (rule B2). All requests share a limit of steps in each tick. The answer follows once all slots
- * are read.
+ * The replica's part of a scrub, {@code DIGEST --mode=rows}. It reports slots with digests recomputed from the disk, at
+ * the slot's log position when the request arrived. The request comes on the connection of the replication stream, so
+ * this is the primary's position too (rule B2). All requests share a budget of steps in each tick. The reply is sent
+ * once all slots are read.
  */
 public final class RowDigests {
     /** The value of {@code --mode}. */
@@ -50,7 +50,7 @@ public final class RowDigests {
         this.network = network;
     }
 
-    /** Handles a request. The answer leaves out slots that are not in the primary's term. */
+    /** Handles a request. The reply omits slots that are not in the primary's term. */
     void ask(InboundPeer from, long sequence, Request request) {
         List<SlotScan> scans = new ArrayList<>();
         open.add(new Question(from, sequence, scans));

@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Holds back the effects of a turn until the turn's rows are as durable as configured. With {@link Durability#FSYNC}
- * many turns share one sync.
+ * Defers the effects of an event loop turn, such as acknowledgements, until the turn's rows are as durable as
+ * configured. With {@link Durability#FSYNC} many turns share one sync (group commit).
  */
 public final class DurableEffects {
     private record Waiting(long batch, List<Runnable> effects) {}
@@ -59,7 +59,7 @@ public final class DurableEffects {
         run(effects);
     }
 
-    /** Runs the effects or queues them behind a sync. Returns the list for further effects. */
+    /** Runs the effects, or queues them until the next sync. Returns the list for further effects. */
     private List<Runnable> untilSynced(long now, List<Runnable> gathered) {
         if (written <= synced) {
             run(gathered);

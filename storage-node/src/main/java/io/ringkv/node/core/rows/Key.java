@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * A user's key with its 64-bit hash, computed once and used by the row cache and the digest. In database 0 the hash is
- * the XXH3 of the key. The same key of two databases has two hashes, and thereby differs.
+ * the XXH3 of the key. The same bytes in two databases have different hashes, and so are not equal.
  */
 public final class Key {
     private static final Hasher64 XXH3 = Hashing.xxh3_64();

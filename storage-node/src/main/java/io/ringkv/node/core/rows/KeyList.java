@@ -9,8 +9,8 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.record.Row;
 
 /**
- * Checks at a start that exactly the keys with a value are listed. They are not after a version has written that lists
- * no keys; then all are listed again.
+ * Checks at startup that the store's key list (its ordered index of keys) has exactly the keys with a value, and
+ * rebuilds it otherwise. It differs after an older version without a key list has written to the store.
  */
 public final class KeyList {
     private static final int KEYS_IN_A_BATCH = 1_000;
@@ -49,7 +49,7 @@ public final class KeyList {
     private void listAgain() {
         try (StoreBatch batch = store.newBatch()) {
             Writer writer = new Writer(batch);
-            // The cursor of listed keys ends with the next write, so each batch begins another one.
+            // A write invalidates the cursor over the key list, so each batch opens a new one.
             for (int database = 0; database < Slots.DATABASES; database++) {
                 while (writer.unlistSome(database)) {
                     writer.write();

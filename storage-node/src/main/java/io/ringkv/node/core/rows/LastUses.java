@@ -10,13 +10,13 @@ import io.ringkv.protocol.view.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When each key was last read or written here, to two milliseconds. Keys are found by their hash alone; of those that
- * share a place, all count as used when the last one was. So the table has a fixed size, and a use is one write to it.
- * While another node led a slot, this one did not see the uses. So the keys of a slot count as used when this node took
- * the slot over.
+ * When each key was last read or written on this node, for LRU eviction, with a resolution of two milliseconds. Keys
+ * are identified by their hash alone, and keys in the same bucket share one time. So the table has a fixed size, and an
+ * access costs one array write. This node did not see the accesses while another node was a slot's primary, so all keys
+ * of a slot count as accessed when this node became its primary.
  */
 public final class LastUses {
-    /** A value with its key is seldom smaller, so most keys have a place of their own. */
+    /** A key with its value is seldom smaller, so most keys have a bucket of their own. */
     private static final int BYTES_OF_A_KEY = 128;
 
     private static final int PLACES_MAX = 1 << 22;
@@ -53,11 +53,11 @@ public final class LastUses {
     }
 
     public void use(long now, Key key) {
-        // 0 is for a place that was never used.
+        // 0 is reserved for a bucket that was never used.
         times[place(key)] = (int) (now >> UNIT_SHIFT) | 1;
     }
 
-    /** Returns the time of the last use, in units that only this class knows. */
+    /** Returns the time of the last access, in internal units that are only good for comparisons. */
     public long of(long now, int slot, Key key) {
         int time = times[place(key)];
         long present = now >> UNIT_SHIFT | 1;

@@ -20,16 +20,21 @@ import java.util.List;
 final class RowCache {
     private static final int BLOCKS_MIN = 16;
 
-    /** Reusing a block removes all its rows from the index in one turn, so a large cache has more blocks, not larger ones. */
+    /**
+     * Reusing a block removes all its rows from the index in one event loop turn, so a large cache has more blocks, not
+     * larger ones.
+     */
     private static final int BLOCK_BYTES_MAX = 3 << 20;
 
     private static final int HEAD = 16;
     private static final int LINE_BYTES = 64;
 
-    /** A key has this many successive places in the index. If all are taken, a newer key replaces the last one. */
+    /**
+     * A key may be in this many consecutive buckets of the index. If all are taken, a newer key replaces the last one.
+     */
     private static final int PLACES = 4;
 
-    /** The index has more places than the cache has rows, as long as rows have at least this size. */
+    /** The index has more buckets than the cache has rows, as long as rows have at least this size. */
     private static final int ROW_BYTES_MIN = 128;
 
     private final int blockBytes;
@@ -39,7 +44,7 @@ final class RowCache {
 
     private int newest = -1;
 
-    /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free place. */
+    /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
     private final long[] index;
 
     /** @param bytesMax for the rows; the index takes an eighth of that in addition, or half as much */
@@ -73,7 +78,7 @@ final class RowCache {
         return index[place(key.hash(), 0)];
     }
 
-    /** Reads a byte in each of the first lines of memory that the key's row probably has. */
+    /** Loads the first cache lines of the key's probable row into the CPU cache. */
     int touchRow(Key key) {
         for (int i = 0; i < PLACES; i++) {
             long entry = index[place(key.hash(), i)];
@@ -102,7 +107,7 @@ final class RowCache {
         }
     }
 
-    /** @param known the place of the key in the index; -1 if it has none */
+    /** @param known the key's bucket in the index; -1 if it has none */
     private void put(Key key, Row row, int known) {
         byte[] keyBytes = key.bytes();
         byte[] rowBytes = row.bytes();
@@ -129,7 +134,7 @@ final class RowCache {
                 entry(key.hash(), newest * blockBytes + at);
     }
 
-    /** Writes a row over a recent one of the same length, so that keys which are often written push no others out. */
+    /** Overwrites a recent row of the same length in place, so that frequently written keys do not evict others. */
     private boolean overwrite(int position, int keyLength, byte[] row) {
         byte[] block = blocks.get(position / blockBytes);
         int at = position % blockBytes;

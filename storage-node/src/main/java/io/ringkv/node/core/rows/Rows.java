@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The newest rows: a cache in front of the store, and one batch with everything that a turn writes. Rows of the turn
- * stay in memory until they are stored, so that later requests of the turn see them. If only the batch has a key's
- * newest row, the batch is stored before the key is read.
+ * Access to the current rows: a cache in front of the store, and one batch with everything that an event loop turn
+ * writes. Rows of the turn stay in memory until they are stored, so that later requests of the turn see them. If only
+ * the batch has a key's newest row, the batch is flushed before the key is read.
  */
 public final class Rows {
-    /** The key of a slot's label in {@code RowSpace.SLOT}. */
+    /** The key of a slot's label (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
     private static final byte[] LABEL_KEY = {'l'};
 
     /** Everything of a slot but its label. */
@@ -40,7 +40,10 @@ public final class Rows {
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
-    /** The slots that may have rows in the cache. A replica has none of most slots, and a look there waits for the memory. */
+    /**
+     * The slots that may have rows in the cache. A replica caches nothing of most slots, and a lookup would cost a CPU
+     * cache miss.
+     */
     private final BitSet cachedSlots = new BitSet(SlotSet.SLOTS);
 
     private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
@@ -59,8 +62,8 @@ public final class Rows {
     }
 
     /**
-     * Returns the room for further values, with this turn's already deducted. In the heap, a value may take up to twice
-     * its size.
+     * Returns the space for further values, with this turn's already deducted. In the heap, a value may take up to
+     * twice its size.
      */
     public long bytesLeft() {
         return store.bytesLeft() - 2 * batch.bytes();
@@ -84,18 +87,18 @@ public final class Rows {
         cache.put(key, row);
     }
 
-    /** Returns the same as {@link #find}. The row is one of many, so it does not go into the cache. */
+    /** Like {@link #find}, but does not add the row to the cache; for scans. */
     public @Nullable Row peek(int slot, Key key) {
         Row recent = inMemory(key);
         return recent != null ? recent : stored(slot, key);
     }
 
-    /** Brings the key's place in the row cache into the processor's cache. The result means nothing. */
+    /** Loads the key's bucket of the row cache into the CPU cache. The result is meaningless. */
     public long touchPlace(Key key) {
         return cache.touchPlace(key);
     }
 
-    /** Does the same for the row at that place. */
+    /** Loads the key's cached row into the CPU cache. The result is meaningless. */
     public long touchRow(Key key) {
         return cache.touchRow(key);
     }
@@ -117,12 +120,12 @@ public final class Rows {
         return store.get(RowSpace.DATA, slot, key.bytes());
     }
 
-    /** Returns the bytes of a row that this turn has not written, damaged or not. */
+    /** Returns the bytes of a row that this turn has not written, without verifying its checksum. */
     byte @Nullable [] asStored(int slot, byte[] key) {
         return store.get(RowSpace.DATA, slot, key);
     }
 
-    /** Returns a row as the store has it. Throws a StoreException if it is damaged. */
+    /** Verifies the checksum of a stored row. Throws a StoreException if it is corrupt. */
     public static Row trusted(int slot, byte[] key, byte[] stored) {
         Row row = Row.of(stored);
         if (!row.intactFor(slot, key)) {
@@ -160,7 +163,7 @@ public final class Rows {
         writtenThisTurn.add(key, row);
     }
 
-    /** Notes that a key has got a value, or has lost it. */
+    /** Adds the key to the store's ordered key list, or removes it. */
     public void list(int slot, Key key, boolean hasValue) {
         if (hasValue) {
             batch.list(slot, key.bytes());
@@ -169,7 +172,7 @@ public final class Rows {
         }
     }
 
-    /** Notes a tombstone, or with it that a tombstone is gone. */
+    /** Adds a tombstone to the index of tombstones by version, or removes it. */
     public void note(int slot, Key key, Version tombstone, boolean isThere) {
         if (isThere) {
             batch.put(RowSpace.TOMBSTONE, slot, Tombstones.place(tombstone), key.bytes());
@@ -211,7 +214,7 @@ public final class Rows {
         return LABEL_KEY.clone();
     }
 
-    /** @param addition adds to each batch what belongs to its changes */
+    /** @param addition runs before each batch is written, and may add rows that must be stored atomically with it */
     public void beforeWriting(Consumer<StoreBatch> addition) {
         beforeWriting = addition;
     }
@@ -221,12 +224,14 @@ public final class Rows {
         batch.put(RowSpace.SLOT, slot, LABEL_KEY, label);
     }
 
-    /** Returns the batch for copies. After a change, the caller must call {@link #forget}. */
+    /**
+     * Returns the batch for direct changes, as in slot transfers. After a change, the caller must call {@link #forget}.
+     */
     public StoreBatch batch() {
         return batch;
     }
 
-    /** Notes that a key has changed and only the batch has its new state. */
+    /** Drops the cached row of a key whose new state is only in the batch. */
     public void forget(Key key) {
         writtenThisTurn.remove(key);
         cache.remove(key);
@@ -270,7 +275,7 @@ public final class Rows {
         return store.scanAll(space);
     }
 
-    /** Keeps the present rows of these slots, this turn's included; see {@link KeyValueStore#freeze}. */
+    /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#freeze}. */
     public FrozenRows freeze(SlotSet slots) {
         flush();
         return store.freeze(slots);
@@ -300,7 +305,7 @@ public final class Rows {
         return batches;
     }
 
-    /** Lets the store do a little of its upkeep. */
+    /** Lets the store do a small step of maintenance. */
     public void tidy(boolean diskIsFull) {
         store.tidy(diskIsFull);
     }

@@ -31,7 +31,7 @@ final class StoredIds implements AutoCloseable {
         return key;
     }
 
-    /** Returns the rows of a key, and moves behind it. Keys must be asked for in their order. */
+    /** Returns the id rows of a key, and advances past that key. Keys must be passed in ascending order. */
     List<byte[]> of(byte[] asked) {
         while (key != null && Arrays.compareUnsigned(key, asked) < 0) {
             next();

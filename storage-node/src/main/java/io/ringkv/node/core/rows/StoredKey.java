@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that a slot stores for one key. Only the complete state tells the outcome of each request, so a copy takes
- * all of it or nothing.
+ * Everything that a slot stores for one key. Only the complete state determines the outcome of each request, so a slot
+ * transfer sends all of it or nothing.
  *
  * @param row null if only request ids are left
  * @param ids the rows of the request ids, in order

@@ -9,8 +9,8 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 /**
- * The keys of tombstones in the order of their versions. A purge takes the oldest ones, and need not read the slot. At a
- * start this class checks that exactly the stored tombstones are noted, since an older version has noted none.
+ * The index of tombstones by version, which lets a purge find the oldest ones without scanning the slot. At startup
+ * this class checks that the index has exactly the stored tombstones, since older versions did not maintain it.
  */
 public final class Tombstones {
     private static final int NOTES_IN_A_BATCH = 1_000;
@@ -29,7 +29,7 @@ public final class Tombstones {
         return place;
     }
 
-    /** Returns the version that a cursor over {@link RowSpace#TOMBSTONE} stands on. */
+    /** Returns the version at the current position of a cursor over {@link RowSpace#TOMBSTONE}. */
     public static Version version(RowCursor noted) {
         byte[] place = noted.key();
         return new Version(Bytes.getLong(place, 0), Bytes.getLong(place, Long.BYTES));
@@ -41,9 +41,9 @@ public final class Tombstones {
     }
 
     /**
-     * Returns a purge mark that is not above the given one, and has few tombstones between itself and the last one.
+     * Returns a purge watermark that is not above the wanted one, and that limits the work of the next purge.
      *
-     * @param most how many tombstones that may be
+     * @param most the maximum number of tombstones between the last watermark and the result
      */
     public static Version mark(Rows rows, int slot, Version last, Version given, int most) {
         try (RowCursor tombstones = after(rows, slot, last)) {
@@ -55,7 +55,7 @@ public final class Tombstones {
         }
     }
 
-    /** Notes a tombstone that the store has. */
+    /** Records a tombstone that the store has. */
     public void expect(int slot, Version version) {
         sum += sumOf(slot, version);
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rows of the batch that the store has not got yet. Few turns look for one, because the cache answers first. So they are a
- * list, until somebody does.
+ * The rows of the batch that has not been written to the store yet. Lookups are rare, because the cache is checked
+ * first. So the rows are appended to a list, and the map is built lazily.
  */
 final class UnwrittenRows {
     private final List<Key> keys = new ArrayList<>();

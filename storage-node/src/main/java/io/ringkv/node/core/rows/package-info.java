@@ -1,4 +1,4 @@
-/** The rows of a turn: read through a cache, written as one batch, and acknowledged once durable. */
+/** The rows of an event loop turn: read through a cache, written as one batch, and acknowledged once durable. */
 @NullMarked
 package io.ringkv.node.core.rows;
 

@@ -12,8 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Numbers for the cursors of Redis clients, which accept nothing else. A number has the slot of the key that it stands
- * for, and a part of its hash. The node that gave the number knows the key, and the slot's primary finds it for others.
+ * Numeric SCAN cursors, because Redis clients accept no others. A number consists of the slot of the key that it stands
+ * for and a part of the key's hash. The node that issued the number caches the key; other nodes have the slot's primary
+ * search for it.
  */
 final class CursorNumbers {
     private static final int KEYS_MAX = 10_000;
@@ -33,7 +34,7 @@ final class CursorNumbers {
         return cursor != null && !cursor.isEmpty() && cursor.charAt(0) == KeyText.NUMBER;
     }
 
-    /** Returns 0 for the beginning, and for a request whose cursor is no number. */
+    /** Returns 0 for the start of a scan, and for a request whose cursor is not numeric. */
     static long numberIn(Request request) {
         String cursor = request.option(Option.CURSOR);
         if (cursor == null || !isIn(request)) {
@@ -46,7 +47,7 @@ final class CursorNumbers {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // The refusal follows.
+            // Reported by the exception below.
         }
         throw new IllegalArgumentException(
                 "no SCAN of this database has returned the cursor " + cursor);
@@ -56,12 +57,12 @@ final class CursorNumbers {
         return slot < Slots.ALL && Slots.databaseOf(slot) == database;
     }
 
-    /** Returns the number with the last key at which a node has looked for it. */
+    /** Returns the cursor that resumes a primary's search for the number after this key. */
     static String after(long number, byte[] looked) {
         return KeyText.NUMBER + Long.toString(number) + KeyText.NUMBER + KeyText.of(looked);
     }
 
-    /** Returns the key after which to look for the number; null for the first one. */
+    /** Returns the key after which the search for the number resumes; null to start at the first key. */
     static byte @Nullable [] lookedIn(Request request) {
         String cursor = String.valueOf(request.option(Option.CURSOR));
         int end = cursor.indexOf(KeyText.NUMBER, 1);
@@ -73,7 +74,7 @@ final class CursorNumbers {
     }
 
     static long of(int slot, Key key) {
-        // The lowest bit is set, because 0 means the beginning.
+        // The lowest bit is set, because 0 means the start of a scan.
         return (long) slot << HASH_BITS | key.hash() >>> Long.SIZE - HASH_BITS | 1;
     }
 
@@ -84,7 +85,7 @@ final class CursorNumbers {
         return number;
     }
 
-    /** Returns null if this node has not given the number, or has forgotten it. */
+    /** Returns null if this node has not issued the number, or has evicted it. */
     byte @Nullable [] keyOf(long number) {
         return keys.get(number);
     }

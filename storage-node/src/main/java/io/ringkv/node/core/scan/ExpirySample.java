@@ -14,7 +14,7 @@ final class ExpirySample {
     private static final int ROWS_MAX = 500;
     private static final int BYTES_MAX = 1 << 20;
 
-    /** The keys of the slots that may have any with a time to live. */
+    /** The number of keys in the slots that may have keys with a time to live. */
     private long candidates;
 
     private int read;

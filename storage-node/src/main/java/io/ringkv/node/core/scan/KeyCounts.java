@@ -3,7 +3,7 @@ package io.ringkv.node.core.scan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 
-/** The numbers of keys in an answer: those that were asked for, and those of the other databases that have any. */
+/** The key counts in a reply: of the keys that the request selects, and of each other non-empty database. */
 final class KeyCounts {
     private static final String EXPIRES = "expires";
     private static final String AVERAGE_TTL = "avg-ttl-ms";
@@ -20,7 +20,7 @@ final class KeyCounts {
         ttls[database] += (double) more * averageTtlMs;
     }
 
-    /** @param database 0 for the keys that were asked for */
+    /** @param database 0 for the keys that the request selects */
     void add(int database, long more) {
         keys[database] += more;
     }

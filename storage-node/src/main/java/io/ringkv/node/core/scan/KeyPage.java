@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Keys as a client gets them: a line for each, or one block for programs. */
+/** Formats a page of keys as a reply: a line for each key, or one packed block for programs. */
 public final class KeyPage {
     private KeyPage() {}
 
@@ -36,11 +36,11 @@ public final class KeyPage {
                 .withBlock(value);
     }
 
-    /** Returns the line about a key that begins with this word. */
+    /** Returns a reply line that consists of this word and the key. */
     public static Item named(String word, byte[] key) {
         String name = new String(key, StandardCharsets.UTF_8);
         Item item = Item.of(word, name);
-        // A word with replacement characters needs a field that tells the bytes.
+        // A key that is not valid UTF-8 needs a field with its exact bytes.
         return Arrays.equals(key, name.getBytes(StandardCharsets.UTF_8))
                 ? item
                 : item.with("bytes", KeyText.of(key));

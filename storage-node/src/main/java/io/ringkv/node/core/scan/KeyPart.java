@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What one node has of the keys of a query, in their order.
+ * One node's partial result of a query, in key order.
  *
- * @param through the last key that the node has looked at; null if it has looked at all
+ * @param through the last key that the node has examined; null if it has examined all
  * @param deleted the number of keys that it deleted
  */
 record KeyPart(List<ListedKey> keys, byte @Nullable [] through, long deleted) {

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The keys that a request is about, and what it wants of them.
+ * The keys that a request selects, and what to do with them.
  *
- * @param prefix how all these keys begin; empty if they have nothing in common
+ * @param prefix the common prefix of these keys; may be empty
  * @param match null for every key of the range
- * @param onlySlot the slot that the keys must be in, as all keys of a database from 1 on are; -1 for any
+ * @param onlySlot the slot that the keys must be in, as for databases 1–15, which have one slot each; -1 for any
  * @param deletes whether the keys are deleted instead of listed
  */
 record KeyQuery(
@@ -33,7 +33,7 @@ record KeyQuery(
 
     private static final byte[] NOTHING = {};
 
-    /** @throws IllegalArgumentException with the words for the client */
+    /** @throws IllegalArgumentException with the error message for the client */
     static KeyQuery of(Request request) {
         List<byte[]> given = request.arguments();
         boolean between = request.has(Option.RANGE);
@@ -70,7 +70,7 @@ record KeyQuery(
         return cursor == null ? query : query.beyond(cursor);
     }
 
-    /** Returns the key after which the request goes on; null at the beginning, and for a cursor that is a number. */
+    /** Returns the key after which the scan resumes; null at the start of a scan, and for a numeric cursor. */
     static byte @Nullable [] cursorOf(Request request) {
         String cursor = request.option(Option.CURSOR);
         return cursor == null || cursor.isEmpty() || cursor.charAt(0) == KeyText.NUMBER
@@ -78,18 +78,21 @@ record KeyQuery(
                 : KeyText.parse(cursor);
     }
 
-    /** Returns the same for the keys that come after this one. */
+    /** Returns this query restricted to the keys after the given one. */
     KeyQuery beyond(byte[] key) {
         return new KeyQuery(
                 range.beyond(key, backwards), prefix, match, onlySlot, backwards, values, deletes);
     }
 
-    /** Returns the slot that has all these keys, maybe because their prefix has a whole tag; -1 if there are several. */
+    /**
+     * Returns the one slot that has all these keys, for example because the prefix contains a complete hash tag; -1 if
+     * there are several.
+     */
     int slot() {
         return onlySlot < 0 && Slots.hasTag(prefix) ? Slots.of(prefix) : onlySlot;
     }
 
-    /** Whether the query is about a key of its range. */
+    /** Whether the query selects a key that is within its range. */
     boolean wants(int slotOfKey, byte[] key) {
         return (onlySlot < 0 || onlySlot == slotOfKey) && (match == null || match.matches(key));
     }

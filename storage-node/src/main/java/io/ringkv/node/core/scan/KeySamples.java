@@ -74,7 +74,7 @@ final class KeySamples {
         return chosen;
     }
 
-    /** Goes to a place between the first and the last key, and chooses one of the next. */
+    /** Seeks to a random point between the first and the last key, and chooses one of the following keys. */
     private byte @Nullable [] ofDatabase(int slot, long nowMs) {
         byte[] first = end(slot, false);
         byte[] last = end(slot, true);
@@ -114,7 +114,7 @@ final class KeySamples {
         return isLive;
     }
 
-    /** Returns a text of letters like those in which the two keys differ. */
+    /** Returns the common prefix of the two keys, followed by random bytes from the range that their suffixes use. */
     private byte[] between(byte[] first, byte[] last) {
         int same = Arrays.mismatch(first, last);
         if (same < 0) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Adds up the keys of the primaries, and chooses one of them if the client wants a sample. */
+/** Adds up the key counts of the primaries, and chooses a random key if the client wants a sample. */
 final class OpenCount extends OpenRequest {
     private final RandomGenerator random;
     private final int slot;
@@ -48,7 +48,7 @@ final class OpenCount extends OpenRequest {
             long more = part.longField("keys", 0);
             keys += more;
             byte[] key = part.block();
-            // A later node replaces the sample as often as its share of the keys so far.
+            // Reservoir sampling, weighted by each node's share of the keys so far.
             if (key != null && random.nextLong(Math.max(1, keys)) < Math.max(1, more)) {
                 sample = key;
             }

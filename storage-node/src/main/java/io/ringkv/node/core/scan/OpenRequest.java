@@ -13,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A client's request about the keys of all slots, until its one answer. It asks the primaries in rounds. A round in
- * which one of them cannot answer is repeated, up to the request's deadline.
+ * A client's request about the keys of all slots, from its arrival to its reply. It queries the primaries in rounds. A
+ * round in which one of them fails is retried until the request's deadline.
  */
 abstract class OpenRequest {
     private enum State {
-        /** The next round can begin. */
+        /** The next round can start. */
         READY,
-        /** A round is under way. */
+        /** A round is in flight. */
         ASKS,
-        /** A round has failed; the next tick repeats it. */
+        /** A round has failed; the next tick retries it. */
         WAITS,
         ENDED
     }
@@ -43,37 +43,40 @@ abstract class OpenRequest {
         this.deadline = deadline;
     }
 
-    /** Returns the nodes to ask in the next round. */
+    /** Returns the nodes to query in the next round. */
     abstract List<String> targets();
 
-    /** Completes the question of the next round. */
+    /** Completes the request that the next round sends to each node. */
     abstract Request.Builder question(Request.Builder part, int nodes);
 
-    /** Notes what a node has done, also in a round that fails because another node cannot answer. */
+    /** Records the effects of one node's successful reply, even if the round fails because of another node. */
     abstract void done(Reply part);
 
-    /** Takes the answers of a round. Returns the answer to the client, or null if another round is needed. */
+    /** Merges the replies of a round. Returns the reply to the client, or null if another round is needed. */
     abstract @Nullable Reply take(List<Reply> parts);
 
-    /** Returns the answer when the time is over; null if there is none yet. */
+    /**
+     * Returns the reply to send at the deadline, such as a partial page; null to send the last error or a generic
+     * timeout.
+     */
     abstract @Nullable Reply unfinished();
 
-    /** Returns the memory of what the rounds have found so far. */
+    /** Returns the memory used by the results so far. */
     long foundBytes() {
         return 0;
     }
 
-    /** Returns the most memory that the replies of one node take. */
+    /** Returns the maximum memory that one node's reply takes. */
     long partBytes() {
         return 0;
     }
 
-    /** Returns the memory of what was found, and of the replies that are awaited. */
+    /** Returns the memory used by the results so far, plus that reserved for pending replies. */
     final long heldBytes() {
         return foundBytes() + (state == State.ASKS ? asked * partBytes() : 0);
     }
 
-    /** Returns the answer to the client once there is one. */
+    /** Returns the reply to the client; null until the request has completed. */
     final @Nullable Reply answer() {
         return answer;
     }
@@ -82,7 +85,7 @@ abstract class OpenRequest {
         return state == State.READY;
     }
 
-    /** Repeats a failed round, or ends the request if its time is over. */
+    /** Retries a failed round, or completes the request if its deadline has passed. */
     final void tick(long now) {
         if (now >= deadline && state != State.ENDED) {
             Reply last = unfinished();
@@ -98,7 +101,6 @@ abstract class OpenRequest {
                 "the primaries did not answer in time; see the nodes with: kv status");
     }
 
-    /** Begins the next round. */
     final void goOn(long now) {
         InvariantViolation.require(state == State.READY, "one round begins after the other");
         List<String> nodes = targets();

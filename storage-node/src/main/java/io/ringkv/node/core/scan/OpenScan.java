@@ -15,17 +15,17 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** Merges the keys of the primaries into one page in their order, or deletes the keys of all pages. */
+/** Merges the primaries' keys into one sorted page, or deletes the keys of all pages. */
 final class OpenScan extends OpenRequest {
     private static final long LIMIT = 100;
 
-    /** A client that wants more keys than this wants all of them in one answer, or an error. */
+    /** A client that requests more keys than this wants all of them in one reply, or an error. */
     private static final long PAGE_KEYS_MAX = 10_000;
 
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final int LIST_BYTES_MAX = 16 << 20;
 
-    /** The memory of a listed key beside its bytes. */
+    /** The memory overhead of a key in the result. */
     private static final int KEY_OBJECT_BYTES = 64;
 
     private final CursorNumbers numbers;
@@ -40,7 +40,9 @@ final class OpenScan extends OpenRequest {
     private long deleted;
     private boolean progressed;
 
-    /** A primary deletes before its replicas confirm, so a part that fails or stays unanswered may have deleted keys. */
+    /**
+     * A primary deletes before its replicas confirm, so a sub-request that fails or times out may have deleted keys.
+     */
     private boolean mayHaveDeleted;
 
     /** @param memoryMax the memory at which a page ends, whatever its limit */
@@ -94,7 +96,7 @@ final class OpenScan extends OpenRequest {
             mayHaveDeleted = true;
             return part;
         }
-        // Each node has about its share of the keys. Asking for twice that makes another round
+        // Each node has about an equal share of the keys. Requesting twice that makes another round
         // rare.
         long share = nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
         return part.option(Option.LIMIT, share);
@@ -114,7 +116,8 @@ final class OpenScan extends OpenRequest {
             if (reached != null) {
                 return null;
             }
-            // The key may be gone for good. Then the scan begins again, and shows keys twice.
+            // The cursor's key may have been deleted and purged. Then the scan starts over, and
+            // returns keys twice.
             unknownCursor = 0;
             byte[] key = KeyPart.of(replies.get(0)).through();
             if (key != null) {
@@ -158,10 +161,10 @@ final class OpenScan extends OpenRequest {
     }
 
     /**
-     * Adds the keys that the page has room for.
+     * Adds the keys that fit into the page.
      *
      * @param through the last key up to which all parts are complete; null if they are complete to the end
-     * @return where the next round or page goes on; null at the end
+     * @return the key after which the next round or page resumes; null at the end
      */
     private byte @Nullable [] add(List<KeyPart> parts, byte @Nullable [] through) {
         Comparator<byte[]> order = inOrder();
@@ -199,7 +202,7 @@ final class OpenScan extends OpenRequest {
                         : KeyText.of(end));
     }
 
-    /** A page that has taken long has the keys that were found, maybe none, unless the client wants all at once. */
+    /** A page that times out has the keys found so far, maybe none, unless the client wants all keys at once. */
     @Override
     @Nullable
     Reply unfinished() {

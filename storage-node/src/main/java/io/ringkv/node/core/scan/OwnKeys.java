@@ -20,19 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the keys of the slots that this node leads, a bounded number at a time. Keys alone come from the list of keys.
- * A row is read only for its value, or if a value of its slot may have expired.
+ * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
+ * row is read only for its value, or if a value of its slot may have expired.
  */
 final class OwnKeys {
-    /** About a millisecond of work. Reading a row costs as much as looking at this many keys. */
+    /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_OF_A_ROW}. */
     private static final int STEPS_MAX = 4_000;
 
-    /** The last key at which a look for a number has ended. */
+    /** The reply field with the key at which an unfinished search for a numeric cursor has stopped. */
     static final String LOOKED = "looked";
 
     private static final int STEPS_OF_A_ROW = 16;
 
-    /** A pattern can take a million steps for one key, and these are a few milliseconds. */
+    /** Matching a pattern can take a million steps for one key, which is a few milliseconds. */
     private static final int PATTERN_STEPS_MAX = 1_000_000;
 
     private static final int BYTES_MAX = 1 << 20;
@@ -94,9 +94,9 @@ final class OwnKeys {
     }
 
     /**
-     * Looks for the key that a cursor's number stands for, also one that was deleted a short time ago.
+     * Searches for the key that a numeric cursor stands for, including recently deleted keys.
      *
-     * @param after where an earlier look has ended; null for the first one
+     * @param after where an earlier search has stopped; null for the first search
      */
     Reply find(long number, byte @Nullable [] after) {
         int slot = CursorNumbers.slotOf(number);
@@ -113,7 +113,7 @@ final class OwnKeys {
         return new KeyPart(List.of(), null, 0).toReply();
     }
 
-    /** Gathers the keys. Returns the last one that it looked at; null if it looked at all. */
+    /** Collects the matching keys. Returns the last key examined; null if all were examined. */
     private byte @Nullable [] look(KeyQuery query, long limit, List<Found> found) {
         if (query.range().isEmpty()) {
             return null;

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** Answers for the slots that this node leads, to the node that a client has asked. */
+/**
+ * Executes the part of a scan, count or delete that concerns this primary's slots, for the node that received the
+ * client's request.
+ */
 final class OwnParts {
     static final long LIMIT_MAX = 1_000;
 
@@ -48,17 +51,17 @@ final class OwnParts {
         this.writesWait = writesWait;
     }
 
-    /** Both nodes must have the same view. Otherwise a slot might be in no part, or in two. */
+    /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
     void request(long now, Request request, Consumer<Reply> answer) {
         long epoch = request.longOption(Option.EPOCH, -1);
         if (epoch != views.epoch()) {
             answer.accept(
-                    Reply.error(ErrorCode.STALE_EPOCH, "the nodes learn of a new view; try again")
+                    Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
                             .with("epoch", views.epoch()));
             return;
         }
         Reply refusal = request.verb() == Verb.DELETE_ALL && writesWait.getAsBoolean()
-                ? Reply.error(ErrorCode.UNAVAILABLE, "writes wait while a backup begins; try again")
+                ? Reply.error(ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
                 : unconfirmed.refusal();
         if (refusal != null) {
             answer.accept(refusal);
@@ -84,7 +87,7 @@ final class OwnParts {
         int slot = KeyQuery.slotOf(request);
         PrimaryRole one = slot < 0 ? null : roleTable.of(slot);
         List<PrimaryRole> asked = slot < 0 ? roles.all() : one == null ? List.of() : List.of(one);
-        // The keys that were asked for count as database 0.
+        // The keys that the request selects are reported as database 0.
         ToIntFunction<PrimaryRole> database =
                 role -> slot < 0 ? Slots.databaseOf(role.slot().number()) : 0;
         KeyCounts counts = new KeyCounts();

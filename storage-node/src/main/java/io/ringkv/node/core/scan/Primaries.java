@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The nodes that lead slots, this one among them, and the way to ask each. */
+/** The nodes that are primaries of slots, including this node, and a uniform way to send a request to each. */
 public final class Primaries {
-    /** What this node does itself when it is asked for its part. */
+    /** Handles the requests that this node sends to itself. */
     @FunctionalInterface
     public interface Own {
         void request(long now, Request part, Consumer<Reply> then);
@@ -61,7 +61,7 @@ public final class Primaries {
         return all;
     }
 
-    /** Returns the nodes that lead any of these slots, in the order of their ids; none while this node knows no view. */
+    /** Returns the primaries of these slots, in the order of their ids; none while this node has no view. */
     public List<String> of(SlotSet slots) {
         Set<String> ids = new TreeSet<>();
         if (views.accepting()) {
@@ -81,7 +81,7 @@ public final class Primaries {
         return List.of(config.id());
     }
 
-    /** @param then gets the answer, or an error if the node cannot be reached */
+    /** @param then receives the reply, or an error if the node cannot be reached */
     public void ask(long now, String node, Request part, Consumer<Reply> then) {
         if (node.equals(config.id())) {
             own.request(now, part, then);

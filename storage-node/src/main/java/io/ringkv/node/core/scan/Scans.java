@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Answers requests about the keys of all slots. Clients ask any node. That node asks the primaries, each for the slots
- * that it leads.
+ * Handles requests about the keys of all slots. A client sends them to any node, which queries each primary for its
+ * slots and merges the results.
  */
 public final class Scans {
     private static final int OPEN_MAX = 256;
@@ -104,7 +104,7 @@ public final class Scans {
         open.forEach(asked -> asked.request.tick(now));
     }
 
-    /** Begins the next rounds. They may write, so this comes before everything else at the end of a turn. */
+    /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
     public void beginTurnEnd(long now) {
         long held = heldBytes();
         for (int i = 0; i < open.size(); i++) {
@@ -117,7 +117,7 @@ public final class Scans {
         }
     }
 
-    /** While memory is short, only the oldest request goes on, and its end frees some. */
+    /** While memory is short, only the oldest request proceeds, and its completion frees memory. */
     private boolean mayGoOn(int i, long held) {
         OpenRequest request = open.get(i).request;
         return request.isReady()
@@ -132,7 +132,7 @@ public final class Scans {
         return held;
     }
 
-    /** Answers what is confirmed. */
+    /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
         unconfirmed.endTurn(now);
         for (Iterator<Asked> all = open.iterator(); all.hasNext(); ) {
@@ -145,13 +145,13 @@ public final class Scans {
         }
     }
 
-    /** Whether a round can begin at once. */
+    /** Whether a round can start immediately. */
     public boolean unfinished() {
         long held = heldBytes();
         return !open.isEmpty() && IntStream.range(0, open.size()).anyMatch(i -> mayGoOn(i, held));
     }
 
-    /** Ends the lists that nobody waits for any more. Deletes go on. */
+    /** Cancels the scans and counts of a closed connection. Deletes continue. */
     public void disconnected(long connection) {
         open.removeIf(asked ->
                 asked.connection == connection && asked.request.request.verb() != Verb.DELETE_ALL);

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Holds back what was read of all slots of this node, until it is known to be correct (rules Q1 and I4): majorities
- * have confirmed the terms, and everything that was written before is committed. If the view changes, the reading
- * starts over.
+ * Holds back a reply that was read from all of this primary's slots until it is known to be linearizable (rules Q1 and
+ * I4): majorities have confirmed the terms, and all earlier writes are committed. If the view changes, the read fails
+ * and must be retried.
  */
 public final class UnconfirmedParts {
     private record Unfinished(PrimaryRole role, long sequence) {}
@@ -54,7 +54,10 @@ public final class UnconfirmedParts {
     private List<Part> parts = new ArrayList<>();
     /** The epoch in which all roles of this node serve. */
     private long servedEpoch = -1;
-    /** In that epoch, one role for each list of voters. A majority that confirms it confirms its like too. */
+    /**
+     * In that epoch, one role for each replica set. A majority that confirms this role also confirms all others with
+     * the same replica set.
+     */
     private final Map<List<Disk>, PrimaryRole> likes = new LinkedHashMap<>();
 
     /** @param self the id of this node */
@@ -71,7 +74,7 @@ public final class UnconfirmedParts {
         this.reads = reads;
     }
 
-    /** Returns why this node's slots cannot be read now; null if they can. */
+    /** Returns an error if this node's slots cannot be read now; null if they can. */
     public @Nullable Reply refusal() {
         if (servedEpoch != views.epoch() && servesAll()) {
             likes.clear();
@@ -85,7 +88,10 @@ public final class UnconfirmedParts {
                         "a primary cannot be reached or is still taking over; see the nodes with: kv status");
     }
 
-    /** Whether this process serves every slot that the view gives to this node. It may give some to an earlier start. */
+    /**
+     * Whether this process serves every slot that the view assigns to this node. The view may assign some to an earlier
+     * incarnation.
+     */
     private boolean servesAll() {
         int given = 0;
         for (View.Share share : views.view().shares()) {
@@ -94,7 +100,7 @@ public final class UnconfirmedParts {
         return given == roles.all().size() && roles.all().stream().allMatch(PrimaryRole::serves);
     }
 
-    /** Answers with this reply once it is confirmed. */
+    /** Passes the reply to the callback once it is confirmed. */
     public void add(long now, long deadline, Reply reply, Consumer<Reply> answer) {
         Part part = new Part(reply, answer, views.epoch(), reads.askForRound(now), deadline);
         for (PrimaryRole role : table.uncommitted()) {

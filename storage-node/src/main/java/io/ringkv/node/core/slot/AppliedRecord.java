@@ -10,11 +10,12 @@ import io.ringkv.protocol.record.Row;
 public final class AppliedRecord {
     private AppliedRecord() {}
 
-    /** @param here this node is the primary that wrote the record and will probably read it soon */
+    /** @param here whether this node is the primary that wrote the record, and so will probably read it soon */
     public static void apply(Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean here) {
         Row row = record.row();
         if (row.isFloor() || row.isPurge()) {
-            // Raising a mark first stores the earlier changes. These must not seem to have it.
+            // Raising a watermark flushes the batch. Flush first, so that the slot state stored
+            // with the earlier changes does not include this record.
             rows.flush();
         }
         if (!slot.copying()) {
@@ -66,7 +67,10 @@ public final class AppliedRecord {
         slot.added(row);
     }
 
-    /** Where the record does not tell the length, the slot's mean counts until the next scan corrects the sum. */
+    /**
+     * If the record does not carry the replaced row's length, the slot's mean row size is used until the next scan
+     * corrects the sum.
+     */
     private static long replacedBytes(Slot slot, ReplicatedRecord record) {
         if (record.previous().isNone()) {
             return 0;

@@ -6,13 +6,13 @@ import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.Row;
 
 /**
- * Keeps a slot's digest, counts and size right while a copy replaces its rows. The end of a copy then needs no scan, which
- * would stop the node for a second with each million keys.
+ * Maintains a slot's digest, counts and size while a slot transfer replaces its rows. The end of a transfer then needs
+ * no scan, which would block the node for a second per million keys.
  */
 public final class CopiedRows {
     private CopiedRows() {}
 
-    /** Notes that the slot gets these rows. */
+    /** Accounts for rows that are added to the slot. */
     public static void added(Slot slot, Key key, StoredKey rows) {
         if (rows.row() != null) {
             Row row = Row.of(rows.row());
@@ -27,7 +27,7 @@ public final class CopiedRows {
         }
     }
 
-    /** Notes that these rows of the slot go. A damaged row was never part of the digest. */
+    /** Accounts for rows that are removed from the slot. A corrupt row was never part of the digest. */
     public static void removed(Slot slot, Key key, StoredKey rows) {
         if (rows.row() != null) {
             Row row = Row.of(rows.row());

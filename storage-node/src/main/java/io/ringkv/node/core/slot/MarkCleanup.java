@@ -11,9 +11,9 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 /**
- * Removes what a slot's raised marks release: request ids below the floor (rule I2), and tombstones at or below the
- * purge mark (rule D2). A tombstone stays while it carries an id that is still recognised. The primary and the replicas
- * do this at the same place of the slot's order, so their digests stay equal.
+ * Removes what is below a slot's raised watermarks: request ids below the session floor (rule I2), and tombstones at or
+ * below the purge watermark (rule D2). A tombstone stays while it carries a request id that is still recognised. The
+ * primary and the replicas do this at the same log position, so their digests stay equal.
  */
 public final class MarkCleanup {
     private MarkCleanup() {}
@@ -29,7 +29,7 @@ public final class MarkCleanup {
         }
     }
 
-    /** Drops the tombstones between the last purge mark and the present one. */
+    /** Drops the tombstones between the previous purge watermark and the current one. */
     private static void purge(Rows rows, Slot slot, Version before) {
         try (RowCursor tombstones = Tombstones.after(rows, slot.number(), before)) {
             rows.putLabel(slot.number(), slot.encodeLabel());
@@ -38,16 +38,16 @@ public final class MarkCleanup {
     }
 
     /**
-     * Drops everything that the slot's marks release.
+     * Drops everything below the slot's watermarks.
      *
-     * @param before the purge mark until now. Below it are only tombstones that their ids have kept
+     * @param before the previous purge watermark. Below it are only tombstones that were kept for their request ids
      */
     public static void dropBelow(Rows rows, Slot slot, Version before) {
         boolean anyPurged = slot.counts().tombstones() > slot.counts().unpurged()
                 || !slot.marks().purged().equals(before);
-        // Opening the cursors first stores the earlier changes of this turn. The label and the
-        // deletes are then stored together. A crash between them would keep rows that no other
-        // replica has, or make an old request look new.
+        // Opening the cursors flushes the earlier changes of this event loop turn. The label (which
+        // has the watermarks) and the deletes are then stored atomically. A crash between them
+        // would keep rows that no other replica has, or make an old request look new.
         try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
                 RowCursor tombstones =
                         anyPurged ? rows.scan(RowSpace.TOMBSTONE, slot.number(), null) : null) {

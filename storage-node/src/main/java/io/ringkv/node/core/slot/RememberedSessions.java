@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The sessions whose request ids a slot keeps in rows of their own or in tombstones. For each session it knows the
- * highest id, which tells new requests from repeated ones without reading the disk. It never denies a kept id, but it
- * may report an id that is gone. Only the newest sessions have a place. For older sessions, any id may be kept.
+ * The sessions whose request ids a slot stores, in rows of their own or in tombstones. For each session it knows the
+ * highest id, which distinguishes new requests from retries without reading the disk. It has no false negatives, but
+ * may report an id that is gone. Only the newest sessions are tracked; for older sessions, any id may be stored.
  */
 public final class RememberedSessions {
     static final int SESSIONS_MAX = 16;
@@ -18,30 +18,32 @@ public final class RememberedSessions {
     private long oldestMs = Long.MAX_VALUE;
     private long newestMs;
     private long ids;
-    /** All sessions without a place began at this time or earlier. */
+    /** All untracked sessions started at this time or earlier. */
     private long crowdedOutMs = -1;
 
-    /** Returns a lower bound for the start of every session with a kept id. */
+    /** Returns a lower bound for the start of every session with a stored id. */
     public long oldestMs() {
         return oldestMs;
     }
 
-    /** Returns false only if no row keeps this id. */
+    /** Returns false only if no row has this id. */
     public boolean mayHave(RequestId id) {
         if (id.sessionCreatedMs() <= crowdedOutMs) {
-            // The session may have a place again, but only with the ids since then.
+            // The session may be tracked again, but only with the ids since its eviction.
             return true;
         }
         int place = placeOf(id);
         return place < highest.size() && id.number() <= highest.get(place).number();
     }
 
-    /** Returns an upper bound for the start of every session with a kept id; 0 if there never was one. */
+    /** Returns an upper bound for the start of every session with a stored id; 0 if there never was one. */
     long newestMs() {
         return newestMs;
     }
 
-    /** Restores what a state tells. Which ids the sessions had is unknown, so any id of them may be kept. */
+    /**
+     * Restores the bounds from a stored slot state. The sessions' ids are unknown, so any of their ids may be stored.
+     */
     static RememberedSessions of(SlotState state) {
         RememberedSessions sessions = new RememberedSessions();
         sessions.ids = state.ids();
@@ -53,7 +55,7 @@ public final class RememberedSessions {
         return sessions;
     }
 
-    /** Returns the number of kept ids. It may still count ids that are gone. */
+    /** Returns the number of stored ids. It may still count ids that are gone. */
     public long ids() {
         return ids;
     }
@@ -71,15 +73,15 @@ public final class RememberedSessions {
         }
     }
 
-    /** Notes that a settled id has lost its row. */
+    /** Records that the row of an id that the client has acknowledged was deleted. */
     void forgot() {
         ids = Math.max(0, ids - 1);
     }
 
     /**
-     * Forgets the sessions that began before the floor. The caller adds the other kept ids again.
+     * Forgets the sessions that started before the floor. The caller adds the remaining stored ids again.
      *
-     * @param others the number of ids that may be kept but are not added again
+     * @param others the number of ids that may be stored but are not added again
      */
     void forgetBelow(long floorMs, long others) {
         highest.removeIf(id -> id.sessionCreatedMs() < floorMs);

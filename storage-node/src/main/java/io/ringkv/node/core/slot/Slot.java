@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The state of one slot on this disk, whatever the node's role. It has a label, a digest and marks. The label is the
- * last term in which the slot was in sync, and its position in that term. The label is stored only when a term begins,
- * a copy starts or ends, or a mark rises. In between, the newest row of the term gives the position, so that a put
- * writes a single row.
+ * The state of one slot on this disk, whatever the node's role: its label, digest and watermarks. The label is the last
+ * term in which the slot was in sync, and its log position in that term. The label is stored only when a term starts, a
+ * slot transfer starts or finishes, or a watermark rises. In between, the newest row of the term gives the position, so
+ * that a put writes a single row.
  */
 public final class Slot {
     private static final long DIGEST_OF_NOTHING = SlotDigest.of(SlotMarks.NONE);
@@ -43,7 +43,7 @@ public final class Slot {
     private long bytes;
     private SlotCounts counts = new SlotCounts();
     private SlotMarks marks = SlotMarks.NONE;
-    /** Null until a request id is kept, so that the slots of Redis clients have less memory to fetch for each write. */
+    /** Null until a request id is stored, so that writes by Redis clients, which send none, touch less memory. */
     private @Nullable RememberedSessions sessions;
 
     private List<Set<Key>> collecting = List.of();
@@ -84,7 +84,7 @@ public final class Slot {
         changes.relabelled(number);
     }
 
-    /** Returns a set that gets each key that a record changes from now on, until {@link #endCollecting}. */
+    /** Returns a set that collects each key that a record changes from now on, until {@link #endCollecting}. */
     public Set<Key> collectChanges() {
         Set<Key> changed = new LinkedHashSet<>();
         List<Set<Key>> more = new ArrayList<>(collecting);
@@ -110,7 +110,7 @@ public final class Slot {
         changes.changed(number);
     }
 
-    /** Whether this disk has nothing of the slot and never counted for it. */
+    /** Whether this disk has no data of the slot and was never in sync with it. */
     public boolean isEmpty() {
         return syncedTerm == 0 && !copying && counts.keys() == 0 && digest == DIGEST_OF_NOTHING;
     }
@@ -131,24 +131,26 @@ public final class Slot {
         changes.relabelled(number);
     }
 
-    /** Whether a copy is half applied. Position and synced term still have their values from before the copy. */
+    /**
+     * Whether a transfer is partly applied. Position and synced term still have their values from before the transfer.
+     */
     public boolean copying() {
         return copying;
     }
 
-    /** Returns the term of the primary whose copy this process is applying; 0 for none. */
+    /** Returns the term of the primary whose transfer this process is receiving; 0 for none. */
     public long copyTerm() {
         return copyTerm;
     }
 
-    /** @param key the last copied key; null for the end of the slot */
+    /** @param key the last transferred key; null for the end of the slot */
     public void copiedThrough(byte @Nullable [] key) {
         copiedThrough = key;
     }
 
     /**
-     * Whether a later piece of the copy covers this key. Until then, records for the key are not applied, because they
-     * build on the sender's state and not on this replica's.
+     * Whether a later chunk of the transfer covers this key. Until then, records for the key are not applied, because
+     * they build on the sender's state and not on this replica's.
      */
     public boolean isToBeCopied(byte[] key) {
         return copyTerm != 0
@@ -156,12 +158,15 @@ public final class Slot {
                 && Arrays.compareUnsigned(key, copiedThrough) > 0;
     }
 
-    /** Whether the copy continues with the piece after this key. */
+    /** Whether the transfer continues with the chunk after this key. */
     public boolean isCopiedThrough(byte @Nullable [] key) {
         return Arrays.equals(key, copiedThrough);
     }
 
-    /** Ends a copy after this replica has refused a part of it. Later pieces are useless, and the copy starts again. */
+    /**
+     * Aborts a transfer after this replica has refused a part of it. Later chunks are useless, and the transfer starts
+     * again.
+     */
     public void endCopy() {
         copyTerm = 0;
     }
@@ -172,14 +177,14 @@ public final class Slot {
         changes.relabelled(number);
     }
 
-    /** Expects the copy of this term's primary, which is kept beside the slot until it is complete. */
+    /** Expects a transfer from this term's primary that is staged apart from the slot until it is complete. */
     public void awaitCopy(long term) {
         copyTerm = term;
     }
 
     /**
-     * Whether a complete copy is replacing the slot's content. What is here then belongs to no state, so the slot
-     * counts for nothing.
+     * Whether a complete staged transfer is replacing the slot's content. The rows are then a mix of two states, so the
+     * slot is excluded from quorums.
      */
     public boolean isReplaced() {
         return replaced;
@@ -191,13 +196,15 @@ public final class Slot {
         changes.relabelled(number);
     }
 
-    /** Gives up the copy that replaces the content, so that the slot is like any other with half a copy. */
+    /** Abandons the installation, which leaves the slot like any other with a partial transfer. */
     public void endReplacing() {
         replaced = false;
         copyTerm = 0;
     }
 
-    /** Whether the slot may lack its newest writes. It then counts for nothing until a primary brings it in sync. */
+    /**
+     * Whether the slot may lack its newest writes. It is then excluded from quorums until a primary brings it in sync.
+     */
     public boolean doubtful() {
         return doubtful;
     }
@@ -207,7 +214,7 @@ public final class Slot {
         changes.relabelled(number);
     }
 
-    /** Counts this slot although it may lack writes, because too few replicas without doubt are left. */
+    /** Counts this slot for quorums although it may lack writes, because too few trustworthy replicas are left. */
     public void doubtAccepted() {
         doubtful = false;
         changes.relabelled(number);
@@ -228,8 +235,8 @@ public final class Slot {
     }
 
     /**
-     * Returns the bytes of the slot's keys with their rows. Request ids in rows of their own do not count. During a copy
-     * the sum is that of the old content.
+     * Returns the bytes of the slot's keys with their rows. Request ids in rows of their own do not count. During a
+     * transfer the sum is that of the old content.
      */
     public long bytes() {
         return bytes;
@@ -258,7 +265,7 @@ public final class Slot {
         }
     }
 
-    /** Notes that a tombstone may keep a request id. */
+    /** Tracks the request id that a tombstone may carry. */
     public void keeps(Row tombstone) {
         RequestId id = tombstone.requestId();
         if (id != null) {
@@ -266,7 +273,7 @@ public final class Slot {
         }
     }
 
-    /** Returns the marks below which the slot needs no request ids and tombstones. */
+    /** Returns the watermarks below which the slot needs no request ids and tombstones. */
     public SlotMarks marks() {
         return marks;
     }
@@ -281,12 +288,12 @@ public final class Slot {
         return sessions;
     }
 
-    /** Returns a lower bound for the start of every session with a kept id; {@link Long#MAX_VALUE} without one. */
+    /** Returns a lower bound for the start of every session with a stored id; {@link Long#MAX_VALUE} without one. */
     public long oldestSessionMs() {
         return sessions == null ? Long.MAX_VALUE : sessions.oldestMs();
     }
 
-    /** Reads what a write changes, to bring it into the processor's cache. The result means nothing. */
+    /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
     public long touch() {
         return number + digest + counts.keys();
     }
@@ -313,7 +320,7 @@ public final class Slot {
                 keepsIds ? kept.newestMs() + 1 : 0);
     }
 
-    /** Restores the state after the label. */
+    /** Restores the state. Call it after {@link #restoreLabel}. */
     void restore(SlotState state) {
         if (state.term() == syncedTerm) {
             position = state.position();
@@ -339,7 +346,7 @@ public final class Slot {
         position = Bytes.getLong(row, 8);
         replaced = row[16] == REPLACED;
         copying = replaced || row[16] == COPYING;
-        // A label of an earlier version ends after the floor and has no purge mark.
+        // A label of an earlier version ends after the session floor and has no purge watermark.
         marks = SlotMarks.decode(Arrays.copyOf(row, LABEL_BYTES), MARKS_AT);
         digest = SlotDigest.of(marks);
         changes.relabelled(number);

@@ -5,7 +5,7 @@ import io.ringkv.protocol.view.SlotSet;
 import java.util.BitSet;
 import java.util.function.IntConsumer;
 
-/** The numbers of the slots that have changed, until somebody takes them. */
+/** Tracks the numbers of the slots that have changed, until a consumer takes them. */
 public final class SlotChanges {
     private final BitSet relabelled = new BitSet(SlotSet.SLOTS);
     private final BitSet unsaved = new BitSet(SlotSet.SLOTS);
@@ -14,13 +14,13 @@ public final class SlotChanges {
 
     private int count;
 
-    /** Notes that the slot's label has changed. */
+    /** Records that the slot's label (synced term, position and watermarks) has changed. */
     void relabelled(int slot) {
         relabelled.set(slot);
         changed(slot);
     }
 
-    /** Notes that the slot's state is not as it was stored. */
+    /** Records that the slot's state differs from the stored one. */
     void changed(int slot) {
         if (!unsaved.get(slot)) {
             unsaved.set(slot);
@@ -35,7 +35,7 @@ public final class SlotChanges {
         return taken;
     }
 
-    /** Passes on each slot with a state to store, once. */
+    /** Passes each slot with an unsaved state to the consumer, once. */
     void takeUnsaved(IntConsumer taker) {
         for (int i = 0; i < count; i++) {
             unsaved.clear(listed[i]);

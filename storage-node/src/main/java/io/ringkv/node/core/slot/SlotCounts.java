@@ -28,7 +28,7 @@ public final class SlotCounts {
         return tombstones;
     }
 
-    /** Returns the number of tombstones above the slot's purge mark. */
+    /** Returns the number of tombstones above the slot's purge watermark. */
     public long unpurged() {
         return unpurged;
     }
@@ -69,9 +69,9 @@ public final class SlotCounts {
     }
 
     /**
-     * Notes a tombstone at or below the purge mark.
+     * Accounts for a tombstone at or below the purge watermark.
      *
-     * @param isNew whether the mark has just risen above it
+     * @param isNew whether the watermark has just risen above it
      * @param isGone whether it was removed
      */
     void purged(boolean isNew, boolean isGone) {

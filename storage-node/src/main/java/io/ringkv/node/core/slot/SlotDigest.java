@@ -20,7 +20,7 @@ public final class SlotDigest {
 
     private SlotDigest() {}
 
-    /** Returns the share of a key at a version; 0 if it has no version. */
+    /** Returns the contribution of a key at a version; 0 if it has no version. */
     public static long of(Key key, Version version) {
         return version.isNone()
                 ? 0
@@ -29,7 +29,7 @@ public final class SlotDigest {
                         ^ Long.rotateLeft(mix(version.sequence()), 17));
     }
 
-    /** Returns the share of a request-id row. It covers the whole row, which has no checksum of its own. */
+    /** Returns the contribution of a request-id row. It covers the whole row, which has no checksum of its own. */
     public static long of(Key key, RememberedId remembered) {
         long id = remembered.id().sessionRandom()
                 ^ Long.rotateLeft(remembered.id().number(), 23)
@@ -39,7 +39,7 @@ public final class SlotDigest {
         return mix(of(key, remembered.version()) ^ mix(id + ID_ROWS + replied));
     }
 
-    /** Returns the share of a slot's marks; 0 before the first one was raised. */
+    /** Returns the contribution of a slot's watermarks; 0 before the first one was raised. */
     public static long of(SlotMarks marks) {
         long floor = marks.floorMs() == 0 ? 0 : mix(mix(marks.floorMs()) ^ FLOORS);
         Version purged = marks.purged();

@@ -4,10 +4,11 @@ import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Version;
 
 /**
- * The marks below which a slot needs no request ids and no tombstones. They only rise, by records in the slot's order,
- * and are part of the slot's content.
+ * The watermarks below which a slot needs no request ids and no tombstones. They only rise, by records in the slot's
+ * log, and are part of the slot's content.
  *
- * @param floorMs ids of sessions that began before this time are not recognised; milliseconds since 1970 (rule I2)
+ * @param floorMs the session floor: ids of sessions that started before this time are not recognised; milliseconds
+ *     since 1970 (rule I2)
  * @param purged tombstones at or below this version are on all replicas and can be removed (rule D1)
  */
 public record SlotMarks(long floorMs, Version purged) {

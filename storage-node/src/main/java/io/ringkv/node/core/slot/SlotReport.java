@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A replica's report on one slot, in a promise or a digest reply: the last term in which it was in sync, its position
- * in that term, and the digest of its content.
+ * A replica's report on one slot, in a promise or a digest reply: the last term in which it was in sync, its log
+ * position in that term, and the digest of its content.
  *
- * @param copying a copy is half applied; the position is valid and the digest is not
- * @param doubtful the store may lack its newest writes; it does not count, and no node fetches from it
+ * @param copying a slot transfer is partly applied; the position is valid and the digest is not
+ * @param doubtful the store may lack its newest writes; it is excluded from quorums, and no node fetches from it
  */
 public record SlotReport(
         int slot, long syncedTerm, long position, boolean copying, boolean doubtful, long digest) {

@@ -8,10 +8,10 @@ import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.Row;
 
 /**
- * Recomputes the digest of one slot from the rows on the disk. It sees the rows as they were when the scan was made, so
- * it can read them in parts between later writes. The result belongs to the position of that moment. A damaged row is
- * left out, which makes the digest differ. An error of the disk ends the scan without a digest. At its end the scan
- * corrects the slot's sum of bytes.
+ * Recomputes the digest of one slot from the rows on disk. It reads a snapshot taken at its creation, so it can run
+ * incrementally between later writes. The result belongs to the log position of that snapshot. A corrupt row is left
+ * out, which makes the digest differ. A disk error aborts the scan without a digest. At its end the scan corrects the
+ * slot's byte count.
  */
 public final class SlotScan {
     /** Reading this many bytes costs as much as finding one row. */
@@ -87,7 +87,10 @@ public final class SlotScan {
         }
     }
 
-    /** Corrects the error of the moment of this scan, unless the slot has been emptied or counted anew since then. */
+    /**
+     * Corrects the drift that the byte count had at the snapshot, unless the slot has been reset or recounted since
+     * then.
+     */
     private void correctBytes() {
         if (of.counts() == countsBefore) {
             of.changeBytes(bytes - bytesBefore);
@@ -125,7 +128,7 @@ public final class SlotScan {
         return counts;
     }
 
-    /** Returns the slot's report from memory at the moment of this scan. */
+    /** Returns the slot's in-memory report at the time of the snapshot. */
     public SlotReport kept() {
         return kept;
     }

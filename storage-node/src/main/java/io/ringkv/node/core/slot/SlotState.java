@@ -5,14 +5,14 @@ import io.ringkv.protocol.record.Bytes;
 import java.util.Arrays;
 
 /**
- * What a node knows of a slot beside its label, as a row. Most numbers are small, so each has seven bits in a byte, and
- * the highest bit tells that more follow. Only the digest has all of its eight bytes.
+ * The row that persists a slot's state other than its label (synced term, position and watermarks). Most numbers are
+ * small, so all but the digest are encoded as varints.
  *
  * @param term the last term in which the slot was in sync; the position belongs to it
- * @param digest the slot's digest without the share of its marks, which are in the label
+ * @param digest the slot's digest without the contribution of its watermarks, which are in the label
  * @param firstExpiryMs 0 if no value expires
- * @param oldestSessionMs when the oldest session with a kept request id began
- * @param sessionsEndMs 1 ms after the newest of these sessions began; 0 if no request id is kept
+ * @param oldestSessionMs when the oldest session with a stored request id started
+ * @param sessionsEndMs 1 ms after the newest of these sessions started; 0 if no request id is stored
  */
 record SlotState(
         long term,
@@ -30,7 +30,7 @@ record SlotState(
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
-    /** @param room where the row is put together, of {@link #BYTES_MAX} */
+    /** @param room a scratch buffer of {@link #BYTES_MAX} bytes */
     byte[] encode(byte[] room) {
         Bytes.putLong(room, 0, digest);
         int end = Long.BYTES;

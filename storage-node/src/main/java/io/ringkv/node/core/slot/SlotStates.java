@@ -6,13 +6,13 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 
 /**
- * The states of slots in a store where a small row costs little. Each batch has the states of all slots that it changes,
- * so a start reads these and no other rows.
+ * Persists the states of slots, in stores where a small row is cheap. Each batch includes the states of all slots that
+ * it changes, so startup reads only these and no data rows.
  */
 final class SlotStates {
     private static final byte[] STATE_KEY = {'s'};
 
-    /** A row of the first slot. While it is there, every slot with rows has its present state in the store. */
+    /** A marker row in slot 0. While it exists, the stored state of every non-empty slot is current. */
     private static final byte[] COMPLETE_KEY = {'c'};
 
     private static final byte[] NO_ROW = {};
@@ -31,7 +31,8 @@ final class SlotStates {
     boolean restore(KeyValueStore store) {
         isComplete = store.get(RowSpace.SLOT, 0, COMPLETE_KEY) != null;
         if (isComplete && !store.keepsSlotStates()) {
-            // Moved here from another store. From now on, the states get old.
+            // The data was migrated from another kind of store. This one does not maintain the
+            // states, so they go stale.
             try (StoreBatch batch = store.newBatch()) {
                 batch.delete(RowSpace.SLOT, 0, COMPLETE_KEY);
                 store.write(batch);
@@ -51,7 +52,7 @@ final class SlotStates {
         return isComplete;
     }
 
-    /** Has the next batch store the states of all slots, because those in the store may be wrong. */
+    /** Makes the next batch store the states of all slots, because the stored ones may be wrong. */
     void renew(KeyValueStore store) {
         isComplete = false;
         for (int i = 0; store.keepsSlotStates() && i < slots.length; i++) {

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** All slots of a node. At the start it restores their labels and states. */
+/** All slots of a node. At startup it restores their labels (synced term, position and watermarks) and states. */
 public final class SlotTable {
     private final Slot[] slots = new Slot[SlotSet.SLOTS];
     private final SlotChanges changes = new SlotChanges();
@@ -30,8 +30,8 @@ public final class SlotTable {
     }
 
     /**
-     * Reads the states of all slots. If the store does not keep them, each row is read once. So it is if the rows may not
-     * be those that the states tell of: a damaged row is found then, and a lost one changes the digest.
+     * Loads the states of all slots. All rows are scanned instead if the store does not persist the states, or if it
+     * may have lost writes: the scan detects a corrupt row, and a lost row changes the digest.
      */
     public static SlotTable load(KeyValueStore store, StoreHealth health) {
         SlotTable table = new SlotTable();
@@ -138,7 +138,7 @@ public final class SlotTable {
         return changes.takeRelabelled();
     }
 
-    /** Adds the states of changed slots to a batch of a store that keeps them. */
+    /** Adds the states of changed slots to a batch, for a store that persists them. */
     public void addStatesTo(StoreBatch batch) {
         states.addTo(batch);
     }

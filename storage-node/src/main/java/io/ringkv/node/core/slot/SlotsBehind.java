@@ -8,7 +8,7 @@ import java.util.BitSet;
 
 /**
  * Finds the slots that this disk holds, and the assigned slots that are not in sync here. Every heartbeat reports them.
- * Only slots with a changed assignment or label are checked again.
+ * Only slots whose assignment or sync state has changed are checked again.
  */
 public final class SlotsBehind {
     private final Disk self;

@@ -7,17 +7,20 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.protocol.Reply;
 
 /**
- * The room that the limit for rows leaves on this node. Rows of other nodes' slots take it too, and only their primaries
- * can delete those. So each answer to another node tells how far this one is over its limit.
+ * The free capacity under this node's store limit. Replicas of other primaries' slots use it too, and only those
+ * primaries can evict their keys. So each reply to another node reports how far this node is over its limit.
  */
 public final class StoreRoom {
-    /** The field of an answer with this node's {@link #excess}. A node with room leaves it out. */
+    /** The reply field with this node's {@link #excess}. A node within its limit omits it. */
     public static final String EXCESS = "excess";
 
     private static final long MILLION = 1_000_000;
-    /** Eviction follows the writes of a moment. Puts are refused if it falls behind by this part and two values. */
+    /**
+     * Eviction lags behind writes. Puts are refused if the excess is above 1/8 of the limit plus two maximum-size
+     * values.
+     */
     private static final int BEHIND_PART = 8;
-    /** The other tolerance, for a moment in which other primaries find values that may leave. */
+    /** If this node has nothing to evict, it tolerates 1/64 of the limit while other primaries find keys to evict. */
     private static final int SMALL_PART = 64;
 
     private final StoreLimit limit;
@@ -32,7 +35,8 @@ public final class StoreRoom {
         this.limit = config.storeLimit();
         this.rows = rows;
         this.stored = stored;
-        // In memory, puts are refused within the reserve, so eviction begins before it.
+        // A memory store refuses puts within the reserve, so eviction must start before the reserve
+        // is reached.
         this.reserveBytes = config.bounds().storeReserveBytes() * (evicts() ? 2 : 1);
         double values = 2.0 * config.bounds().limits().valueBytesMax();
         this.behindMax = MILLION / BEHIND_PART + (long) (values / limit.bytesMax() * MILLION);
@@ -42,7 +46,7 @@ public final class StoreRoom {
         return limit.eviction() != Eviction.NOEVICTION;
     }
 
-    /** Returns the room for further values, negative while the store is over its limit. */
+    /** Returns the space for further values, negative while the store is over its limit. */
     private long left() {
         return Math.min(rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum());
     }
@@ -53,12 +57,11 @@ public final class StoreRoom {
         return over <= 0 ? 0 : 1 + (long) ((double) over / limit.bytesMax() * MILLION);
     }
 
-    /** Notes whether this node leads no value that may leave. */
+    /** Sets whether this node's primary slots have no evictable key. */
     public void nothingLeaves(boolean none) {
         nothingLeaves = none;
     }
 
-    /** Whether a store with this excess takes no more puts. */
     public boolean isTooMuch(long excess) {
         return excess > tolerated();
     }
@@ -67,13 +70,13 @@ public final class StoreRoom {
         return !evicts() ? 0 : nothingLeaves ? MILLION / SMALL_PART : behindMax;
     }
 
-    /** Adds the excess to an answer to another node. */
+    /** Adds the excess to a reply to another node. */
     public Reply tell(Reply reply) {
         long excess = excess();
         return excess == 0 ? reply : reply.with(EXCESS, excess);
     }
 
-    /** Looks whether the node is to be reported as full. It stays so until there is some room. */
+    /** Updates whether the node is reported as full, with hysteresis. */
     public void look() {
         boolean staysFull =
                 evicts() ? excess() > tolerated() / 2 : left() < limit.bytesMax() / SMALL_PART;

@@ -1,4 +1,4 @@
-/** The state of a slot on this disk: its label, digest, marks and counts. */
+/** The state of a slot on this disk: its synced term, position, digest, watermarks and counts. */
 @NullMarked
 package io.ringkv.node.core.slot;
 

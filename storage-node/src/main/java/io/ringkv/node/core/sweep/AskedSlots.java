@@ -11,9 +11,9 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * The slots that reads at level {@code all} want to have checked soon, in the order of the requests. Each slot waits at
- * most once, is checked at most once at a time, and rests for a second after a check. If the list is full, further
- * slots are left to the regular sweep.
+ * The slots for which reads at level {@code all} have requested a replica check, in request order. Each slot is queued
+ * at most once, is checked at most once at a time, and has a cooldown of a second after a check. If the queue is full,
+ * further slots are left to the regular scrub.
  */
 public final class AskedSlots {
     static final int SLOTS_MAX = 1_024;
@@ -21,9 +21,9 @@ public final class AskedSlots {
 
     private final Set<Integer> waiting = new LinkedHashSet<>();
     private final Set<Integer> underWay = new LinkedHashSet<>();
-    /** The end of each slot's rest, the earliest first. */
+    /** The end of each slot's cooldown, the earliest first. */
     private final Map<Integer, Long> resting = new LinkedHashMap<>();
-    /** Slots that were requested again during their check or rest. */
+    /** Slots that were requested again during their check or cooldown. */
     private final Set<Integer> again = new LinkedHashSet<>();
 
     /** Requests a check of the slot. */
@@ -35,7 +35,7 @@ public final class AskedSlots {
         }
     }
 
-    /** Returns the next slot, whose check begins now; null if there is none. */
+    /** Returns the next slot, whose check starts now; null if there is none. */
     public @Nullable Integer take(long now) {
         endRests(now);
         Iterator<Integer> next = waiting.iterator();
@@ -64,7 +64,7 @@ public final class AskedSlots {
         }
     }
 
-    /** Ends the check of a slot and begins its rest. */
+    /** Finishes the check of a slot and starts its cooldown. */
     public void over(long now, int slot) {
         underWay.remove(slot);
         resting.put(slot, now + REST_NANOS);

@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A few slots that are compared at once. This node reads its own rows and sends each peer one request about the peer's
- * rows. The request follows this turn's records on the same connection, so both sides read their rows at the same
- * position of the stream (rule B2). Writes need not wait.
+ * A few slots that are compared with their replicas at once. This node reads its own rows and sends each peer one
+ * request for the digests of the peer's rows. The request follows this event loop turn's records on the same
+ * connection, so both sides read their rows at the same position of the replication stream (rule B2). Writes need not
+ * wait.
  */
 final class CheckBatch {
     private final Rows rows;
@@ -41,7 +42,7 @@ final class CheckBatch {
         return asked.keySet();
     }
 
-    /** Adds a slot and begins to read its rows. Returns the steps taken. */
+    /** Adds a slot and starts to read its rows. Returns the steps taken. */
     int add(long now, SlotCheck check, int stepsMax) {
         List<Follower> followers = check.begin(now, rows);
         asked.put(check, followers);
@@ -72,7 +73,7 @@ final class CheckBatch {
         });
     }
 
-    /** Continues to read. */
+    /** Continues the local scans. */
     void read(int stepsMax) {
         int left = stepsMax;
         for (SlotCheck check : checks()) {
@@ -81,7 +82,7 @@ final class CheckBatch {
         }
     }
 
-    /** Whether all rows have been read, here and on the peers that will answer. */
+    /** Whether the local scans are done and no peer's reply is pending. */
     boolean isDone() {
         return unanswered == 0
                 && checks().stream()
@@ -89,7 +90,7 @@ final class CheckBatch {
                         .allMatch(scan -> scan == null || scan.done());
     }
 
-    /** Returns the followers that were asked about this slot. */
+    /** Returns the followers that were queried about this slot. */
     List<Follower> asked(SlotCheck check) {
         return asked.getOrDefault(check, List.of());
     }
@@ -100,7 +101,7 @@ final class CheckBatch {
         return reports.get(follower);
     }
 
-    /** Gives the batch up and frees its cursors. */
+    /** Abandons the batch and closes its cursors. */
     void abandon() {
         abandoned = true;
         for (SlotCheck check : checks()) {

@@ -8,8 +8,8 @@ import io.ringkv.protocol.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the slots of reads at level {@code all} earlier than the sweep would, and counts the results. The reads do not
- * wait for it. However many such reads there are, it takes no more steps in a tick than a sweep at low pace.
+ * Checks the slots of reads at level {@code all} earlier than the scrub would, and counts the results. The reads do not
+ * wait for the check. However many such reads there are, it takes no more steps in a tick than a background scrub.
  */
 final class ReadRepair implements SlotChecks.Asker, Counted {
     private static final String MATCH = "read-match";
@@ -49,7 +49,7 @@ final class ReadRepair implements SlotChecks.Asker, Counted {
                 .withItem(Counted.count(NOT_COMPARABLE, tally.notComparable()));
     }
 
-    /** Returns the reply with the results since the process began. */
+    /** Returns the reply with the results since the process started. */
     Reply addedTo(Reply reply) {
         CheckTally tally = checks.tally();
         return reply.with(MATCH, Long.toString(tally.match()))

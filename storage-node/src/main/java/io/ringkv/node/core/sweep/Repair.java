@@ -13,8 +13,8 @@ import io.ringkv.protocol.Request;
 import java.util.Locale;
 
 /**
- * Compares the slots that this node leads with their replicas, from the rows on the disks. The sweep and reads at level
- * {@code all} request the checks. This class answers {@code REPAIR} and makes no decisions itself.
+ * Compares this primary's slots with their replicas, from the rows on the disks. The scrub and reads at level {@code
+ * all} request the checks. This class handles {@code REPAIR} and makes no decisions itself.
  */
 public final class Repair implements Counted {
     private final RowVerdicts verdicts;
@@ -34,12 +34,12 @@ public final class Repair implements Counted {
         this.reads = new ReadRepair(roles, asked, rows, verdicts);
     }
 
-    /** Returns the number of replicas whose rows differed from this node's since the process began. */
+    /** Returns the number of replicas whose rows differed from this node's since the process started. */
     public long differing() {
         return verdicts.differing();
     }
 
-    /** Begins with the process. */
+    /** Call once, at process startup. */
     public void start(long now) {
         sweep.start(now);
     }

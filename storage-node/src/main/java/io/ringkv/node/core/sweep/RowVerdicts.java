@@ -8,9 +8,9 @@ import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 
 /**
- * Reacts to wrong rows, whichever check found them. A differing replica is out of sync and gets a copy that replaces
- * its rows (rule T8). A node whose own rows are not those that it wrote repairs no replicas. It stops and returns as a
- * doubtful store.
+ * Reacts to digest mismatches, whichever check found them. A differing replica is marked out of sync and gets a slot
+ * transfer that replaces its rows (rule T8). A node whose own rows differ from what it wrote repairs no replicas. It
+ * exits, and restarts with a suspect store that must be resynced.
  */
 final class RowVerdicts {
     private final CatchUp catchUp;
@@ -25,7 +25,7 @@ final class RowVerdicts {
         this.journal = journal;
     }
 
-    /** Returns the number of replicas whose rows differed from this node's since the process began. */
+    /** Returns the number of replicas whose rows differed from this node's since the process started. */
     long differing() {
         return differing;
     }
@@ -36,7 +36,7 @@ final class RowVerdicts {
     }
 
     /**
-     * Handles a replica with different rows. Two checks of one slot may find the same difference, and one copy is
+     * Handles a replica with different rows. Two checks of one slot may find the same difference, and one transfer is
      * enough.
      */
     void differs(Follower follower) {
@@ -51,7 +51,7 @@ final class RowVerdicts {
         catchUp.lookSoon();
     }
 
-    /** Handles wrong rows on this node's own disk. Other replicas must not get copies of them. */
+    /** Handles wrong rows on this node's own disk. They must not be transferred to other replicas. */
     void contradicts(SlotScan own) {
         distrusted = true;
         disk.distrust(new StoreException(

@@ -17,20 +17,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A comparison of one slot on its primary with each of its replicas. It ends when there is a result for each of them,
- * or after a time limit. A replica that could not be compared never counts as a match (rule B2).
+ * A comparison of one slot on its primary with each of its replicas. It finishes when there is a result for each of
+ * them, or after a timeout. A replica that could not be compared never counts as a match (rule B2).
  */
 final class SlotCheck {
     private enum Outcome {
         MATCH,
-        /** The replica differs and will get a copy that replaces its rows. */
+        /** The replica differs and will get a slot transfer that replaces its rows. */
         DIFFERS,
         REPAIRED
     }
 
     private static final long LOOK_AGAIN_NANOS = 500_000_000L;
     private static final long PATIENCE_NANOS = 5_000_000_000L;
-    /** The longer limit leaves time for a copy. */
+    /** The longer timeout leaves time for a slot transfer. */
     private static final long REPAIR_PATIENCE_NANOS = 120_000_000_000L;
 
     private final RoleTable roles;
@@ -51,8 +51,8 @@ final class SlotCheck {
     }
 
     /**
-     * Looks at the present state of the slot. Returns the followers to ask now. The scan of this node's own rows, if
-     * one is needed, belongs to the same position.
+     * Starts an attempt at the slot's current log position. Returns the followers to query now. The scan of this node's
+     * own rows, if one is needed, belongs to the same position.
      */
     List<Follower> begin(long now, Rows rows) {
         lookAt = now + LOOK_AGAIN_NANOS;
@@ -86,7 +86,7 @@ final class SlotCheck {
         return follower.state() == Follower.State.IN_SYNC && follower.reachable();
     }
 
-    /** Returns the time of the next look. */
+    /** Returns the time of the next attempt. */
     long lookAt() {
         return lookAt;
     }
@@ -100,7 +100,7 @@ final class SlotCheck {
     /**
      * Compares a follower's report. Both sides must be at the same position of the same term.
      *
-     * @param report null if the follower has not answered
+     * @param report null if the follower has not replied
      * @return true if the follower differs and must be brought in sync again
      */
     boolean compare(long now, Follower follower, @Nullable SlotReport report) {
@@ -129,7 +129,7 @@ final class SlotCheck {
                 && !one.doubtful();
     }
 
-    /** Whether there is a result for each voter of the list, or the time is over. */
+    /** Whether there is a result for each voter, or the check has timed out. */
     boolean isOver(long now) {
         return now >= giveUpAt || isServedHere() && openVoters() == 0;
     }

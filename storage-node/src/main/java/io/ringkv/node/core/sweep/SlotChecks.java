@@ -11,9 +11,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Runs the checks that one requester wants, a batch at a time and a few steps in each tick. It repeats checks of
- * replicas that could not be compared yet or are being repaired. The requester chooses the slots and the time, and
- * {@link RowVerdicts} reacts to the results.
+ * Runs the replica checks of one source, a batch at a time and a few steps in each tick. It retries checks of replicas
+ * that could not be compared yet or are being repaired. The source chooses the slots and the time, and {@link
+ * RowVerdicts} reacts to the results.
  */
 final class SlotChecks {
     /** Few enough steps that clients hardly notice. */
@@ -27,7 +27,7 @@ final class SlotChecks {
         @Nullable
         SlotCheck next(long now);
 
-        /** Ends a check, whose results have been counted. */
+        /** Called when a check has finished and its results have been counted. */
         void over(long now, SlotCheck check);
     }
 
@@ -50,7 +50,7 @@ final class SlotChecks {
         return tally;
     }
 
-    /** Gives up all checks and resets the counts. */
+    /** Abandons all checks and resets the counts. */
     void startOver() {
         if (batch != null) {
             batch.abandon();
@@ -60,7 +60,7 @@ final class SlotChecks {
         tally = new CheckTally();
     }
 
-    /** Whether no check is unfinished. */
+    /** Whether no check is in progress. */
     boolean isIdle() {
         return batch == null && again.isEmpty();
     }

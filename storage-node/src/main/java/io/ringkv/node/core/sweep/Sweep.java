@@ -14,12 +14,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Checks all slots that this node leads, again and again at a low pace. It decides when a sweep begins and how fast it
- * goes, and reports its results. {@link SlotChecks} compares the slots with their replicas.
+ * Periodically checks all slots of this primary in the background. It decides when a scrub (called a sweep in options
+ * and replies) starts and how fast it runs, and reports its results. {@link SlotChecks} compares the slots with their
+ * replicas.
  */
 final class Sweep implements SlotChecks.Asker {
     private static final int FULL_STEPS_IN_A_TICK = 2_000;
-    /** The maximum pause between two slots, and before the first sweep, however long the interval is. */
+    /** The maximum pause between two slots, and before the first scrub, however long the interval is. */
     private static final long PAUSE_NANOS_MAX = 60_000_000_000L;
 
     private final RoleTable roles;
@@ -46,7 +47,7 @@ final class Sweep implements SlotChecks.Asker {
         this.tally = new SweepTally(0, 0, 0, checks.tally());
     }
 
-    /** Begins with the process. */
+    /** Call once, at process startup. */
     void start(long now) {
         nextAt = now + Math.min(intervalNanos, PAUSE_NANOS_MAX);
     }
@@ -125,7 +126,7 @@ final class Sweep implements SlotChecks.Asker {
 
     @Override
     public void over(long now, SlotCheck check) {
-        // The check has been counted, and the sweep continues by itself.
+        // The check has been counted, and the scrub continues by itself.
     }
 
     private void end(long now) {

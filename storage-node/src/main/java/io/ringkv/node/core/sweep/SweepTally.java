@@ -3,11 +3,11 @@ package io.ringkv.node.core.sweep;
 import io.ringkv.protocol.Reply;
 
 /**
- * The results of a sweep so far. The first build of {@code kv} expects the slots that it knows, so databases have a
- * count of their own.
+ * The results of a scrub so far. The first release of {@code kv} knows only the slots of database 0, so databases 1–15
+ * are counted separately.
  *
- * @param slots the number of slots to check, databases included
- * @param databases how many of them are a database each
+ * @param slots the number of slots to check, including those of databases 1–15
+ * @param databases how many of these slots belong to databases 1–15
  */
 record SweepTally(long number, int slots, int databases, CheckTally checks) {
     boolean allWell() {

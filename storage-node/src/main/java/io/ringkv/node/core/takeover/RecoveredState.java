@@ -8,14 +8,14 @@ import io.ringkv.protocol.view.Disk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state with which a term begins. Of the promises with the highest synced term, it is the complete state of the
- * replica with the highest position (rule T2).
+ * The state with which a term starts. Of the promises with the highest synced term, it is the complete state of the
+ * replica with the highest log position (rule T2).
  *
  * @param source the disk that has the state
  * @param report the report of that disk
- * @param contradicts a disk at the same position as this node, which is the source, but with another digest; null if
- *     there is none. One of the two disks has lost a row. A present row wins over a missing one (rule B2), so this node
- *     takes the rows that it lacks and keeps those that the other disk lacks
+ * @param contradicts if this node is the source, a disk at the same position but with another digest; null if there is
+ *     none. One of the two disks has lost a row. An existing row wins over a missing one (rule B2), so this node
+ *     fetches the rows that it lacks and keeps those that the other disk lacks
  * @param sharedThrough the version up to which this node has the same content as the source, because both were in sync
  *     with the same term; null if that is unknown. Only newer keys are then fetched, which are usually few. This node's
  *     rows stay, even if the source has lost one of them. If the version is wrong, the digest shows it, and the next
@@ -46,7 +46,7 @@ record RecoveredState(
         if (byTerm && report.syncedTerm() != best.syncedTerm()) {
             return report.syncedTerm() > best.syncedTerm();
         }
-        // At equal positions, a complete slot wins over one with a half applied copy.
+        // At equal positions, a complete slot wins over one with a partly applied transfer.
         return report.position() > best.position()
                 || report.position() == best.position() && best.copying() && !report.copying();
     }

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps the roles of the slots that this node leads. It begins and ends roles when views arrive, and updates followers
- * when their connections change.
+ * Keeps this node's primary roles. It starts and ends roles when views arrive, and updates followers when their
+ * connections change.
  */
 public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Counted {
     private static final long EXPIRE_NANOS = 50_000_000L;
@@ -45,14 +45,14 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
     private final Journal journal;
     private long expireAt;
     private final List<PrimaryRole> roles = new ArrayList<>();
-    /** Roles with waiting writes. Some of them may have none left. */
+    /** Roles with pending writes. Some of them may have none left. */
     private final List<PrimaryRole> busy = new ArrayList<>();
 
     private final Consumer<PrimaryRole> listBusy = busy::add;
 
     private @Nullable TakeOver takeOver;
 
-    /** @param asked collects slots whose copies reach another digest than expected */
+    /** @param asked collects slots whose transfers reach another digest than expected */
     public RoleKeeper(
             NodeConfig config,
             SlotTable slots,
@@ -73,7 +73,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
         this.journal = journal;
     }
 
-    /** Sets the take-over, which itself needs this object. */
+    /** A setter, because the term recovery itself depends on this object. */
     public void takeOverBy(TakeOver newTakeOver) {
         takeOver = newTakeOver;
     }
@@ -122,12 +122,12 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
                 && assignment.primaryIncarnation() == config.incarnation();
     }
 
-    /** @param before this node's role in the last term of the slot that it knows of */
+    /** @param before this node's role in the previous term of the slot that it knows of; null for none */
     private void begin(Slot slot, Assignment assignment, @Nullable PrimaryRole before) {
         Disk self = config.disk();
         PrimaryRole role =
                 new PrimaryRole(table, slot, assignment, self, answers, config.rules(), listBusy);
-        InvariantViolation.require(role.inOwnList(), "a primary is a voter of its own list");
+        InvariantViolation.require(role.inOwnList(), "a primary is a voter of its own replica set");
         List<Follower> voters = new ArrayList<>();
         for (int i = 0; i < assignment.voters().size(); i++) {
             Disk voter = assignment.voters().get(i);
@@ -187,7 +187,9 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
         }
     }
 
-    /** Handles a refusal of the slot's record or copy at this stream position. The replica is brought in sync again. */
+    /**
+     * Handles a refusal of the slot's record or transfer at this stream position. The replica is brought in sync again.
+     */
     public void refused(long now, Peer peer, int slot, long streamPosition) {
         PrimaryRole role = table.of(slot);
         if (role == null) {
@@ -196,7 +198,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
         for (Follower follower : role.followers()) {
             if (follower.peer() == peer && follower.refusedAt(streamPosition)) {
                 if (follower.refusesAllAgain(streamPosition)) {
-                    // This node's own rows may be damaged, so that its copies are wrong. A check
+                    // This node's own rows may be corrupt, so that its transfers are wrong. A check
                     // will read them.
                     asked.ask(slot);
                 }
@@ -205,7 +207,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
         }
     }
 
-    /** Ends the writes whose time is over, often enough for people who wait. */
+    /** Fails the writes that have timed out. */
     public void expire(long now) {
         if (now < expireAt) {
             return;

@@ -25,7 +25,7 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Fetches recovered slots from other replicas, a few slots at a time and in pieces. */
+/** Fetches recovered slots from other replicas, in chunks and a few slots at a time. */
 final class SlotFetch {
     private static final int AT_ONCE = 32;
 
@@ -74,8 +74,8 @@ final class SlotFetch {
     }
 
     /**
-     * Starts queued fetches. A fetch whose source is gone ends while it starts and calls this method again. Without the
-     * flag, thousands of them would overflow the stack.
+     * Starts queued fetches. A fetch whose source is gone finishes while it starts and calls this method again. Without
+     * the reentrancy flag, thousands of them would overflow the stack.
      */
     private void startQueued() {
         if (starting) {
@@ -96,7 +96,7 @@ final class SlotFetch {
         private final Consumer<PrimaryRole> otherwise;
         private byte @Nullable [] after;
 
-        /** @param otherwise the next step if the source is gone or its copy fails */
+        /** @param otherwise the next step if the source is gone or the transfer fails */
         Fetch(
                 PrimaryRole role,
                 Disk source,
@@ -157,7 +157,10 @@ final class SlotFetch {
             next();
         }
 
-        /** Half a copy could become the beginning of the next term (rule G3). */
+        /**
+         * Stages the chunk, because a partly applied transfer could become the initial state of the next term (rule
+         * G3).
+         */
         private void keep(CopyChunk chunk) {
             Slot slot = role.slot();
             long term = Objects.requireNonNull(role.recovered()).syncedTerm();

@@ -37,9 +37,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Begins terms (rules T1 to T3). A primary collects promises from a majority of every list since the last active term.
- * It takes the state with the highest synced term and brings it to a majority of its own list. All slots of a view go
- * together. With equal digests this takes one round trip for the promises and one for the labels.
+ * The recovery with which a primary starts a term (rules T1 to T3). It collects promises, as in phase 1 of Paxos, from
+ * a majority of every replica set since the last active term. It takes the state with the highest synced term and
+ * replicates it to a majority of its own replica set. All slots of a view are recovered together. With equal digests
+ * this takes one round trip for the promises and one to advance the replicas' synced terms.
  */
 public final class TakeOver implements Counted {
     private static final long ASK_AGAIN_NANOS = 100_000_000L;
@@ -56,7 +57,10 @@ public final class TakeOver implements Counted {
     private final SlotFetch fetch;
     private final Consumer<PrimaryRole> activated;
     private final List<PrimaryRole> recovering = new ArrayList<>();
-    /** Roles that were recovered or became active in this turn. A majority may already have been sent their state. */
+    /**
+     * Roles that were recovered or became active in this event loop turn. A majority may already have been sent their
+     * state.
+     */
     private final List<PrimaryRole> recovered = new ArrayList<>();
 
     private final Map<Peer, Long> askedAt = new LinkedHashMap<>();
@@ -99,10 +103,10 @@ public final class TakeOver implements Counted {
         replacements.whenEnded(this::lookAgain);
     }
 
-    /** Begins a term. No answer that needs a majority leaves before the term is active. */
+    /** Starts a term. No reply that needs a majority is sent before the term is active. */
     void begin(PrimaryRole role) {
         recovering.add(role);
-        // No peer has been asked about this slot yet, so the request must not wait for the next
+        // No peer has been queried about this slot yet, so the request must not wait for the next
         // interval.
         askedAt.clear();
         askedForAll.clear();
@@ -133,7 +137,7 @@ public final class TakeOver implements Counted {
         changed = true;
     }
 
-    /** Checks all roles again after a node went DOWN, a doubt ended or a role ended. */
+    /** Checks all roles again after a node went DOWN, a slot stopped being suspect, or a role ended. */
     public void lookAgain() {
         changed = true;
         for (PrimaryRole role : recovering) {
@@ -154,8 +158,9 @@ public final class TakeOver implements Counted {
     }
 
     /**
-     * Whether all required promises are there in a term in which doubtful stores count. A majority of such stores may
-     * lack writes that the others have. The primary therefore waits for every voter that the coordinator reports as UP.
+     * In a forced term, suspect stores (which may have lost recent writes) count. A majority of such stores may lack
+     * writes that the others have. The primary therefore waits for the promise of every voter that the coordinator
+     * reports as UP.
      */
     private boolean everyStoreIfDoubtful(PrimaryRole role) {
         View view = views.view();
@@ -174,8 +179,9 @@ public final class TakeOver implements Counted {
     }
 
     /**
-     * Whether a majority of each list has promised. Lists older than the highest promised synced term are skipped. The
-     * replica in sync with that term has everything that its primary had recovered from a majority of each of them.
+     * Whether a majority of each replica set has promised. Sets older than the highest promised synced term are
+     * skipped. The replica in sync with that term has everything that its primary had recovered from a majority of each
+     * of them.
      */
     private static boolean majorityOfEveryList(PrimaryRole role) {
         List<TermList> priorLists = role.assignment().priorLists();
@@ -208,7 +214,7 @@ public final class TakeOver implements Counted {
         }
     }
 
-    /** Makes the recovered state, which this node now has, the beginning of this term. */
+    /** Makes the recovered state, which this node now has, the initial state of this term. */
     private void recovered(PrimaryRole role) {
         Slot slot = role.slot();
         slot.label(role.term(), 0);
@@ -254,7 +260,7 @@ public final class TakeOver implements Counted {
         }
     }
 
-    /** Asks for missing promises, and activates the terms whose state has reached a majority. */
+    /** Requests missing promises, and activates the terms whose state has reached a majority. */
     public void endTurn(long now) {
         if (recovering.isEmpty()) {
             return;
@@ -267,8 +273,8 @@ public final class TakeOver implements Counted {
     }
 
     /**
-     * Lets the roles serve whose recovered state has been sent to a majority. If too many replicas need a copy first,
-     * requests wait until the term is active. Until then they can still be refused with nothing applied.
+     * Lets the roles serve whose recovered state has been sent to a majority. If too many replicas need a slot transfer
+     * first, requests wait until the term is active. Until then they can still be refused with nothing applied.
      *
      * @return the roles that serve from now on
      */
@@ -343,7 +349,7 @@ public final class TakeOver implements Counted {
         return stats.withItem(Counted.count("slots-taking-over", recovering.size()));
     }
 
-    /** Returns the number of slots that this node leads in terms that are not active yet. */
+    /** Returns the number of this primary's slots whose terms are not active yet. */
     public int recoveringCount() {
         return recovering.size();
     }
@@ -373,7 +379,8 @@ public final class TakeOver implements Counted {
 
         @Override
         public void lost() {
-            // The peer is asked again when it is back. No promise of it was counted.
+            // The request is sent again when the peer reconnects. None of its promises were
+            // counted.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The beginning of a term: the new primary asks the replicas, chooses the newest state and spreads it. */
+/** Term recovery: the new primary queries the replicas, chooses the newest state and replicates it. */
 @NullMarked
 package io.ringkv.node.core.takeover;
 

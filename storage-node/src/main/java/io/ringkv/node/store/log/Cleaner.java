@@ -24,15 +24,15 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Empties segments: it copies the rows that are their keys' newest ones to another segment. Deletes go nowhere, since a saved
- * index takes the place of the log before a segment is removed. The rows of a damaged segment are found through the index, so
- * that damage to dead rows does no harm.
+ * Compacts segments: it copies their live rows (the newest row of each key) to another segment. Delete records are not
+ * copied, since a saved index replaces the log before a segment is removed. The rows of a damaged segment are found
+ * through the index, so that damage to dead rows does no harm.
  */
 final class Cleaner {
     private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
 
     private record Live(int space, int slot, byte[] key, long place) {}
-    /** So much is written and moved at once. More would hold up requests, and less would take more writes. */
+    /** The size of one write. More would block requests, and less would take more writes. */
     private static final int MOVED_AT_ONCE_BYTES = 8 << 10;
 
     private static final int KEPT_BYTES_MAX = 1 << 20;
@@ -85,7 +85,7 @@ final class Cleaner {
         reader = new BatchReader(next.file, SegmentHead.BYTES, next.length, buffer);
     }
 
-    /** Gives up this segment, whose rows all stay where they are or were moved. */
+    /** Abandons the current segment. Each of its rows has either been moved or stays where it is. */
     void stop() {
         source = null;
         reader = null;
@@ -94,7 +94,7 @@ final class Cleaner {
     }
 
     /**
-     * Reads on for about this many bytes.
+     * Continues the compaction for about this many bytes.
      *
      * @return the segment if it is empty now
      * @throws IOException if rows cannot be written. Nothing is lost, and the same segment can be cleaned again
@@ -144,7 +144,10 @@ final class Cleaner {
         return 0;
     }
 
-    /** Copies the segment's rows that the next page of the index has. Returns the bytes read, or -1 after the last page. */
+    /**
+     * Copies the segment's rows that the next page of the index points to. Returns the bytes read, or -1 after the last
+     * page.
+     */
     private int copyByIndex(Segment from, IndexWalk pages) throws IOException {
         HashPage page = pages.next();
         if (page == null) {
@@ -201,7 +204,7 @@ final class Cleaner {
         places[records++] = place;
     }
 
-    /** Writes the copied rows. Only then may the index name their new places. */
+    /** Writes the copied rows. Only then may the index point to their new locations. */
     private void moveRows() throws IOException {
         if (records == 0) {
             return;

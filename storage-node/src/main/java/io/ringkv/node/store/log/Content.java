@@ -10,7 +10,10 @@ import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
 
-/** What all records of the log add up to: where each row lies, which keys are listed, and the order of large slots. */
+/**
+ * The in-memory state that the log's records produce: the location of each row, the key list of each database, and the
+ * key order of large slots.
+ */
 final class Content {
     final SlotIndex index;
     final SlotOrders orders;
@@ -37,9 +40,9 @@ final class Content {
     }
 
     /**
-     * Applies the records of a whole batch.
+     * Applies the records of a complete batch.
      *
-     * @param offset where the batch begins in its segment
+     * @param offset where the batch starts in its segment
      */
     void apply(byte[] text, int batch, Segment segment, long offset) {
         int end = batch + Records.batchLength(text, batch);
@@ -78,7 +81,10 @@ final class Content {
         replaced(index.put(key, place), true);
     }
 
-    /** The saved pages may know more than the saved list does, or less. The log has all changes that came between. */
+    /**
+     * During replay, the saved hash pages and the saved key list may be from different moments, so the list is updated
+     * even if the page's flag is unchanged. The log has all changes in between.
+     */
     private void list() {
         if (index.list(key, true) || isStarting) {
             listed[Slots.databaseOf(key.slot)].add(key.slot, key.bytes, key.from, key.length);
@@ -91,13 +97,13 @@ final class Content {
         }
     }
 
-    /** Call this method once the log has been read. */
+    /** Call this method once the log has been replayed. */
     void started() {
         isStarting = false;
         orders.started();
     }
 
-    /** Notes that a row was copied to another place. It does not count if the key has a newer row. */
+    /** Records that a row was copied to another location. It is ignored if the key has a newer row. */
     void moved(KeyRef row, long from, long to) {
         if (index.move(row, from, to)) {
             segments.dies(from);

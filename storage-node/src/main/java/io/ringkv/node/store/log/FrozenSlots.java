@@ -17,14 +17,14 @@ import java.util.BitSet;
 import java.util.Deque;
 
 /**
- * The rows of one moment. The log never changes a row in place, so this only notes where the rows lay that change before
- * they are read. The notes are an index like that of the present rows. Both are read by the hashes of the keys, in steps
- * that touch one page of each. So a slot may have any number of keys.
+ * A snapshot of the rows of some slots. The log never changes a row in place, so the snapshot only records the old
+ * locations of rows that change before they are read. The old locations are in an index like the live one. Both are
+ * read in hash order, in steps that touch one page of each, so a slot may have any number of keys.
  */
 final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
     private static final int SPACE = Records.number(RowSpace.DATA);
 
-    /** The noted place of a key that had no row. */
+    /** The recorded location of a key that had no row. */
     private static final long ABSENT = -2;
 
     private static final long HIGHEST_HASH = -1;
@@ -43,7 +43,7 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
     /** The slot that is being read; {@link SlotSet#SLOTS} at the end. */
     private int slot;
 
-    /** Keys of that slot with lower hashes were read. */
+    /** Keys of that slot with lower hashes have been read. */
     private long hash;
 
     private boolean areGivenUp;
@@ -97,7 +97,10 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
         return here != null;
     }
 
-    /** Finds the rows whose hashes lie in the present page, and in the same page of the notes. */
+    /**
+     * Finds the rows in the next hash range, which lies within one page of the live index and one page of the old
+     * locations.
+     */
     private void readPart() {
         long last = lastOf(scans.index().page(slot, hash));
         long lastNoted = lastOf(notes.page(slot, hash));
@@ -122,12 +125,15 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
         }
     }
 
-    /** Returns the highest hash that belongs into the page of the present one. */
+    /** Returns the highest hash of the page that covers the current hash. */
     private long lastOf(@Nullable HashPage page) {
         return page == null || page.depth() == 0 ? HIGHEST_HASH : hash | -1L >>> page.depth();
     }
 
-    /** Whether an entry has a row and was not read yet, and belongs to this part. Its key is then the present one. */
+    /**
+     * Whether an entry has a row and is in the unread hash range through {@code last}. As a side effect, sets {@code
+     * key} to the entry's key.
+     */
     private boolean isIn(HashPage page, int i, long last) {
         if (page.space(i) != SPACE || page.place(i) == Place.NONE) {
             return false;

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Reads the file of the saved index at a start. */
+/** Reads the file of the saved index at startup. */
 final class IndexFile {
     private final LogFile file;
     private final Condition condition;
@@ -48,7 +48,7 @@ final class IndexFile {
         }
     }
 
-    /** Returns where the log goes on. */
+    /** Returns the log position at which replay starts. */
     LogPosition position() {
         return new LogPosition(
                 LittleEndian.getInt(list, 0),
@@ -56,12 +56,12 @@ final class IndexFile {
                 LittleEndian.getLong(list, 16));
     }
 
-    /** Returns a batch that the log has at least. */
+    /** Returns the number of the last batch that the saved pages may refer to, which the log must contain. */
     long lastBatch() {
         return LittleEndian.getLong(list, 24);
     }
 
-    /** Opens the segments that the pages name. */
+    /** Opens the segments that the pages refer to. */
     void restore(Segments segments, LogFiles files) throws IOException {
         List<String> names = files.names();
         int count = LittleEndian.getInt(list, 32);
@@ -82,7 +82,7 @@ final class IndexFile {
         }
     }
 
-    /** Visits all pages in the order of the file, and then the rows of slots. */
+    /** Visits all pages in file order, and then the rows of {@code RowSpace.SLOT}. */
     void visit(IndexParts.Visitor visitor) throws IOException {
         long tableAt = listAt + IndexForm.PART_HEAD + list.length;
         long at = tableAt < file.size() ? visitTable(tableAt, visitor) : IndexForm.HEAD;
@@ -95,7 +95,7 @@ final class IndexFile {
         }
     }
 
-    /** Returns where the rows of slots begin. */
+    /** Returns the offset of the rows of {@code RowSpace.SLOT}. */
     private long visitTable(long tableAt, IndexParts.Visitor visitor) throws IOException {
         long pages = 0;
         for (long at = tableAt; ; ) {

@@ -7,17 +7,17 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The form of the file with the saved index. It is {@code RKIX 4 | format 2 | 0 2 | store id 8 | where the list of segments
- * begins 8 | 0 4 | checksum of these 4}, then parts, of which that list is one:
- *
+ * The file format of the saved index; numbers are sizes in bytes. The header is {@code RKIX 4 | format 2 | 0 2 | store
+ * id 8 | offset of the segment list 8 | 0 4 | header checksum 4}. Parts follow, of which the segment list is one:
  * <ul>
- *   <li>A part is {@code length without this head 4 | checksum of what follows 4}, then its content.
- *   <li>Pages of the index are {@code slot 4 | the page as it is in memory}. Behind them are the leaves of the listed keys,
- *       {@code -1 - database 4 | the leaf as it is in memory}. Then come the rows of slots, {@code -17 - slot 4 | key length 4 |
- *       row length 4 | key | row}.
- *   <li>The list is {@code where the log goes on: segment 4, 0 4, offset 8, batch before it 8 | last batch that a page may name
- *       8 | segments 4 | 0 4}, and for each one {@code handle 4 | number 4 | length 8}.
- *   <li>The {@linkplain IndexTable table of pages} lies behind the list. A start that finds none makes it from the pages.
+ * <li>A part is {@code content length 4 | content checksum 4}, then its content.
+ * <li>Pages of the index are {@code slot 4 | the page as it is in memory}. After them are the leaves of the key lists,
+ * {@code -1 - database 4 | the leaf as it is in memory}. Then come the rows of {@code RowSpace.SLOT}, {@code -17 - slot
+ * 4 | key length 4 | row length 4 | key | row}.
+ * <li>The segment list is {@code where replay starts: segment 4, 0 4, offset 8, previous batch 8 | last batch that a
+ * page may refer to 8 | segments 4 | 0 4}, and for each segment {@code handle 4 | number 4 | length 8}.
+ * <li>The {@linkplain IndexTable page table} follows the segment list. If it is missing, startup rebuilds it from the
+ * pages.
  * </ul>
  */
 final class IndexForm {
@@ -51,12 +51,12 @@ final class IndexForm {
         return head;
     }
 
-    /** Returns what a leaf of listed keys has in the place of a slot. */
+    /** Returns the value that a leaf of a key list has in the slot field. */
     static int leafOf(int database) {
         return -1 - database;
     }
 
-    /** Returns what a row of a slot has in the place of a slot. */
+    /** Returns the value that a row of {@code RowSpace.SLOT} has in the slot field. */
     static int rowOf(int slot) {
         return FIRST_ROW - slot;
     }
@@ -77,7 +77,7 @@ final class IndexForm {
         return LittleEndian.getLong(head, 16);
     }
 
-    /** Completes a part, whose head takes the first bytes of the array. */
+    /** Completes a part by writing its header into the first bytes of the array. */
     static void seal(byte[] part, int end) {
         LittleEndian.putInt(part, 0, end - PART_HEAD);
         LittleEndian.putInt(part, 4, checksum(part, PART_HEAD, end));

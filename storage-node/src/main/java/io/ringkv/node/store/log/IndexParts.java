@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Tells what the parts of a saved index contain. They come in the order of the file. */
+/** Parses the parts of a saved index, which must be passed in file order. */
 final class IndexParts {
     private final HashPage page = new HashPage(new PageMemory());
     private final KeyLeaf leaf = new KeyLeaf(new PageMemory());
@@ -30,10 +30,10 @@ final class IndexParts {
     }
 
     /**
-     * Visits all that a part contains.
+     * Visits everything in a part.
      *
-     * @param from where its content begins in the array
-     * @param at where its content begins in the file
+     * @param from where its content starts in the array
+     * @param at where its content starts in the file
      */
     void read(byte[] part, int from, int to, long at) {
         ByteBuffer text = ByteBuffer.wrap(part).order(ByteOrder.LITTLE_ENDIAN);
@@ -57,7 +57,9 @@ final class IndexParts {
         }
     }
 
-    /** Returns null if the leaf has keys that a leaf before it may have as well, since keys moved while they were saved. */
+    /**
+     * Returns null if the leaf overlaps the previous one, which happens when keys moved between leaves during the save.
+     */
     private byte @Nullable [] firstKey(int number, KeyLeaf of) {
         byte[] first = of.key(0);
         boolean isBehind = number != leafBefore || Arrays.compareUnsigned(first, lastKey) > 0;

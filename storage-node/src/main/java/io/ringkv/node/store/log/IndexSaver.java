@@ -26,15 +26,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Saves the index while it changes. The thread that writes copies some pages in each turn, and a helper writes them. A start
- * applies to them the log from where the saving began. Each record tells all about its key's row or its place in the list, so
- * it does no harm that some pages already had it.
+ * Saves a fuzzy checkpoint of the index while it changes. The writer thread copies some pages at a time, and a
+ * background thread writes them. Startup replays the log onto them from the position at which the save started. Each
+ * record has the full state of its key's row or key list entry, so replaying it onto a page that already has it does no
+ * harm.
  */
 final class IndexSaver {
     private static final Logger LOG = LoggerFactory.getLogger(IndexSaver.class);
     private static final int PART_BYTES = 256 << 10;
 
-    /** If the disk is slower than the copying, that waits. */
+    /** Backpressure: copying pauses if the disk is slower. */
     private static final int PARTS_WAITING_MAX = 32;
 
     private final LogFiles files;
@@ -50,7 +51,7 @@ final class IndexSaver {
     private int valid;
     private @Nullable IndexWalk walk;
     private ListWalk leaves;
-    /** The rows of the slots below this one are copied. */
+    /** The {@code RowSpace.SLOT} rows of the slots below this one have been copied. */
     private int slot;
 
     private @Nullable LogPosition from;
@@ -76,12 +77,12 @@ final class IndexSaver {
         this.writer = new IndexWriter(files, storeId);
     }
 
-    /** Returns how many savings have begun. */
+    /** Returns how many saves have started. */
     int begun() {
         return begun;
     }
 
-    /** Returns the number of the last saving that a start would use; 0 if this process has none. */
+    /** Returns the number of the last completed save, which a restart would use; 0 if this process has none. */
     int valid() {
         return valid;
     }
@@ -106,9 +107,9 @@ final class IndexSaver {
     }
 
     /**
-     * Copies pages of about this size.
+     * Copies about this many bytes of pages.
      *
-     * @return whether a saving has ended, well or not
+     * @return whether a save has finished, successfully or not
      */
     boolean copy(long bytes, long lastBatch) {
         LogPosition position = from;
@@ -166,7 +167,7 @@ final class IndexSaver {
         return true;
     }
 
-    /** Returns the bytes of the slot's own rows. */
+    /** Copies the slot's rows of {@code RowSpace.SLOT}, and returns their bytes. */
     private long copyRows(int of) {
         long copied = 0;
         for (Map.Entry<byte[], byte[]> one : content.slotRows.of(of).entrySet()) {
@@ -183,7 +184,7 @@ final class IndexSaver {
         return copied;
     }
 
-    /** Begins a page in the part, or in a new one, and returns its place. */
+    /** Reserves space for a page in the current part, or in a new one, and returns its offset. */
     private int begin(int slot, int size) {
         if (end + IndexForm.SLOT + size > part.length) {
             writePart();
@@ -209,7 +210,7 @@ final class IndexSaver {
         }
     }
 
-    /** Does the work unless this saving has failed. */
+    /** Queues the work, which is skipped if this save has failed. */
     private void then(Helper.Work next) {
         CompletableFuture<Void> before = work;
         partsWaiting.incrementAndGet();
@@ -234,7 +235,7 @@ final class IndexSaver {
         });
     }
 
-    /** The index may only name what no power cut can take. */
+    /** The index may only refer to data that survives a power cut. */
     private void makeDurable(List<Segment> named) {
         try {
             for (Segment segment : named) {

@@ -12,18 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The table of all pages, which a start reads instead of them. It lies behind the other parts of the saved index, in parts of
- * its own. The last one has only {@code where the rows of slots begin 8 | pages 8}.
+ * The table of all pages, which startup reads instead of the pages themselves. It follows the other parts of the saved
+ * index, in parts of its own. The last part has only {@code offset of the RowSpace.SLOT rows 8 | pages 8}.
  *
- * <p>The table grows while the pages are written, by a megabyte for each million keys. Its full parts wait in a file of their own,
- * because the heap has no such room.
+ * <p>The table grows while the pages are written, by a megabyte for each million keys. Its full parts are spilled to a
+ * temporary file, because the heap has no space for them.
  */
 final class IndexTable {
     static final int LAST_PART = 16;
 
     private static final int PART_BYTES = 256 << 10;
 
-    /** Takes a part, whose first bytes are room for its head. The array is used again afterwards. */
+    /** Receives a part, whose first bytes are reserved for its header. The array is reused afterwards. */
     @FunctionalInterface
     interface Taker {
         void part(byte[] part, int length) throws IOException;
@@ -55,7 +55,7 @@ final class IndexTable {
         pages++;
     }
 
-    /** Passes all parts on. */
+    /** Passes all parts to the consumer. */
     void finish(long rowsAt, Taker taker) throws IOException {
         if (file != null) {
             byte[] earlier = new byte[PART_BYTES];

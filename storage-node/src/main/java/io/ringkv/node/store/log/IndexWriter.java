@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes the file of the saved index. Only the store's helper uses it. */
+/** Writes the file of the saved index. Only the store's background thread uses it. */
 final class IndexWriter {
-    /** No sync then finds more than this, which would hold up those of the log. */
+    /** Limits the dirty data of one fsync, because a large one would delay the fsyncs of the log. */
     private static final long FORCED_EVERY_BYTES = 16L << 20;
 
     private final LogFiles files;
     private final long storeId;
     private final IndexTable table;
-    /** The pages of the present part. */
+    /** The pages of the current part. */
     private final List<SavedPage> pages = new ArrayList<>();
 
     private @Nullable LogFile file;
@@ -43,7 +43,10 @@ final class IndexWriter {
         forced = 0;
     }
 
-    /** Notes the pages of the present part for the table. The rows are found by where they begin. */
+    /**
+     * Collects the pages of the current part for the page table. For rows, only the offset of their first part is
+     * recorded.
+     */
     private final class Described implements IndexParts.Visitor {
         @Override
         public void page(SavedPage page) {
@@ -76,7 +79,7 @@ final class IndexWriter {
         end += length;
     }
 
-    /** Writes the list of segments and the table. The file then takes the place of the one before it. */
+    /** Writes the segment list and the page table. The file then atomically replaces the previous one. */
     void finish(byte[] list) throws IOException {
         long listAt = end;
         writePart(list, list.length);
@@ -88,7 +91,7 @@ final class IndexWriter {
         files.sync();
     }
 
-    /** A file that is not complete would only take room. */
+    /** Deletes the incomplete file, which would only take space. */
     void giveUp() throws IOException {
         close();
         files.delete(IndexForm.NEW);

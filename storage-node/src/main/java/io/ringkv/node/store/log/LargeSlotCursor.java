@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The rows of a slot with many keys, in the order that {@link SlotOrders} keeps. The cursor notes where the rows lay that
- * change in front of it, so that it does not see later writes.
+ * A cursor over a slot with many keys, in the order that {@link SlotOrders} maintains. To hide later writes, it records
+ * the old locations of the rows that change ahead of it.
  */
 final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     private final Scans scans;
     private final OrderedKeys order;
     private final int space;
     private final int slot;
-    /** The places, when the cursor was made, of the rows that have changed since then. */
+    /** The original locations of the rows that have changed since the cursor was opened. */
     private final TreeMap<byte[], Long> before = new TreeMap<>(Arrays::compareUnsigned);
 
     private OrderedKeys.@Nullable Cursor keys;

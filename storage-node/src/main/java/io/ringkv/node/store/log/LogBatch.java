@@ -12,7 +12,7 @@ import io.ringkv.node.store.log.segment.Records;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Changes in the form in which the log has them; see {@link Records}. */
+/** A batch of changes, encoded in the log's format; see {@link Records}. */
 final class LogBatch implements StoreBatch {
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
@@ -22,7 +22,10 @@ final class LogBatch implements StoreBatch {
     private int records;
     private long bytes;
 
-    /** The last record, while its checksum is missing. Then a change of the list can still join it. */
+    /**
+     * The offset of the last record while it has no checksum yet, so that a key list change can still be merged into
+     * it.
+     */
     private int open = -1;
 
     @Override
@@ -58,7 +61,7 @@ final class LogBatch implements StoreBatch {
         Records.addChange(text, record, change);
     }
 
-    /** Whether the record is about the key's row alone, not yet about its place in the list. */
+    /** Whether the record is for this key's data row and has no key list change yet. */
     private boolean isAbout(int record, int slot, byte[] key) {
         int from = record + Records.HEAD;
         return (Records.changes(text, record) & (Records.LIST | Records.UNLIST)) == 0
@@ -68,7 +71,7 @@ final class LogBatch implements StoreBatch {
                 && Arrays.equals(text, from, from + key.length, key, 0, key.length);
     }
 
-    /** Adds a record without a change and without its row. Returns where it begins. */
+    /** Adds a record without change flags and without its row. Returns its offset. */
     private int begin(int space, int slot, byte[] key, int rowLength) {
         RowKeys.checkSlot(slot);
         if (key.length > HashPage.KEY_BYTES_MAX) {

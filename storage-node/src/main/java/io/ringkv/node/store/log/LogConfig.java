@@ -17,10 +17,12 @@ public record LogConfig(
         long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
     private static final int SEGMENTS = 64;
 
-    /** Rows that are often written are all replaced after so many segments, which are then removed without being read. */
+    /**
+     * Frequently written rows are all overwritten after this many segments, which are then removed without being read.
+     */
     private static final int SEGMENTS_MIN = 16;
 
-    /** Several nodes may share a machine, and the system's cache of files needs memory as well. */
+    /** Several nodes may share a machine, and the page cache needs memory as well. */
     private static final int MACHINE_PART = 4;
 
     /** The heap has an entry for each page of the index. With a larger index, collecting garbage takes most of the time. */
@@ -29,12 +31,12 @@ public record LogConfig(
     /** A deleted key has a second entry in the index until its tombstone is purged, and deletes are never refused. */
     private static final int GROWTH_BY_DELETES = 2;
 
-    /** What connections and other users of memory outside of the heap may need. */
+    /** Reserved for connections and other users of off-heap memory. */
     private static final long OTHER_MEMORY_BYTES = 128L << 20;
 
     /**
-     * Returns sizes for this process and its machine. A limit for direct memory above the machine's memory is none. The size of
-     * the heap limits the index too.
+     * Returns sizes for this process and its machine. A direct memory limit above the machine's memory counts as no
+     * limit. The size of the heap limits the index too.
      */
     public static LogConfig ofThisProcess() {
         long limit = directMemoryBytes();
@@ -50,7 +52,7 @@ public record LogConfig(
                 Math.min(index, INDEX_BYTES_PER_HEAP_BYTE * Runtime.getRuntime().maxMemory()));
     }
 
-    /** The JVM takes the size of the heap unless it was told another one, and then reports 0. */
+    /** Without an explicit limit, the JVM reports 0 and uses the maximum heap size. */
     private static long directMemoryBytes() {
         HotSpotDiagnosticMXBean jvm =
                 ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
@@ -58,12 +60,18 @@ public record LogConfig(
         return told > 0 ? told : Runtime.getRuntime().maxMemory();
     }
 
-    /** Returns the memory for the places of rows that change while a backup is read, enough for a million of them. */
+    /**
+     * Returns the memory for the old locations of rows that change while a backup is read, enough for a million of
+     * them.
+     */
     long notesBytesMax() {
         return Math.min(indexBytesMax / 16, OTHER_MEMORY_BYTES / 2);
     }
 
-    /** Returns the size of the next segment. A 64th of the rows keeps both the files and the work on each one few. */
+    /**
+     * Returns the size of the next segment. A 64th of the live bytes keeps both the number of files and the work per
+     * file small.
+     */
     long segmentBytes(long liveBytes) {
         return Math.max(segmentBytesMin, Math.min(segmentBytesMax, liveBytes / SEGMENTS));
     }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Appends batches to the log. A batch never crosses two segments. A segment begins with its first batch, in one write, and
- * names the segment before it with the length that counts. So what a crash has left behind that length is never read.
+ * Appends batches to the log. A batch never spans two segments. A segment's header is written together with its first
+ * batch, and names the previous segment and its valid length. So whatever a crash has left beyond that length is never
+ * read.
  */
 final class LogEnd {
     private final NewSegments newSegments;
@@ -28,7 +29,7 @@ final class LogEnd {
     private int before;
     private long lengthBefore;
 
-    /** @param replay has read the log until here */
+    /** @param replay the completed replay, after whose end the log continues */
     LogEnd(
             NewSegments newSegments,
             Segments segments,
@@ -47,7 +48,7 @@ final class LogEnd {
         this.lengthBefore = replay.lastLength();
     }
 
-    /** Returns the segment that has the batch now, at its end. */
+    /** Returns the segment at whose end the batch was written. */
     Segment append(byte[] batch, int length, long number) throws IOException {
         Segment segment = newest;
         int headBytes = 0;

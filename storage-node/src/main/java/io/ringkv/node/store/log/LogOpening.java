@@ -20,11 +20,13 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
 /**
- * Opens a log store. It refuses a log that ends before the last synced batch, while all readable data is still in it.
- * Otherwise it makes durable what is there, because a killed process may have left it in the machine's memory alone.
+ * Opens a log store. It refuses a log that ends before the last synced batch, and does so before modifying any readable
+ * data. Otherwise it syncs the recovered log, because a killed process may have left it only in the page cache.
  */
 final class LogOpening {
-    /** The numbers that a start leaves out, so that no batch behind the end of the log can pass for a later one. */
+    /**
+     * Batch numbers skipped at each startup, so that no stale batch beyond the end of the log can pass for a later one.
+     */
     private static final long NUMBERS_LEFT_OUT = 1L << 32;
 
     final Condition condition;
@@ -73,7 +75,7 @@ final class LogOpening {
         return saved;
     }
 
-    /** @param executor does slow work, one piece at a time */
+    /** @param executor runs slow work, one task at a time */
     static LogStore open(Path directory, LogFiles files, LogConfig config, Executor executor) {
         try {
             Files.createDirectories(directory);

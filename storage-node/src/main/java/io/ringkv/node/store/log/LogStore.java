@@ -31,10 +31,10 @@ import java.nio.file.Path;
 
 /**
  * Rows on disk, in an append-only log with an index in memory. A write is one write to a file and a few changes of the
- * index. One thread writes and reads; another one may sync. {@link LogOpening} reads the log at a start.
+ * index. One thread writes and reads; another one may sync. {@link LogOpening} replays the log at startup.
  */
 public final class LogStore implements KeyValueStore {
-    /** The part of the index's memory that puts leave free, for the writes in flight and for request ids. */
+    /** Puts leave a tenth of the index's memory free, for the writes in flight and for request ids. */
     private static final int RESERVED_PART = 10;
 
     private final Condition condition;
@@ -81,7 +81,7 @@ public final class LogStore implements KeyValueStore {
         return LogOpening.open(directory, new DiskFiles(directory), config, Helper.thread());
     }
 
-    /** Whether this start has found whole writes behind missing ones. Only a power cut explains that. */
+    /** Whether recovery has found intact writes after missing ones. Only a power cut explains that. */
     public boolean hasHole() {
         return hasHole;
     }
@@ -190,7 +190,7 @@ public final class LogStore implements KeyValueStore {
         return true;
     }
 
-    /** Returns the room in the index's memory when it gets scarce. The room on the disk is watched elsewhere. */
+    /** Returns the free index memory when it gets scarce. Disk space is monitored elsewhere. */
     @Override
     public long bytesLeft() {
         long left = config.indexBytesMax() - memory.usedBytes();

@@ -5,8 +5,8 @@ import io.ringkv.node.store.log.index.SlotIndex;
 import io.ringkv.node.store.log.segment.Records;
 
 /**
- * Brings what the next records will change into the processor's cache. Applied one by one, each record waits for the memory two or
- * three times. In these short loops no read depends on the one before, so the processor waits for many at once.
+ * Loads what the next records will change into the CPU cache. Applied one by one, each record has two or three cache
+ * misses. In these short loops no read depends on the previous one, so many misses overlap.
  */
 final class Prefetch {
     private static final int RECORDS = 32;
@@ -18,7 +18,7 @@ final class Prefetch {
     private final long[] hashes = new long[RECORDS];
     private final int[] pages = new int[RECORDS];
 
-    /** The compiler would drop reads whose results go nowhere. */
+    /** Keeps the JIT compiler from eliminating the reads. */
     @SuppressWarnings("UnusedVariable")
     private int sum;
 
@@ -28,7 +28,7 @@ final class Prefetch {
         this.key = new KeyRef(seed);
     }
 
-    /** Prepares some of these records. Returns where the others begin. */
+    /** Prefetches for some of these records. Returns the offset of the first record that is not covered. */
     int from(byte[] text, int first, int end) {
         int keys = 0;
         int record = first;

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads the log at a start, up to its first batch that is not whole. A crash leaves such an end. Each segment names the one
- * before it and how much of that counts.
+ * Replays the log at startup, up to its first torn batch, which a crash may leave. Each segment names the previous one
+ * and its valid length.
  */
 final class Replay {
     private final LogFiles files;
@@ -108,7 +108,7 @@ final class Replay {
         return head;
     }
 
-    /** Returns the segment that follows. If a crash has left several, the newest one knows what counts. */
+    /** Returns the segment that follows. If a crash has left several, the newest one is valid. */
     private @Nullable SegmentHead after(int number) {
         SegmentHead found = null;
         for (SegmentHead head : heads.values()) {
@@ -117,7 +117,7 @@ final class Replay {
         return found;
     }
 
-    /** Returns whether the segment is whole, so that the log may go on behind it. */
+    /** Returns whether the segment is intact, so that the log may continue after it. */
     private boolean read(SegmentHead head, long from, long firstBatch) throws IOException {
         heads.remove(head.number());
         SegmentHead next = after(head.number());
@@ -144,7 +144,7 @@ final class Replay {
         return isWhole;
     }
 
-    /** Whether a later whole batch stands behind the end, which a crash of the process alone cannot leave. */
+    /** Whether an intact later batch lies beyond the end, which a crash of the process alone cannot cause. */
     private boolean isFollowed(LogFile file, long size) throws IOException {
         BatchReader rest = new BatchReader(file, lastLength, size, buffer);
         while (size - rest.offset() >= Records.BATCH_HEAD) {
@@ -157,7 +157,7 @@ final class Replay {
         return false;
     }
 
-    /** Makes durable what was read, and removes what does not count. Call it once the log is known to be undamaged. */
+    /** Syncs the replayed segments and removes leftover files. Call it once the log is known to be undamaged. */
     void settle() throws IOException {
         for (Segment segment : segments.all()) {
             segment.file.force();
@@ -170,7 +170,7 @@ final class Replay {
         files.sync();
     }
 
-    /** Tells what is wrong with a log that has lost its end. */
+    /** Describes what is wrong with a log that has lost its end. */
     String damage() {
         if (!heads.isEmpty()) {
             int before = heads.values().iterator().next().before();
@@ -183,7 +183,7 @@ final class Replay {
                 : Segment.name(lastSegment) + " is whole up to byte " + lastLength;
     }
 
-    /** Whether written batches are missing in front of later ones. */
+    /** Whether written batches are missing before later ones. */
     boolean hasHole() {
         return hasHole;
     }

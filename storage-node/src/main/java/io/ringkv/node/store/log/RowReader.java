@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Reads single rows, and compares what the log has with what the index says. */
+/** Reads single rows from the log, and verifies that each record is the one that the index expects. */
 final class RowReader {
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -53,7 +53,7 @@ final class RowReader {
         return text;
     }
 
-    /** Returns how many bytes there are, since the rounded size may reach beyond the end of the file. */
+    /** Returns the number of bytes read, since the rounded size may reach beyond the end of the file. */
     private int read(LogFile file, long at, byte[] into, int size) throws IOException {
         int read = 0;
         while (read < size) {

@@ -18,8 +18,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The pages of the saved index after a start. The index has all of them at once, and reads each at its first use. The others
- * are read little by little. Until then nobody knows how much of a segment lives.
+ * Loads the pages of the saved index lazily after startup. The index knows all pages at once, and reads each at its
+ * first use. The others are read incrementally. Until all are read, the live bytes of the segments are unknown.
  */
 final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     private static final int SIZE_BITS = 7;
@@ -37,7 +37,7 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     private final KeyRef key;
     private final byte[] keyBytes = new byte[HashPage.KEY_BYTES_MAX];
 
-    /** Where each page begins, whether it is a leaf, and its size. */
+    /** For each page: its file offset, whether it is a leaf, and its size. */
     private long[] places = new long[1_024];
 
     private int[] checksums = new int[1_024];
@@ -67,7 +67,7 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
         this.leaves = new ListWalk(content::listed);
     }
 
-    /** Takes over all pages. */
+    /** Registers all pages with the index, without reading them. */
     void restore() throws IOException {
         content.index.restoreFrom(this);
         file.visit(this);
@@ -109,7 +109,9 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
         return pages++;
     }
 
-    /** Adds the entries of a page to the others of its slot. It was saved after the slot had been emptied and filled again. */
+    /**
+     * Merges the entries of a page into its slot. The page was saved after the slot had been emptied and filled again.
+     */
     private void join(int slot, int number) {
         int known = read(number);
         joined.at(known);
@@ -158,7 +160,7 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     }
 
     /**
-     * Reads pages of about this size if some are still unread.
+     * Reads about this many bytes of unread pages.
      *
      * @return whether all are read
      */

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * All that a start has to know of a page in the file of the saved index. In the file's table it is {@code slot or leaf 4 | where
- * the page begins 8 | its checksum 4 | size/512 1 | depth 1 | spaces 1 | 0 1 | entries 2 | length of the first key 2 | first
- * key}.
+ * The metadata that startup needs about a page of the saved index. In the file's page table it is {@code slot or leaf 4
+ * | page offset 8 | its checksum 4 | size/512 1 | depth 1 | spaces 1 | 0 1 | entries 2 | length of the first key 2 |
+ * first key}.
  *
- * @param slot as {@link IndexForm} has it before a page
- * @param spaces a bit for each space of the entries
- * @param first the first key of a leaf that lies behind all leaves before it; null if the page is another one
+ * @param slot the slot field that precedes the page in {@link IndexForm}; negative for a leaf of a key list
+ * @param spaces a bit for each row space that occurs in the entries
+ * @param first the first key of a leaf that does not overlap earlier leaves; null for any other page
  */
 record SavedPage(
         int slot,

@@ -45,7 +45,7 @@ final class Scans {
         return cursor;
     }
 
-    /** @param notesBytesMax memory for the places of rows that change before they are read */
+    /** @param notesBytesMax memory for the old locations of rows that change before they are read */
     FrozenRows freeze(SlotSet slots, long notesBytesMax) {
         condition.check();
         FrozenSlots frozen = new FrozenSlots(this, slots, seed, notesBytesMax);
@@ -66,7 +66,7 @@ final class Scans {
         return opened;
     }
 
-    /** Whether the first cursors, as many as given, are all closed. */
+    /** Whether all cursors that were opened up to this value of {@link #opened()} are closed. */
     boolean allClosed(long first) {
         return open.values().stream().noneMatch(number -> number <= first);
     }

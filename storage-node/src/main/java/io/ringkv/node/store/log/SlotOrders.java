@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The order of the keys in large slots. A scan sorts the keys of a small slot. But a tag can bring any number of keys into
- * one slot, and a database above 0 has all its keys in one. Their order is kept up, so that a scan may begin anywhere at
- * once.
+ * Sorted key indexes for large slots. A scan sorts the keys of a small slot on demand. But a hash tag can bring any
+ * number of keys into one slot, and databases 1–15 have one slot each. The order of such slots is maintained on each
+ * write, so that a scan can start anywhere at once.
  */
 final class SlotOrders {
     /** Sorting this many keys takes a fraction of a millisecond. */
@@ -24,7 +24,10 @@ final class SlotOrders {
     /** Ordering this many keys takes a few milliseconds. */
     private static final int BUILT_LATER_MAX = 10_000;
 
-    /** So many slots of middle size get an order. A store with more has few keys in each slot, but very many in all. */
+    /**
+     * The maximum number of medium-sized slots with a sorted index. A store with more has few keys in each slot, but
+     * very many in all.
+     */
     static final int MIDDLE_ORDERS_MAX = 256;
 
     private final PageMemory memory;
@@ -34,9 +37,9 @@ final class SlotOrders {
     private int built;
     private boolean hasStarted;
 
-    /** A cursor that must not see later writes, and so notes what they change. */
+    /** A cursor that must not see later writes, and so records what they change. */
     interface Watcher {
-        /** @param old the former place of the key's row */
+        /** @param old the previous location of the key's row */
         void changed(KeyRef key, long old);
     }
 
@@ -53,7 +56,10 @@ final class SlotOrders {
         return spaces == null ? null : spaces[space];
     }
 
-    /** Builds the orders that would hold up a request. Others follow when their slots are used. */
+    /**
+     * Builds the sorted indexes that would block a request if they were built lazily. Others are built when their slots
+     * are used.
+     */
     void started() {
         hasStarted = true;
         for (int slot = 0; slot < Slots.ALL; slot++) {
@@ -61,7 +67,7 @@ final class SlotOrders {
         }
     }
 
-    /** An order for every slot would be one more copy of all keys, and fill the heap with the leaves' entries. */
+    /** A sorted index for every slot would be one more copy of all keys, and fill the heap with the leaves' entries. */
     private int sortedMax() {
         return built < MIDDLE_ORDERS_MAX ? SORTED_MAX : BUILT_LATER_MAX;
     }
@@ -73,9 +79,9 @@ final class SlotOrders {
     }
 
     /**
-     * Notes a change of a key's row.
+     * Records a change of a key's row.
      *
-     * @param old its former place
+     * @param old its previous location
      * @param hasRow whether it has a row now
      */
     void changed(KeyRef key, long old, boolean hasRow) {

@@ -15,9 +15,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The rows of {@link RowSpace#SLOT}. A slot has few of them, they are small, and they change with almost every batch. So all
- * are in memory, and a change takes no place in the index and nothing to clean. The log and the saved index have them for a
- * start alone.
+ * The rows of {@link RowSpace#SLOT}. A slot has few of them, they are small, and they change with almost every batch.
+ * So all are in memory, and need neither index entries nor compaction. The log and the saved index have them only for
+ * recovery.
  */
 final class SlotRows {
     static final int SPACE = Records.number(RowSpace.SLOT);
@@ -75,7 +75,7 @@ final class SlotRows {
         }
     }
 
-    /** @param text has the key, and the row behind it */
+    /** @param text has the key, followed by the row */
     private void put(int slot, byte[] text, int from, int keyLength, int rowLength) {
         int at = find(slots[slot], text, from, keyLength);
         resize(slot, at, HEAD + keyLength + rowLength);
@@ -85,7 +85,7 @@ final class SlotRows {
         System.arraycopy(text, from, rows, at + HEAD, keyLength + rowLength);
     }
 
-    /** Gives the entry at this place another size; at the end, that adds one. */
+    /** Resizes the entry at this offset; at the end offset, that appends an entry. */
     private void resize(int slot, int at, int size) {
         byte[] rows = slots[slot];
         int end = at == rows.length ? at : endOf(rows, at);
@@ -95,7 +95,7 @@ final class SlotRows {
         }
     }
 
-    /** Returns the place of the key's entry, or the end of all entries. */
+    /** Returns the offset of the key's entry, or the end of all entries. */
     private static int find(byte[] rows, byte[] key, int from, int length) {
         int at = 0;
         while (at < rows.length
@@ -118,7 +118,7 @@ final class SlotRows {
         return new Cursor(slot, after == null ? rows : rows.tailMap(after, false));
     }
 
-    /** A copy, which later writes do not change. */
+    /** A cursor over a copy, which later writes do not change. */
     private static final class Cursor implements RowCursor {
         private final int slot;
         private final Iterator<Map.Entry<byte[], byte[]>> rows;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The rows of a slot with few keys, which are copied and sorted. */
+/** A cursor over a slot with few keys, which are copied and sorted when the cursor is opened. */
 final class SmallSlotCursor implements RowCursor {
     private record Entry(byte[] key, long place) {}
 

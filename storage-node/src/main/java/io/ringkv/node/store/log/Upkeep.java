@@ -13,23 +13,23 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 
 /**
- * Keeps the files of the log in bounds. After each write it cleans a little, copies a little of the index for the next
- * start, and removes emptied segments once no start needs them. Without writes it does the same at a fixed rate, because a
- * full disk refuses most of them.
+ * Bounds the size of the log's files. After each write it compacts a little, saves a little of the index for the next
+ * startup, and removes emptied segments once recovery no longer needs them. Without writes it does the same at a fixed
+ * rate, because a full disk refuses most writes.
  */
 final class Upkeep {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
 
-    /** Cleaning begins when the log has this many times the bytes of the newest rows. */
+    /** Compaction starts when the log is this many times the size of the live rows. */
     private static final double SPACE_MAX = 2;
 
-    /** A segment with more live bytes than this part would give too little room for its work. */
+    /** Compacting a segment with a larger live fraction would free too little space for the work. */
     private static final double LIVE_PART_MAX = 0.9;
 
     /** Segments are at most two thirds live when they are cleaned, so this frees more than is written. */
     private static final int READ_PER_WRITTEN = 4;
 
-    /** An index is smaller than the rows, so that less than a quarter of these is written meanwhile. */
+    /** An index is smaller than the rows, so less than a quarter of their size is written during a save. */
     private static final int COPIED_PER_WRITTEN = 4;
 
     private final Segments segments;
@@ -41,24 +41,30 @@ final class Upkeep {
     private final IndexSaver saver;
     private final @Nullable SavedIndex savedIndex;
 
-    /** What a rest counts for, in bytes written. With one every 40 ms, 25 MB of an index are saved in a second. */
+    /**
+     * The work of one tick equals that after a write of this size. With a tick every 40 ms, 25 MB of an index are saved
+     * in a second.
+     */
     private static final int RESTED = 256 << 10;
 
-    /** After some ten seconds without a write, a start could come at any moment, and the index costs nobody time. */
+    /**
+     * After about ten seconds without a write, the store counts as idle: a restart could come at any moment, and saving
+     * the index delays no client.
+     */
     private static final int RESTS_OF_IDLE = 250;
 
-    /** All bytes of the log behind the last saved index, and what was written before it. */
+    /** The bytes replayed at startup plus those written since. */
     private long written;
 
     private long writtenAtSaving;
 
-    /** The bytes written plus what the rests count for. Work that has failed is tried again at {@link #retryAt}. */
+    /** The bytes written plus the credit for ticks. Work that has failed is retried at {@link #retryAt}. */
     private long progress;
 
     private long retryAt;
     private boolean diskIsFull;
 
-    /** How many savings of the index had begun when the last segment was emptied. */
+    /** How many saves of the index had started when the last segment was emptied. */
     private int emptiedDuring = -1;
 
     private int restsSinceWrite;
@@ -97,7 +103,7 @@ final class Upkeep {
         }
     }
 
-    /** Call this method regularly, whether there are writes or not. Its work is small, so that it holds up no request. */
+    /** Call this method regularly, whether there are writes or not. Its work is small, so that it blocks no request. */
     void rests(boolean diskIsFull) {
         this.diskIsFull = diskIsFull;
         restsSinceWrite++;
@@ -117,12 +123,14 @@ final class Upkeep {
         return diskIsFull || restsSinceWrite > RESTS_OF_IDLE;
     }
 
-    /** Reads a little of the saved index. All other work needs the whole index. */
+    /**
+     * Loads a little of the saved index, and returns whether all of it is loaded. All other work needs the whole index.
+     */
     private boolean isIndexRead(int bytes) {
         return savedIndex == null || savedIndex.readSome((long) READ_PER_WRITTEN * bytes);
     }
 
-    /** @param bytes how much was written, which the work befits */
+    /** @param bytes how much was written; the work is proportional to it */
     private void saveIndex(int bytes, LogPosition end) {
         if (saver.copy((long) COPIED_PER_WRITTEN * bytes, end.batch())) {
             if (saver.valid() == saver.begun()) {
@@ -195,7 +203,7 @@ final class Upkeep {
         segments.emptied(segment, saver.begun(), scans.opened());
     }
 
-    /** Returns the segment that gives the most room for the least work, if any is to be cleaned. */
+    /** Returns the segment that frees the most space for the least work; null if none needs compaction. */
     private @Nullable Segment next() {
         long used = segments.bytes() - segments.emptiedBytes();
         boolean isCompact = used < SPACE_MAX * segments.liveBytes()
@@ -221,7 +229,7 @@ final class Upkeep {
         return !diskIsFull || next.liveBytes == 0 || moved <= files.usableBytes() / 2;
     }
 
-    /** Cursors may read from an emptied segment that were opened before. */
+    /** Cursors that were opened before a segment was emptied may still read from it. */
     private void removeEmptied() {
         for (Segment segment : segments.all()) {
             if (segment.isEmptiedBefore(saver.valid()) && scans.allClosed(segment.openedBefore)) {
@@ -231,7 +239,7 @@ final class Upkeep {
         }
     }
 
-    /** A file that stays does no harm but for its room. The next start tries again. */
+    /** A leftover file only wastes space. The next startup tries again. */
     private void removeFile(Segment segment) {
         String name = Segment.name(segment.number);
         try {

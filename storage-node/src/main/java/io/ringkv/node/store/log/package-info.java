@@ -1,4 +1,4 @@
-/** The store on disk that is an append-only log, with an index in memory that tells where each row lies. */
+/** The log store: an append-only log on disk, with an in-memory index of row locations. */
 @NullMarked
 package io.ringkv.node.store.log;
 

@@ -5,9 +5,9 @@ import io.ringkv.node.port.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first failed write or sync of a store. All later calls are refused with it. RocksDB may report a mere consequence
- * to one thread before another thread has returned with the cause. The first thread then waits, so that the error that
- * ends the process names the cause.
+ * The first failed write or sync of a store. All later calls fail with it. RocksDB may report a follow-up error to one
+ * thread before another thread has returned with the root cause. The first thread then waits, so that the error that
+ * stops the process names the root cause.
  */
 final class FirstFailure {
 
@@ -18,7 +18,7 @@ final class FirstFailure {
     private int waiting;
     private @Nullable StoreException first;
 
-    /** Begins a call that may fail. Throws if an earlier call has failed. {@link #leave} ends the call. */
+    /** Starts a call that may fail. Throws if an earlier call has failed. {@link #leave} finishes the call. */
     synchronized void enter() {
         if (first != null) {
             throw refusal(first);
@@ -31,7 +31,7 @@ final class FirstFailure {
         notifyAll();
     }
 
-    /** Returns the exception to throw for a failed call that has not left yet. */
+    /** Returns the exception to throw for a failed call. Call it before {@link #leave}. */
     synchronized StoreException of(StoreException reason) {
         if (String.valueOf(reason.getMessage()).contains(CONSEQUENCE)) {
             waiting++;

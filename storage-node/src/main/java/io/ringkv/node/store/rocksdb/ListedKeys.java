@@ -3,7 +3,7 @@ package io.ringkv.node.store.rocksdb;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.store.RowKeys;
 
-/** A range of the listed keys. Each is stored with its slot instead of a row. */
+/** A cursor over a range of the key list. Each entry's value is the key's slot. */
 final class ListedKeys implements KeyCursor {
     private final RocksDbCursor stored;
 

@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Checks RocksDB's logs before RocksDB opens them. RocksDB keeps the writes before the first damaged one and silently
- * drops the rest. The scan finds out beforehand whether there is a rest, and whether it had been synced. RocksDB also
- * hangs on records that seem to come from a recycled log file, and a single flipped bit can produce one.
+ * Checks RocksDB's write-ahead logs before RocksDB opens them. RocksDB keeps the writes before the first damaged one
+ * and silently drops the rest. The scan finds out beforehand whether any writes would be dropped, and whether they had
+ * been synced. RocksDB also hangs on records that seem to come from a recycled log file, and a single flipped bit can
+ * produce one.
  *
  * <p>A log consists of blocks of 32 KiB. A block consists of records [checksum 4][length 2][type 1][bytes] in little
- * endian, and no record crosses a block. A write is one or several records, and its bytes begin with [number of its
- * first change 8][changes 4].
+ * endian, and no record crosses a block. A write is one or several records, and its bytes start with [sequence number
+ * of its first change 8][changes 4].
  */
 public final class LogScan {
 
@@ -52,8 +53,8 @@ public final class LogScan {
     private boolean lostSome;
     private long next;
     private long behindHole;
-    /** Logs without a write from before the hole. */
-    private final List<Path> behind = new ArrayList<>();
+    /** Logs that have no write from before the hole. */
+    private final List<Path> logsAfterHole = new ArrayList<>();
 
     private @Nullable Path endlessLog;
     private long endlessAt;
@@ -97,14 +98,14 @@ public final class LogScan {
     }
 
     /**
-     * Removes the records on which RocksDB would hang, and the logs behind a hole. RocksDB itself drops those logs only
-     * if the log before them is torn. It does not notice a hole after a log that ends with a whole write.
+     * Removes the records on which RocksDB would hang, and the logs after a hole. RocksDB itself drops those logs only
+     * if the log before them is torn. It does not notice a hole after a log that ends with a complete write.
      */
     void cutOff() throws IOException {
         if (endlessLog != null) {
             truncate(endlessLog, endlessAt);
         }
-        for (Path log : behind) {
+        for (Path log : logsAfterHole) {
             truncate(log, 0);
         }
     }
@@ -130,7 +131,7 @@ public final class LogScan {
         }
         lostSome |= next == before;
         if (hasHole() && next == before) {
-            behind.add(log);
+            logsAfterHole.add(log);
         }
     }
 

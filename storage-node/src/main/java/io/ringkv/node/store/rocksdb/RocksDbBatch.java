@@ -11,8 +11,8 @@ import org.rocksdb.WriteBatch;
 import java.util.Arrays;
 
 /**
- * Changes in the form in which RocksDB's log has them: {@code sequence 8 | changes 4}, then for each change its kind, the
- * length of its key, the key, and for a put the same for the row. RocksDB gets a batch in one call, because a call for each
+ * Changes in RocksDB's WriteBatch format: {@code sequence 8 | changes 4}, then for each change its kind, the length of
+ * its key, the key, and for a put the same for the row. RocksDB gets a batch in one JNI call, because a call for each
  * change took a quarter of the time of a write.
  */
 final class RocksDbBatch implements StoreBatch {
@@ -20,7 +20,7 @@ final class RocksDbBatch implements StoreBatch {
     private static final int COUNT_AT = 8;
     private static final byte DELETE = 0;
     private static final byte PUT = 1;
-    /** A length takes five bytes at most. */
+    /** The kind, and two lengths of at most five bytes each. */
     private static final int BESIDE_BYTES = 11;
 
     private static final int KEPT_BYTES_MAX = 1 << 20;

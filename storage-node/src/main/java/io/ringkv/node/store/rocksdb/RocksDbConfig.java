@@ -4,10 +4,10 @@ package io.ringkv.node.store.rocksdb;
  * The memory and background work of one RocksDB store.
  *
  * @param blockCacheBytes cache of table blocks, indexes and bloom filters included
- * @param writeBufferBytes size of one write buffer. A small one stays in the processor's cache: with 4 MB, a put took a
- *     third less time than with 32 MB
- * @param buffersOfATable number of full buffers that become one table together
- * @param writeBuffers maximum number of buffers, those being written to a table included
+ * @param writeBufferBytes size of one write buffer (memtable). A small one stays in the CPU cache: with 4 MB, a put
+ *     took a third less time than with 32 MB
+ * @param buffersOfATable number of full buffers that are merged into one table
+ * @param writeBuffers maximum number of buffers, including those being flushed
  * @param bloomBitsPerKey with 10, one absent key in a hundred costs a read
  * @param openFilesMax maximum number of open table files
  * @param backgroundJobs threads for flushes and compactions
@@ -27,7 +27,7 @@ public record RocksDbConfig(
     public RocksDbConfig {
         atLeast("blockCacheBytes", blockCacheBytes, 1 << 20);
         atLeast("writeBufferBytes", writeBufferBytes, 64 << 10);
-        atLeast("buffersOfATable", buffersOfATable, 1);
+        atLeast("buffersPerTable", buffersOfATable, 1);
         atLeast("writeBuffers", writeBuffers, buffersOfATable + 1);
         atLeast("bloomBitsPerKey", bloomBitsPerKey, 1);
         atLeast("openFilesMax", openFilesMax, 16);

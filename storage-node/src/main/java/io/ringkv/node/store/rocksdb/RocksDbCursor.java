@@ -55,7 +55,7 @@ final class RocksDbCursor implements RowCursor {
         return move(this::advance);
     }
 
-    /** Moves to the first row from here on, as the database orders them. */
+    /** Seeks to the first row at or after this stored key. */
     boolean nextFrom(byte[] stored) {
         return move(() -> {
             requireOpen();
@@ -141,7 +141,7 @@ final class RocksDbCursor implements RowCursor {
         }
     }
 
-    /** Returns the present row's key as the database has it. */
+    /** Returns the current row's key as the database has it. */
     byte[] storedKey() {
         return read(RocksIterator::key);
     }

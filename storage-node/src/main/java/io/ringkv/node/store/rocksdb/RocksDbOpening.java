@@ -17,7 +17,7 @@ import java.nio.file.Path;
 /**
  * Opens and closes RocksDB. RocksDB opens some damaged stores as if they were new or merely older, and on others it
  * hangs. This class refuses tables or logs without CURRENT, and logs that end before the last synced write. It does so
- * while all readable data is still in them. It also cuts off the records on which RocksDB would hang.
+ * before any readable data is dropped. It also cuts off the records on which RocksDB would hang.
  */
 final class RocksDbOpening {
 
@@ -29,8 +29,8 @@ final class RocksDbOpening {
         RocksDbLibrary.load(directory.resolveSibling("native"));
         boolean isNew = prepare(directory);
         checkLogs(directory);
-        // A store without its mark is opened as it is. Operators use this to recover the rest of a
-        // damaged store.
+        // A store without its sync mark is opened as it is. Operators use this to recover the rest
+        // of a damaged store.
         boolean logsTracked = isNew || hasMark(directory);
         RocksDbTuning tuning = new RocksDbTuning(config, logsTracked);
         tuning.options().setCreateIfMissing(isNew);
@@ -58,7 +58,7 @@ final class RocksDbOpening {
         return Files.exists(directory.resolve(SyncMark.FILE));
     }
 
-    /** Checks the logs before RocksDB opens them, because RocksDB drops all records behind the first damage. */
+    /** Checks the logs before RocksDB opens them, because RocksDB drops all records after the first damage. */
     private static void checkLogs(Path directory) {
         LogScan logs = LogScan.of(directory);
         long synced = SyncMark.numberIn(directory);
@@ -82,7 +82,7 @@ final class RocksDbOpening {
         }
     }
 
-    /** Whether there is no store yet. */
+    /** Creates the directory if needed. Returns whether there is no store yet. */
     private static boolean prepare(Path directory) {
         try {
             Files.createDirectories(directory);

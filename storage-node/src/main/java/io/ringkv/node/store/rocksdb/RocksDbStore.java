@@ -141,7 +141,7 @@ public final class RocksDbStore implements KeyValueStore {
         return cursor(RowKeys.begin(space, 0, null), RowKeys.end(space), false);
     }
 
-    /** RocksDB's iterator sees the moment at which it was made, however long it stays open. */
+    /** RocksDB's iterator has an implicit snapshot, however long it stays open. */
     @Override
     public FrozenRows freeze(SlotSet slots) {
         return new SomeSlots(

@@ -35,7 +35,7 @@ public final class RocksDbTuning implements AutoCloseable {
      */
     private static final double INDEX_SHARE = 0.5;
 
-    /** The share of a write buffer that tells which keys it lacks, so that a read does not search all buffers. */
+    /** The share of a write buffer for its bloom filter, so that a read does not search all buffers. */
     private static final double BUFFER_FILTER_SHARE = 0.05;
 
     private final Cache cache;
@@ -57,7 +57,7 @@ public final class RocksDbTuning implements AutoCloseable {
         return options;
     }
 
-    /** Builds the options from properties, because Java has no setter for this one. */
+    /** Builds the options from properties, because the Java API has no setter for WAL tracking. */
     private static Options options(boolean logsTracked) {
         Properties tracked = new Properties();
         tracked.setProperty("track_and_verify_wals_in_manifest", Boolean.toString(logsTracked));
@@ -92,7 +92,7 @@ public final class RocksDbTuning implements AutoCloseable {
                 .setMemtableWholeKeyFiltering(true)
                 .setMaxOpenFiles(config.openFilesMax())
                 .setMaxBackgroundJobs(config.backgroundJobs())
-                // Only one thread writes, so support for several would be a mere cost.
+                // Only one thread writes, so support for several would only add overhead.
                 .setAllowConcurrentMemtableWrite(false)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
@@ -110,9 +110,9 @@ public final class RocksDbTuning implements AutoCloseable {
     }
 
     /**
-     * Lowers the priority of compactions below the threads that serve (measured: one compaction held up puts for half a
-     * second on two full cores). Flushes keep their priority, because a full write buffer that is not flushed stops the
-     * writer.
+     * Lowers the priority of compactions below the threads that serve requests (measured: one compaction blocked puts
+     * for half a second on two busy cores). Flushes keep their priority, because a full write buffer that is not
+     * flushed stops the writer.
      */
     private void giveWay() {
         Env env = Env.getDefault();

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Writes to RocksDB. When all write buffers are full, a write waits until one has become a table. On a full disk this
- * never happens. RocksDB itself would then block the writer until an operator frees space, and the node could neither
- * end nor answer.
+ * Writes to RocksDB. When all write buffers are full, a write waits until one is flushed. On a full disk this never
+ * happens. RocksDB itself would then block the writer until an operator frees space, and the node could neither exit
+ * nor reply.
  */
 final class RocksDbWrites implements AutoCloseable {
     private static final long LOOK_AGAIN_NANOS = 1_000_000L;
@@ -28,8 +28,8 @@ final class RocksDbWrites implements AutoCloseable {
     private final WriteOptions atOnce = new WriteOptions().setNoSlowdown(true);
 
     /**
-     * @param tableBytes the room that the next table needs on the disk
-     * @param usableBytes returns the free room on the disk
+     * @param tableBytes the disk space that the next table needs
+     * @param usableBytes returns the free disk space
      */
     RocksDbWrites(RocksDB db, long tableBytes, LongSupplier usableBytes) {
         this.db = db;

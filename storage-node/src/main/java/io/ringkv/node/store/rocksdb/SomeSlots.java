@@ -7,7 +7,7 @@ import io.ringkv.protocol.view.SlotSet;
 
 import java.util.BitSet;
 
-/** The rows of some slots, by a cursor over all. It jumps over the others, which may be most. */
+/** Filters a cursor over all slots down to some of them. It seeks past the other slots, which may be the majority. */
 final class SomeSlots implements FrozenRows {
     private final RocksDbCursor all;
     private final BitSet slots = new BitSet(SlotSet.SLOTS);

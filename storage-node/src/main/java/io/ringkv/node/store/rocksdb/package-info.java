@@ -1,4 +1,4 @@
-/** The store on disk: RocksDB, its settings, and the check of its log before it opens. */
+/** The RocksDB store: its settings, and the check of its write-ahead log before it opens. */
 @NullMarked
 package io.ringkv.node.store.rocksdb;
 

@@ -177,7 +177,7 @@ class OwnCutTest {
             freeze();
             assertThat(primary.answerTo("BACKUP READ b1").isOk()).isTrue();
             end.run();
-            assertThat(primary.answerTo("BACKUP READ b1").text()).contains("Begin a new backup");
+            assertThat(primary.answerTo("BACKUP READ b1").text()).contains("Start a new backup");
         }
     }
 

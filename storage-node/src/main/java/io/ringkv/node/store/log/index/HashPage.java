@@ -3,15 +3,18 @@ package io.ringkv.node.store.log.index;
 import java.nio.ByteBuffer;
 
 /**
- * A view onto one page of the index, which has some of a slot's keys:
+ * A flyweight over one page of the hash index, which has some of a slot's keys. Its layout, with sizes in bytes:
  *
- * <p>{@code count 2 | where the entries begin 2 | bytes of removed entries 2 | depth 1 | size/512 1 | tags size/32 | offsets
- * size/16 | free | entries}, and each entry is {@code place 8 | key length 2 | space and listed 1 | key}.
+ * <p>{@code count 2 | offset of the entries 2 | bytes of removed entries 2 | depth 1 | size/512 1 | tags size/32 |
+ * offsets size/16 | free | entries}, and each entry is {@code row location 8 | key length 2 | row space and key list
+ * flag 1 | key}.
  *
  * <p>The tags, a byte of each key's hash, find the candidates, and the whole key decides. Entries have no order.
  */
 public final class HashPage {
-    /** A request id's row has the client's key, whose zeros take two bytes, and 26 bytes more. */
+    /**
+     * The key of a request id's row is the client's key, with each zero byte escaped to two bytes, and 26 bytes more.
+     */
     public static final int KEY_BYTES_MAX = 2 * 1024 + 26;
 
     private static final int ENTRIES_AT = 2;
@@ -45,7 +48,7 @@ public final class HashPage {
         return this;
     }
 
-    /** Goes to a copy of a page. */
+    /** Points this object at a copy of a page. */
     public HashPage at(ByteBuffer copy, int at) {
         bytes = copy;
         start = at;
@@ -57,7 +60,7 @@ public final class HashPage {
         bytes.get(start, copy, at, size());
     }
 
-    /** Goes to a new page and makes it empty. */
+    /** Points this object at a new page and initialises it as empty. */
     HashPage clear(int page, int size, int depth) {
         ByteBuffer slab = memory.slab(page);
         int at = PageMemory.offset(page);
@@ -81,7 +84,7 @@ public final class HashPage {
         return bytes.get(start + SIZE_AT) * PageMemory.PAGE_BYTES_MIN;
     }
 
-    /** Returns the bytes that a page without the removed entries would have free in addition. */
+    /** Returns the bytes that rewriting the page would free. */
     int removedBytes() {
         return bytes.getShort(start + REMOVED_AT);
     }
@@ -95,7 +98,7 @@ public final class HashPage {
         int count = count();
         long wanted = (key.hash & 0xff) * EACH_BYTE;
         for (int first = 0; first < count; first += Long.BYTES) {
-            // A byte that is equal becomes zero, and a zero byte is found by its borrow.
+            // SWAR search: an equal byte becomes zero, and a zero byte is found by its borrow.
             long differences = bytes.getLong(start + TAGS_AT + first) ^ wanted;
             long equal = differences - EACH_BYTE & ~differences & HIGH_BITS;
             for (; equal != 0; equal &= equal - 1) {
@@ -130,7 +133,7 @@ public final class HashPage {
         return bytes.get(entry(i) + SPACE_AT) & SPACE;
     }
 
-    /** Returns a bit for each space of the entries. */
+    /** Returns a bit for each row space that occurs in the entries. */
     public int spaces() {
         int spaces = 0;
         for (int i = count() - 1; i >= 0; i--) {
@@ -154,14 +157,14 @@ public final class HashPage {
         return key;
     }
 
-    /** Sets the key of an entry, in the array that the given object has. */
+    /** Copies the key of an entry into the array of the given KeyRef. */
     public void key(int i, int slot, KeyRef into) {
         int length = bytes.getShort(entry(i) + LENGTH_AT);
         bytes.get(entry(i) + KEY_AT, into.bytes, 0, length);
         into.set(space(i), slot, into.bytes, 0, length);
     }
 
-    /** Whether a page of half the size would hold the entries, with room for a few more. */
+    /** Whether a page of half the size would hold the entries, with space for a few more. */
     boolean fitsIntoHalf() {
         int half = size() / 2;
         int entryBytes = size() - entriesBegin() - removedBytes();
@@ -176,7 +179,7 @@ public final class HashPage {
         return count() < size() / 32 && entriesBegin() - KEY_AT - keyLength >= behindOffsets;
     }
 
-    /** Adds a key that the page lacks, and for which there is room. Returns the entry's number. */
+    /** Adds a key that the page lacks and has space for. Returns the entry's number. */
     int add(KeyRef key, long place) {
         int entry = begin(KEY_AT + key.length, (byte) key.hash);
         bytes.putLong(entry, place);
@@ -204,7 +207,7 @@ public final class HashPage {
         return start + begin;
     }
 
-    /** Removes an entry; the last one takes its number. Its bytes are free again once the page is written anew. */
+    /** Removes an entry; the last entry takes its number. Its bytes are reclaimed when the page is rewritten. */
     void remove(int i) {
         int last = count() - 1;
         int length = KEY_AT + bytes.getShort(entry(i) + LENGTH_AT);

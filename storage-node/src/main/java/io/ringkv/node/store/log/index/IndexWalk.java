@@ -5,8 +5,8 @@ import io.ringkv.hashing.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits all pages of the index while it changes. It goes on by hashes, and no key leaves its hash. So it meets every entry
- * that stays at least once.
+ * Iterates over all pages of the index while it changes. It advances in hash order, and a key's hash never changes, so
+ * it visits every entry that is not removed at least once.
  */
 public final class IndexWalk {
     private final SlotIndex index;
@@ -38,7 +38,7 @@ public final class IndexWalk {
         return null;
     }
 
-    /** Returns the slot of the last page. */
+    /** Returns the slot of the page that was returned last. */
     public int slot() {
         return pageSlot;
     }

@@ -3,11 +3,12 @@ package io.ringkv.node.store.log.index;
 import java.nio.ByteBuffer;
 
 /**
- * A view onto one page of {@link OrderedKeys}: {@code count 2 | where the entries begin 2 | bytes of removed entries 2 | 0 2 |
- * offsets 2 each, in the order of the keys | free | entries}, and each entry is {@code slot 2 | key length 2 | key}.
+ * A flyweight over one page of {@link OrderedKeys}. Its layout, with sizes in bytes, is {@code count 2 | offset of the
+ * entries 2 | bytes of removed entries 2 | 0 2 | offsets 2 each, in key order | free | entries}, and each entry is
+ * {@code slot 2 | key length 2 | key}.
  */
 public final class KeyLeaf {
-    /** Room for three of the longest keys, so that a leaf can always be split. */
+    /** Space for three of the longest keys, so that a leaf can always be split. */
     public static final int BYTES = 8 << 10;
 
     private static final int ENTRIES_AT = 2;
@@ -30,7 +31,7 @@ public final class KeyLeaf {
         return this;
     }
 
-    /** Goes to a copy of a leaf. */
+    /** Points this object at a copy of a leaf. */
     public KeyLeaf at(ByteBuffer copy, int at) {
         bytes = copy;
         start = at;
@@ -120,7 +121,7 @@ public final class KeyLeaf {
         bytes.put(entry + KEY_AT, key, from, length);
     }
 
-    /** Adds an entry of another leaf behind the last one. */
+    /** Appends an entry of another leaf. */
     void append(KeyLeaf other, int i) {
         int source = other.entry(i);
         int length = KEY_AT + other.bytes.getShort(source + LENGTH_AT);

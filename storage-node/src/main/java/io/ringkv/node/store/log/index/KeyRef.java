@@ -4,8 +4,8 @@ import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.Records;
 
 /**
- * A key in some array, with its space, slot and hash. It is set again for each use, so that the hot path makes no
- * objects.
+ * A reference to a key in some array, with its row space, slot and hash. It is reused, so that the hot path allocates
+ * no objects.
  */
 public final class KeyRef {
     private static final long FIRST = 0xA0761D6478BD642FL;
@@ -19,7 +19,7 @@ public final class KeyRef {
     public int slot;
     public long hash;
 
-    /** @param seed differs between stores, so that nobody can choose keys that meet in one place */
+    /** @param seed differs between stores, so that an attacker cannot choose colliding keys */
     public KeyRef(long seed) {
         this.seed = seed;
     }
@@ -38,7 +38,7 @@ public final class KeyRef {
         return this;
     }
 
-    /** Takes the key of a record. */
+    /** Points at the key of a log record. */
     public KeyRef set(byte[] text, int record) {
         return set(
                 Records.space(text, record),

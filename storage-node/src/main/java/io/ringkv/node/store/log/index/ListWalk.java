@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.IntFunction;
 
 /**
- * Visits all leaves of the listed keys while they change. It goes on behind the last key that it has met, so it meets every
- * key that stays.
+ * Iterates over all leaves of the key lists while they change. It resumes after the last key that it has visited, so it
+ * visits every key that is not removed.
  */
 public final class ListWalk {
     private final IntFunction<OrderedKeys> listed;
     private int database;
     private byte @Nullable [] last;
 
-    /** @param listed returns the listed keys of a database */
+    /** @param listed returns the key list of a database */
     public ListWalk(IntFunction<OrderedKeys> listed) {
         this.listed = listed;
     }
@@ -35,7 +35,7 @@ public final class ListWalk {
         return null;
     }
 
-    /** Returns the database of the last leaf. */
+    /** Returns the database of the leaf that was returned last. */
     public int database() {
         return database;
     }

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Keys in the order of their unsigned bytes, each with its slot. They lie in leaves of 8 KiB outside of the heap. The heap
- * has one entry for each leaf, under a key that is not above its first one and above all keys of the leaf before.
+ * Keys in unsigned byte order, each with its slot. They are stored in off-heap leaves of 8 KiB. The heap has one map
+ * entry for each leaf, under a separator key that is not above the leaf's first key and above all keys of the previous
+ * leaf.
  */
 public final class OrderedKeys {
     private static final byte[] LOWEST = {};
@@ -29,7 +30,7 @@ public final class OrderedKeys {
         this.target = new KeyLeaf(memory);
     }
 
-    /** Returns the leaf with its page in memory. */
+    /** Loads the leaf from the saved index if it is not in memory yet. */
     private Map.@Nullable Entry<byte[], Integer> known(Map.@Nullable Entry<byte[], Integer> found) {
         if (found == null || found.getValue() >= 0) {
             return found;
@@ -90,7 +91,7 @@ public final class OrderedKeys {
         }
     }
 
-    /** Returns the leaf with the first key behind the given one; null if there is none. */
+    /** Returns the leaf with the first key after the given one; null if there is none. */
     @Nullable
     KeyLeaf leafAfter(byte @Nullable [] key) {
         Map.Entry<byte[], Integer> entry = key == null ? known(leaves.firstEntry()) : leafOf(key);
@@ -108,7 +109,7 @@ public final class OrderedKeys {
     }
 
     /**
-     * Takes over a saved leaf behind all others, and leaves it unread.
+     * Appends a saved leaf after all others, without reading it.
      *
      * @param number the leaf's number among the unread pages
      */
@@ -117,7 +118,7 @@ public final class OrderedKeys {
         leaves.put(leaves.isEmpty() ? LOWEST : first, -1 - number);
     }
 
-    /** Adds the keys of a leaf that has some of those before it. */
+    /** Adds the keys of a saved leaf that overlaps earlier leaves. */
     public void addAll(KeyLeaf saved) {
         for (int i = 0; i < saved.count(); i++) {
             byte[] key = saved.key(i);
@@ -138,7 +139,7 @@ public final class OrderedKeys {
         memory.give(old.getValue(), KeyLeaf.BYTES);
     }
 
-    /** Keys that arrive in order leave full leaves behind. */
+    /** An insert at the end moves only the last key, so that sequential inserts produce full leaves. */
     private void split(Map.Entry<byte[], Integer> old, int wanted) {
         int count = leaf.count();
         int half = wanted == count ? count - 1 : Math.max(1, count / 2);
@@ -153,7 +154,7 @@ public final class OrderedKeys {
         memory.give(old.getValue(), KeyLeaf.BYTES);
     }
 
-    /** Joins a leaf with few keys with the next one if that leaves some room. */
+    /** Merges a leaf with few keys with the next one if the result has some free space. */
     private void joinWithNext(Map.Entry<byte[], Integer> small) {
         Map.Entry<byte[], Integer> next = after(small);
         if (next == null) {
@@ -187,12 +188,12 @@ public final class OrderedKeys {
         leaves.clear();
     }
 
-    /** Returns a number that changes with the keys. */
+    /** Returns a modification count. */
     public long changes() {
         return changes;
     }
 
-    /** @param from the first key; if backwards, the key after the first one; null begins at the end of all keys */
+    /** @param from inclusive; exclusive if backwards; null starts at the first key, or at the last one if backwards */
     public Cursor cursor(byte @Nullable [] from, boolean backwards) {
         return new Cursor(from, backwards);
     }

@@ -9,7 +9,7 @@ final class PageKeys {
 
     private PageKeys() {}
 
-    /** Whether the page has the key's bytes here. */
+    /** Whether the page has the key's bytes at this offset. */
     static boolean equal(ByteBuffer page, int at, KeyRef key) {
         int end = key.from + key.length;
         int i = key.from;

@@ -7,14 +7,14 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Memory outside of the heap, in pages of 512 bytes to 32 KiB. A page's size is a power of two, and its number is its
- * place in units of 512 bytes.
+ * Off-heap memory, in pages of 512 bytes to 32 KiB. A page's size is a power of two, and its number is its address in
+ * units of 512 bytes.
  */
 public final class PageMemory {
     static final int PAGE_BYTES_MIN = 512;
     static final int PAGE_BYTES_MAX = 32 << 10;
 
-    /** Small enough that making one holds up no request: the system clears new memory at its first use. */
+    /** Small enough that allocating a slab blocks no request: the system clears new memory at its first use. */
     private static final int SLAB_BYTES = 256 << 10;
 
     private static final int SLAB_SHIFT =
@@ -29,7 +29,7 @@ public final class PageMemory {
     private int slabCount;
     private long usedBytes;
 
-    /** Returns a page with unknown content. */
+    /** Returns a page with undefined content. */
     public int take(int bytes) {
         usedBytes += bytes;
         int wanted = classOf(bytes);

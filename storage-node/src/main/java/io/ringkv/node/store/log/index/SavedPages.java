@@ -3,11 +3,11 @@ package io.ringkv.node.store.log.index;
 import java.util.Arrays;
 
 /**
- * The saved pages of one slot, which arrive in the order of their hashes and become its directory. While the index was saved,
- * the slot may have been emptied and filled again. Then some pages are missing, and others have hashes that were there.
+ * Rebuilds a slot's directory from its saved pages, which arrive in hash order. The slot may have been emptied and
+ * filled again during the save. Then some hash ranges have no page, and others have more than one.
  */
 final class SavedPages {
-    /** Hashes are counted in units of the smallest part that a page can have. */
+    /** The hash space, in units of the smallest range that a page can cover. */
     private static final int ALL = 1 << SlotIndex.DEPTH_MAX;
 
     private final PageMemory memory;
@@ -25,7 +25,7 @@ final class SavedPages {
         next = 0;
     }
 
-    /** Takes over a page. Returns false if it is not the next one. */
+    /** Adds a page. Returns false if it does not cover the next hash range. */
     boolean add(int number, int depth) {
         if (next == ALL || next % (ALL >>> depth) != 0) {
             return false;

@@ -9,17 +9,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Tells where each key's newest row lies. A slot has a directory of pages, found by the first bits of a key's hash. A full
- * page grows, and from 2 KiB on it is split by the next bit; a page with few entries shrinks. So no step changes more than
- * one page and one array.
+ * The hash index from each key to the location of its newest row, with extendible hashing. A slot has a directory of
+ * pages, indexed by the first bits of a key's hash. A full page grows, and from 2 KiB on it is split by the next bit; a
+ * page with few entries shrinks. So no step changes more than one page and one array.
  */
 public final class SlotIndex {
-    /** The kinds of rows that a slot has. */
+    /** The number of row spaces (kinds of rows). */
     public static final int SPACES = 5;
 
     private static final int SPLIT_FROM_BYTES = 2 << 10;
 
-    /** With fewer keys in a page, a slot of long keys would have far more places in its directory than pages. */
+    /** With fewer keys in a page, a slot of long keys would have far more directory entries than pages. */
     private static final int SPLIT_FROM_ENTRIES = 16;
 
     static final int DEPTH_MAX = 24;
@@ -31,14 +31,14 @@ public final class SlotIndex {
     private final KeyRef moved;
     private final int[][] directories = new int[Slots.ALL][];
     private final int[] entries = new int[Slots.ALL];
-    /** The entries of all slots, by the space of their rows. */
+    /** The entry counts of all slots, by row space. */
     private final long[] ofSpaces = new long[SPACES];
 
     private final SavedPages restored;
     private int restoredSlot = -1;
     private boolean isRestoring;
     private UnreadPages unread = UnreadPages.NONE;
-    /** The unread pages with rows of a space. */
+    /** For each row space, the number of unread pages with rows of it. */
     private final int[] unreadOfSpaces = new int[SPACES];
 
     public SlotIndex(PageMemory memory, long seed) {
@@ -62,7 +62,7 @@ public final class SlotIndex {
                 : (int) (hash >>> Long.SIZE - Integer.numberOfTrailingZeros(directory.length));
     }
 
-    /** Goes to the key's page. Returns its entry there, or -1. */
+    /** Points {@code page} at the key's page. Returns the key's entry there, or -1. */
     private int find(KeyRef key) {
         int[] directory = directories[key.slot];
         return directory == null
@@ -70,7 +70,7 @@ public final class SlotIndex {
                 : go(directory, position(directory, key.hash)).find(key);
     }
 
-    /** Goes to the page at a place of a directory. */
+    /** Points {@code page} at the page of a directory entry, and loads it if necessary. */
     private HashPage go(int[] directory, int at) {
         int number = directory[at];
         return number < 0 ? read(directory, at) : page.at(number);
@@ -96,7 +96,7 @@ public final class SlotIndex {
         return entry < 0 ? Place.NONE : page.place(entry);
     }
 
-    /** Returns the row's former place. */
+    /** Returns the row's previous location. */
     public long put(KeyRef key, long place) {
         int entry = find(key);
         if (entry < 0) {
@@ -108,7 +108,7 @@ public final class SlotIndex {
         return old;
     }
 
-    /** Returns the row's former place. A listed key keeps its entry. */
+    /** Returns the row's previous location. A key that is in the key list keeps its entry. */
     public long remove(KeyRef key) {
         int entry = find(key);
         if (entry < 0) {
@@ -123,7 +123,7 @@ public final class SlotIndex {
         return old;
     }
 
-    /** Lists a key or takes it out. Returns whether that changes anything. */
+    /** Sets the flag that says whether the key is in the key list. Returns whether that changes anything. */
     public boolean list(KeyRef key, boolean listed) {
         int entry = find(key);
         if (entry < 0 && listed) {
@@ -139,7 +139,7 @@ public final class SlotIndex {
         return true;
     }
 
-    /** Gives a row its new place if it still lies at the old one. */
+    /** Updates a row's location if it is still the old one. */
     public boolean move(KeyRef key, long from, long to) {
         int entry = find(key);
         if (entry < 0 || page.place(entry) != from) {
@@ -162,7 +162,10 @@ public final class SlotIndex {
         return directory == null ? -1 : directory[position(directory, hash)];
     }
 
-    /** Reads the head of a page, and the place where the smallest ones have their first entries. The result means nothing. */
+    /**
+     * Loads a page's header into the CPU cache, and the area where the smallest pages have their first entries. The
+     * result is meaningless.
+     */
     public int touch(int number) {
         if (number < 0) {
             return 0;
@@ -173,17 +176,17 @@ public final class SlotIndex {
         return slab.get(start) + slab.get(last) + slab.get(last - CACHE_LINE_BYTES);
     }
 
-    /** Names the file of the pages that are restored. */
+    /** Sets the source of the pages that are loaded lazily. */
     public void restoreFrom(UnreadPages pages) {
         unread = pages;
     }
 
     /**
-     * Takes over a saved page, and leaves it unread. Returns false if its keys must be added one by one.
+     * Registers a saved page without reading it. Returns false if its keys must be added one by one.
      *
-     * @param slot the pages of a slot come one after the other
+     * @param slot the pages of a slot must be passed consecutively
      * @param number the page's number in its file
-     * @param spaces has a bit for each space of the page's entries
+     * @param spaces has a bit for each row space of the page's entries
      */
     public boolean restore(int slot, int number, int depth, int count, int spaces) {
         if (slot != restoredSlot) {
@@ -243,7 +246,7 @@ public final class SlotIndex {
         }
     }
 
-    /** Removes an entry of the present page. The last one takes the slot's pages with it. */
+    /** Removes an entry of the current page. Removing the slot's last entry frees its pages. */
     private void drop(KeyRef key, int entry) {
         ofSpaces[page.space(entry)]--;
         page.remove(entry);
@@ -288,7 +291,7 @@ public final class SlotIndex {
         return page.add(key, place);
     }
 
-    /** Writes the present page anew, which is that of the key. */
+    /** Compacts, grows or splits the current page, which is that of the key. */
     private void makeRoom(KeyRef key) {
         int size = page.size();
         if (page.removedBytes() >= size / 8) {
@@ -340,7 +343,7 @@ public final class SlotIndex {
         return larger;
     }
 
-    /** Puts two pages, or twice the same, in the place of the present one, and frees that. */
+    /** Replaces the current page in the directory with two pages, or the same page twice, and frees it. */
     private void setPages(KeyRef key, int left, int right) {
         int[] directory = directories[key.slot];
         int span = directory.length >>> page.depth();

@@ -1,8 +1,8 @@
 package io.ringkv.node.store.log.index;
 
 /**
- * Pages that a start leaves in the file of the saved index. Each is read at its first use. Where a directory has a page's
- * number, an unread one has {@code -1 - its number here}.
+ * Pages that startup leaves in the file of the saved index. Each is read at its first use. Until then, a directory
+ * refers to it as {@code -1 - its number in the file}.
  */
 public interface UnreadPages {
     /** For an index that has all of its pages. */

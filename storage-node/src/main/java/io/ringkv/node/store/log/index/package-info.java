@@ -1,4 +1,6 @@
-/** Where the newest row of each key lies: pages of hashes, and ordered lists of keys. */
+/**
+ * The in-memory indexes of the log store: hash pages with the location of each key's newest row, and ordered key lists.
+ */
 @NullMarked
 package io.ringkv.node.store.log.index;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Reads the batches of a segment one after another, as long as they are whole. */
+/** Reads the batches of a segment sequentially, as long as they are intact. */
 public final class BatchReader {
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -15,12 +15,12 @@ public final class BatchReader {
     private byte[] text = new byte[BUFFER_BYTES];
     private int begin;
     private int end;
-    /** Where in the file the text begins. */
+    /** The file offset of the buffered data. */
     private long at;
 
     private int length;
 
-    /** @param limit where the file ends, or what counts of it */
+    /** @param limit the valid length of the file */
     public BatchReader(LogFile file, long from, long limit, ByteBuffer buffer) {
         this.file = file;
         this.at = from;
@@ -32,7 +32,7 @@ public final class BatchReader {
         return ByteBuffer.allocateDirect(BUFFER_BYTES);
     }
 
-    /** Goes to the next batch. Returns false at the end, and if what follows is no whole batch. */
+    /** Advances to the next batch. Returns false at the end, and if what follows is not an intact batch. */
     public boolean next() throws IOException {
         begin += length;
         length = 0;
@@ -49,12 +49,12 @@ public final class BatchReader {
         return true;
     }
 
-    /** Goes on behind bytes that are no batch. */
+    /** Skips bytes that are not a batch. */
     public void skip(int bytes) {
         begin += bytes;
     }
 
-    /** Whether this many bytes follow. Reads them if they are not here yet. */
+    /** Whether this many bytes follow. Reads them if they are not buffered yet. */
     private boolean has(int bytes) throws IOException {
         if (bytes > limit - offset()) {
             return false;
@@ -87,7 +87,7 @@ public final class BatchReader {
         }
     }
 
-    /** Returns where in the file the present batch begins; at the end, where the next one would. */
+    /** Returns the file offset of the current batch; at the end, where the next one would start. */
     public long offset() {
         return at + begin;
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Refuses all calls after the store was closed, and after the first failed write or sync. Any thread may use it. */
+/** Fails all calls after the store was closed, and after the first failed write or sync. Any thread may use it. */
 public final class Condition {
     private final Path directory;
     private volatile @Nullable StoreException refusal;
@@ -25,7 +25,7 @@ public final class Condition {
         }
     }
 
-    /** Returns the exception to throw. The first failure is the one that later calls name. */
+    /** Records a failure and returns the exception to throw. Later calls report the first failure. */
     public synchronized StoreException failed(String doing, IOException cause) {
         StoreException failure = StoreErrors.of(doing, directory, cause);
         return failed(

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files in a directory of the system. */
+/** The files in a directory of the real file system. */
 public record DiskFiles(Path directory) implements LogFiles {
 
     @Override
@@ -56,7 +56,7 @@ public record DiskFiles(Path directory) implements LogFiles {
         return directory.toFile().getUsableSpace();
     }
 
-    /** Windows has no such call and does not need one. */
+    /** Syncs the directory. Windows has no such call and does not need one. */
     @Override
     public void sync() throws IOException {
         if (File.separatorChar != '\\') {

@@ -3,13 +3,16 @@ package io.ringkv.node.store.log.segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Writes arrays to files through one buffer. Java itself would keep a copy as large as the largest array. */
+/**
+ * Writes arrays to files through one direct buffer. Java itself would cache a direct buffer as large as the largest
+ * array.
+ */
 public final class FileAppender {
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
-    /** Writes a head, which may be empty and is short, and then the text. */
+    /** Writes a short header, which may be empty, and then the data. */
     public void write(LogFile file, long at, byte[] head, int headBytes, byte[] text, int length)
             throws IOException {
         buffer.clear().put(head, 0, headBytes);

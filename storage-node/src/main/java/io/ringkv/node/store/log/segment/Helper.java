@@ -8,7 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Does slow work for the thread that writes, one piece after another. */
+/** Runs slow file work for the writer thread in the background, one task after another. */
 public final class Helper {
     private final Executor executor;
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
@@ -17,7 +17,7 @@ public final class Helper {
         this.executor = executor;
     }
 
-    /** Returns a thread that ends when it has had nothing to do for some seconds. */
+    /** Returns a single-thread executor whose thread exits after some idle seconds. */
     public static Executor thread() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
@@ -29,7 +29,7 @@ public final class Helper {
         return thread;
     }
 
-    /** Work with files. */
+    /** A task that does file IO. */
     @FunctionalInterface
     public interface Work {
         void run() throws IOException;
@@ -50,7 +50,10 @@ public final class Helper {
         return next;
     }
 
-    /** Waits for all work. The wait cannot be interrupted, as no thread at a file may be. */
+    /**
+     * Waits for all work. The wait is uninterruptible, because interrupting a thread that uses a file would close the
+     * file.
+     */
     public void finish() {
         last.join();
     }

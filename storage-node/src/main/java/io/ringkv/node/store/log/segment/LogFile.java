@@ -3,7 +3,10 @@ package io.ringkv.node.store.log.segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A file of a store. Any number of threads may use it. No thread at a file is ever interrupted: Java would close it. */
+/**
+ * A file of a store. Any number of threads may use it. None of them may be interrupted, because Java would then close
+ * the file.
+ */
 public interface LogFile {
 
     /** Reads until the buffer or the file ends. */

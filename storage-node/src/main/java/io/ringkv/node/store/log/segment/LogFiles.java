@@ -3,7 +3,7 @@ package io.ringkv.node.store.log.segment;
 import java.io.IOException;
 import java.util.List;
 
-/** The directory of a store. It is an interface so that tests can cut its power and fill its disk. */
+/** The directory of a store. It is an interface so that tests can simulate power cuts and a full disk. */
 public interface LogFiles {
 
     /** Returns the names of all files. */

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes the file of the next segment ahead. The file system may hold it up until it has synced other files. */
+/**
+ * Creates the file of the next segment ahead of time, because the file system may block the creation until it has
+ * synced other files.
+ */
 public final class NewSegments {
     private final LogFiles files;
     private final Segments segments;
@@ -40,7 +43,7 @@ public final class NewSegments {
         return added;
     }
 
-    /** If this fails, the next segment is made when it is needed, and that tells why. */
+    /** If this fails, the next segment is created when it is needed, and that attempt reports the error. */
     private void makeNext() {
         if (made.isDone() && next == null) {
             number = segments.newNumber();
@@ -49,7 +52,7 @@ public final class NewSegments {
         }
     }
 
-    /** Removes the file that was made ahead. The helper must not be making one. */
+    /** Removes the file that was created ahead of time. The background thread must not be creating one. */
     public void close() throws IOException {
         LogFile file = next;
         next = null;

@@ -1,12 +1,12 @@
 package io.ringkv.node.store.log.segment;
 
 /**
- * Where a row lies, in one number: its segment's handle 20 bits, its offset 29, its size 15. Offsets count units of 8
- * bytes. The size is {@code mantissa 11 | exponent 4} in the same units. It is rounded up by less than a thousandth, so
- * that a single read gets the whole row.
+ * The location of a row, packed into a long: its segment's handle 20 bits, its offset 29, its size 15. Offsets count
+ * units of 8 bytes. The size is {@code mantissa 11 | exponent 4} in the same units. It is rounded up by less than a
+ * thousandth, so that a single read gets the whole row.
  */
 public final class Place {
-    /** Stands for no row. No place is negative. */
+    /** Stands for no row. No location is negative. */
     public static final long NONE = -1;
 
     public static final int UNIT = 8;

@@ -5,19 +5,22 @@ import io.ringkv.node.port.RowSpace;
 import java.util.zip.CRC32C;
 
 /**
- * The form of records and batches:
- *
+ * The format of records and batches, with sizes in bytes:
  * <ul>
- *   <li>A batch is {@code RKV1 4 | length with this head 4 | number 8 | records 4 | checksum of these 4}, then its records.
- *   <li>A record is {@code checksum of what follows 4 | row length 4 | key length 2 | slot 2 | space 1 | changes 1 | 0 2},
- *       then key and row, and zeros up to a multiple of 8.
+ * <li>A batch is {@code RKV1 4 | length including this header 4 | number 8 | records 4 | header checksum 4}, then its
+ * records.
+ * <li>A record is {@code checksum of what follows 4 | row length 4 | key length 2 | slot 2 | space 1 | change flags 1 |
+ * 0 2}, then key and row, and zeros up to a multiple of 8.
  * </ul>
  */
 public final class Records {
     public static final int BATCH_HEAD = 24;
     public static final int HEAD = 16;
 
-    /** The row is the key's newest one. Without this change, the record has no row and serves only a start. */
+    /**
+     * The change flags. With PUT, the record has the key's new row; without it, the record has no row and is only read
+     * by replay.
+     */
     public static final int PUT = 1;
 
     public static final int DELETE = 2;
@@ -63,7 +66,7 @@ public final class Records {
         text[record + 13] |= (byte) change;
     }
 
-    /** Returns the size of a record with its head and the zeros at its end. */
+    /** Returns the size of a record with its header and padding. */
     public static long size(int keyLength, int rowLength) {
         return (long) HEAD + keyLength + rowLength + 7 & -8;
     }
@@ -95,7 +98,7 @@ public final class Records {
         return (int) crc.getValue();
     }
 
-    /** Whether a whole record begins here and ends before the given place. */
+    /** Whether an intact record starts at this offset and ends before {@code end}. */
     public static boolean isWhole(byte[] text, int record, int end, CRC32C crc) {
         if (end - record < HEAD) {
             return false;
@@ -128,7 +131,7 @@ public final class Records {
         return LittleEndian.getLong(text, batch + 8);
     }
 
-    /** Whether all records of a batch are whole and fill it. */
+    /** Whether all records of a batch are intact and fill it exactly. */
     static boolean areWhole(byte[] text, int batch, CRC32C crc) {
         int end = batch + batchLength(text, batch);
         int record = batch + BATCH_HEAD;

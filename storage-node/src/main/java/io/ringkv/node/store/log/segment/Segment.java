@@ -2,32 +2,32 @@ package io.ringkv.node.store.log.segment;
 
 import java.util.Locale;
 
-/**
- * One file of rows. Except for the file itself, only the thread that writes uses it.
- */
+/** One file of rows. Except for the file itself, only the writer thread uses it. */
 public final class Segment {
     public final int handle;
     public final int number;
     public final LogFile file;
 
-    /** How much of the file counts. */
+    /** The valid length of the file. */
     public long length;
 
-    /** The bytes of the rows that are their keys' newest ones. */
+    /** The bytes of the live rows, each of which is the newest row of its key. */
     public long liveBytes;
 
     /** Whether nothing more is written to it. */
     public volatile boolean sealed;
 
-    /** How many savings of the index had begun when the last row left, and how many cursors had been opened. */
+    /**
+     * How many saves of the index had started when the last live row was removed, and how many cursors had been opened.
+     */
     private int emptied = Integer.MAX_VALUE;
 
     public long openedBefore;
 
-    /** Whether the file's name is durable. Only a sync of the log uses it. */
+    /** Whether the file's directory entry is durable. Only a sync of the log uses it. */
     boolean named;
 
-    /** Whether all of a sealed segment is durable. Only the helper uses it. */
+    /** Whether all of a sealed segment is durable. Only the background thread uses it. */
     public boolean durable;
 
     /** @param handle stands for the segment in a {@link Place} */
@@ -46,7 +46,7 @@ public final class Segment {
         return emptied < Integer.MAX_VALUE;
     }
 
-    /** Whether this saving of the index began after the last row had left. */
+    /** Whether this save of the index started after the segment's last live row was removed. */
     public boolean isEmptiedBefore(int saving) {
         return emptied < saving;
     }
@@ -55,7 +55,7 @@ public final class Segment {
         return String.format(Locale.ROOT, "%010d.seg", number);
     }
 
-    /** Returns the number in a segment's name, or 0 if the file is none. */
+    /** Returns the number in a segment's name, or 0 if the file is not a segment. */
     public static int numberOf(String name) {
         return name.matches("[0-9]{10}\\.seg") ? Integer.parseInt(name.substring(0, 10)) : 0;
     }

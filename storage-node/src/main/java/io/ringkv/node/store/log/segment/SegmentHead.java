@@ -3,10 +3,10 @@ package io.ringkv.node.store.log.segment;
 import java.util.zip.CRC32C;
 
 /**
- * The first 48 bytes of a segment: {@code RKSG 4 | format 2 | kind 1 | 0 1 | store id 8 | number 4 | segment of the log
- * before it 4 | how much of that counts 8 | number of the first batch 8 | 0 4 | checksum of these 4}.
+ * The first 48 bytes of a segment: {@code RKSG 4 | format 2 | kind 1 | 0 1 | store id 8 | number 4 | previous segment
+ * of the log 4 | valid length of that segment 8 | number of the first batch 8 | 0 4 | header checksum 4}.
  *
- * @param kind {@link #LOG} or {@link #CLEANED}
+ * @param kind {@link #LOG}, or {@link #CLEANED} for the output of compaction
  * @param before 0 for the first segment of the log
  */
 public record SegmentHead(
@@ -31,7 +31,7 @@ public record SegmentHead(
         LittleEndian.putInt(to, 44, checksum(to));
     }
 
-    /** Whether these bytes begin with a whole head. */
+    /** Whether these bytes start with an intact header. */
     public static boolean isWhole(byte[] from) {
         return LittleEndian.getInt(from, 0) == MAGIC
                 && LittleEndian.getShort(from, 4) == FORMAT

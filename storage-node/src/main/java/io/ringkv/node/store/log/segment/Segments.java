@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The segments that have rows. A handle stands for a segment in memory and is free again when the segment is gone, since
- * the numbers of all segments of a store's life would not fit into a {@link Place}.
+ * The segments that have rows. A handle stands for a segment in memory and is reused when the segment is gone, since
+ * the ever-growing segment numbers would not fit into a {@link Place}.
  */
 public final class Segments {
     private @Nullable Segment[] byHandle = new Segment[64];
@@ -23,7 +23,7 @@ public final class Segments {
         return ++highestNumber;
     }
 
-    /** Notes a number that no new segment may have. */
+    /** Keeps new segments from getting this number. */
     public void taken(int number) {
         highestNumber = Math.max(highestNumber, number);
     }
@@ -46,7 +46,7 @@ public final class Segments {
         return added;
     }
 
-    /** Adds a segment with the handle that it had before this start. */
+    /** Adds a segment with the handle that it had before the restart. */
     public Segment restore(int handle, int number, LogFile file, long length) {
         if (handle >= byHandle.length) {
             byHandle = Arrays.copyOf(byHandle, Math.max(2 * byHandle.length, handle + 1));
@@ -67,7 +67,7 @@ public final class Segments {
         return null;
     }
 
-    /** Notes that no row is left in a segment, which stays while a start or a cursor may need it. */
+    /** Records that a segment has no live rows. The segment stays while recovery or a cursor may need it. */
     public void emptied(Segment segment, int savings, long cursors) {
         if (segment.liveBytes != 0) {
             throw new IllegalStateException(
@@ -102,14 +102,14 @@ public final class Segments {
         bytes += length;
     }
 
-    /** Notes that a row is its key's newest one. */
+    /** Counts a row as live: it is the newest row of its key. */
     public void lives(long place) {
         int size = Place.size(place);
         of(place).liveBytes += size;
         liveBytes += size;
     }
 
-    /** Notes that a row is its key's newest one no more. */
+    /** Counts a row as dead: it was overwritten, deleted or moved. */
     public void dies(long place) {
         int size = Place.size(place);
         of(place).liveBytes -= size;

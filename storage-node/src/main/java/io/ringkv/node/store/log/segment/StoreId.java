@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The file STORE_ID, which makes a directory a log store: {@code RKVL 4 | format 2 | 0 2 | store id 8 | checksum 4}. All
- * segments name the store's id, so that none of another store is taken for one of this.
+ * The file STORE_ID, which makes a directory a log store: {@code RKVL 4 | format 2 | 0 2 | store id 8 | checksum 4}.
+ * Every segment has the store's id, so that a segment of another store is detected.
  */
 public final class StoreId {
     static final String FILE = "STORE_ID";
@@ -23,7 +23,7 @@ public final class StoreId {
 
     private StoreId() {}
 
-    /** Reads the id, or makes one for a directory without a store. */
+    /** Reads the id, or creates one for a directory without a store. */
     public static long in(LogFiles files, Condition condition) throws IOException {
         List<String> names = files.names();
         if (names.contains(FILE)) {

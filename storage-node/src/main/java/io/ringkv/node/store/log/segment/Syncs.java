@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Makes the log durable. One thread adds segments and notes what it has written, and another thread may sync. */
+/** Makes the log durable. One thread adds segments and records what it has written, and another thread may sync. */
 public final class Syncs {
     private final LogFiles files;
     private final SyncMark mark;
@@ -24,12 +24,15 @@ public final class Syncs {
         unsynced.add(segment);
     }
 
-    /** Notes that all batches up to this one are written. */
+    /** Records that all batches up to this one are written. */
     public void wrote(long batch) {
         written = batch;
     }
 
-    /** @param condition may have changed while this call waited for another one */
+    /**
+     * @param condition checked again here, because the store may have failed or closed while this call waited for the
+     *     lock
+     */
     public synchronized void sync(Condition condition) throws IOException {
         condition.check();
         long batch = written;
@@ -39,7 +42,8 @@ public final class Syncs {
         Iterator<Segment> segments = unsynced.iterator();
         while (segments.hasNext()) {
             Segment segment = segments.next();
-            // Looked at first: what comes after the seal would else be taken for synced.
+            // Read before the fsync. Otherwise a write between the fsync and the seal would count
+            // as synced.
             boolean sealed = segment.sealed;
             segment.file.force();
             if (!segment.named) {
