@@ -19,11 +19,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A coordinator as a state machine without IO: hands each event to the part that it concerns, and applies the entries
- * that the log commits. It never sees a value, and the data path does not need it.
+ * A coordinator as a state machine without IO: dispatches each event to its component, and applies the entries that the
+ * log commits. It never sees a value, and the data path does not need it.
  */
 public final class CoordinatorCore implements Actor, LogEvents {
-    /** Moves wait for so long after a change of the view: slots whose terms just began are served first. */
+    /**
+     * Moves are delayed for this long after a view change, so that slots whose terms have just started are served
+     * first.
+     */
     private static final long CALM_NANOS = 250_000_000L;
 
     private final CoordinatorParts parts;
@@ -32,7 +35,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     private long viewChangedAt;
     private long timesLed;
 
-    /** @param journal takes what operators want to read; never part of a decision */
+    /** @param journal receives events for operators; never part of a decision */
     public CoordinatorCore(
             CoordinatorConfig config,
             Network network,
@@ -44,21 +47,21 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     /**
-     * Has a new coordinator take the metadata that nodes carry, unless its log has some; no new cluster begins then
-     * (rule M4). Called before the start.
+     * Makes a new coordinator rebuild the metadata from the nodes' saved views instead of creating a new cluster,
+     * unless its log has metadata (rule M4). Call before {@link #start}.
      *
-     * @param without nodes that are lost for good
+     * @param without nodes that are permanently lost
      */
     public void rebuild(Set<String> without) {
         parts.rebuild(without);
     }
 
-    /** Takes the id of the cluster that the data directory names, before the start; empty for none. */
+    /** Sets the cluster id from the data directory; empty for none. Call before {@link #start}. */
     public void belongsTo(String cluster) {
         parts.handshakes.belongsTo(cluster);
     }
 
-    /** Sets the action that takes the id of the cluster as soon as it is known. Called before the start. */
+    /** Sets the callback that receives the cluster id as soon as it is known. Call before {@link #start}. */
     public void whenCreated(Consumer<String> action) {
         whenCreated = action;
     }
@@ -164,9 +167,9 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
     }
 
-    // ---- the log
+    // Events of the metadata log
 
-    /** A coordinator that serves may get a snapshot as well, when it lags too far behind the leader. */
+    /** A running coordinator may get a snapshot as well, when it lags too far behind the leader. */
     @Override
     public void restored(long at, byte[] snapshot) {
         parts.now = at;
@@ -209,7 +212,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.proposals.committed(entry, applied);
     }
 
-    /** Returns how often this coordinator has begun to lead. */
+    /** Returns how often this coordinator has become the leader. */
     public long timesLed() {
         return timesLed;
     }

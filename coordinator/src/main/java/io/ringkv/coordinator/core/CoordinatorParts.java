@@ -47,7 +47,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The parts of a coordinator, built in order and connected with each other. */
+/** The components of a coordinator, built in order and wired together. */
 final class CoordinatorParts {
     final CoordinatorConfig config;
     final Network network;
@@ -77,7 +77,7 @@ final class CoordinatorParts {
     final UserChanges userChanges;
     final OpenDoor openDoor;
     final EnforcedUsers enforced;
-    /** The time of the event that is handled. */
+    /** The time of the event that is being handled. */
     long now;
 
     private @Nullable RebuildInquiry rebuild;
@@ -165,7 +165,7 @@ final class CoordinatorParts {
         own.add(probing, forwarding, introduction, versions, enforced);
     }
 
-    /** Has the metadata taken from the views that nodes carry, unless the log has some (rule M4). */
+    /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */
     void rebuild(Set<String> without) {
         RebuildInquiry inquiry =
                 new RebuildInquiry(new Rebuild(without), network, config.secret(), journal);
@@ -173,12 +173,12 @@ final class CoordinatorParts {
         own.add(inquiry);
     }
 
-    /** True when a rebuild was asked for, also where the log has metadata. */
+    /** Whether a rebuild was requested, even if the log has metadata. */
     boolean rebuildAsked() {
         return rebuild != null;
     }
 
-    /** The inquiry that gathers metadata from nodes; null once there is metadata. */
+    /** The collector that gathers the nodes' views for a rebuild; null once there is metadata. */
     @Nullable
     RebuildInquiry rebuilding() {
         return metadata.created() ? null : rebuild;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Supplier;
 
 /**
- * Hands requests of nodes to the part that answers them. Only the leader takes them, since most of what nodes say is
- * not in the log. Another coordinator refers the node to the leader.
+ * Dispatches the requests of storage nodes. Only the leader handles them, since most of what nodes report is not in the
+ * log. Any other coordinator redirects the node to the leader.
  */
 final class NodeRequests {
     private final Network network;

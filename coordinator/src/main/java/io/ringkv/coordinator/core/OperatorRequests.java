@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Carries out the changes that operators request of the leader: where data belongs, and how slots go on after a loss.
+ * Executes the changes that operators request from the leader: data placement, and the recovery of slots after data
+ * loss.
  */
 final class OperatorRequests {
     private static final String EPOCH = "epoch";
@@ -101,7 +102,7 @@ final class OperatorRequests {
         };
     }
 
-    /** Adds the epoch that a change made; the reply to a plan has the epoch of the plan already. */
+    /** Adds the epoch that a change produced; the reply to a plan already has the epoch of the plan. */
     private Reply withEpoch(Reply reply) {
         boolean names = reply.isOk() && reply.field(EPOCH) == null;
         return names ? reply.with(EPOCH, metadata.view().epoch()) : reply;

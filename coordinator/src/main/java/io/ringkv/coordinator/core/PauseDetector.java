@@ -4,11 +4,11 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 
 /**
- * Notices that this process was paused, alone or with its machine. The requests that it reads after a pause may be out
- * of date, so a change has to be requested again.
+ * Detects that this process was paused, alone or with its machine. The requests that it reads after a pause may be
+ * stale, so a change has to be requested again.
  */
 final class PauseDetector {
-    /** A shorter pause does not count: clients wait for longer than this. */
+    /** A shorter pause is ignored, because clients' timeouts are longer than this. */
     private static final long NOTICED_NANOS = 1_000_000_000L;
 
     /** After this time every request that waited during the pause has been read. */
@@ -26,7 +26,7 @@ final class PauseDetector {
         lastTurn = now;
     }
 
-    /** Takes the time of every tick and every request. */
+    /** Call on every tick and every request. */
     void turns(long now) {
         if (now - lastTurn > NOTICED_NANOS) {
             over = now + AFTERMATH_NANOS;

@@ -16,7 +16,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
-/** Answers questions from the present state of this coordinator, and changes nothing. */
+/** Handles read-only queries from the current state of this coordinator. */
 final class Queries {
     private final Metadata metadata;
     private final ClusterStatus status;

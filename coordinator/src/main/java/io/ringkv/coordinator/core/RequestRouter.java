@@ -8,7 +8,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.UserReplies;
 import io.ringkv.protocol.view.ViewReplies;
 
-/** Hands each request to the part of the coordinator that answers it, or to the coordinator that leads. */
+/** Dispatches each request to the component that handles it, or forwards it to the leading coordinator. */
 final class RequestRouter {
     private final CoordinatorParts parts;
 
@@ -31,7 +31,7 @@ final class RequestRouter {
         }
     }
 
-    /** Answers a request that needs no leader. */
+    /** Handles a request that needs no leader. */
     private void answerHere(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case HELLO -> {
@@ -68,7 +68,7 @@ final class RequestRouter {
         }
     }
 
-    /** Answers a change, or a question about what only the leader knows. */
+    /** Handles a change, or a query about state that only the leader has. */
     private void ofLeader(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case STATUS, EXPLAIN, SAFE_TO_STOP ->
@@ -90,7 +90,8 @@ final class RequestRouter {
     }
 
     /**
-     * Passes a request on to the leader, once. Without a leader, a status and a list of coordinators are answered here.
+     * Forwards a request to the leader, at most once. Without a leader, {@code STATUS} and {@code LIST_COORDINATORS}
+     * are handled locally.
      */
     private void passOn(long connection, long sequence, Request request) {
         if (parts.handshakes.isCoordinator(connection)) {

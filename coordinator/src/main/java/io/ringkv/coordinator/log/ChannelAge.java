@@ -3,8 +3,7 @@ package io.ringkv.coordinator.log;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when the channels to the other members of the log must be renewed. It is told twice a second which member
- * leads.
+ * Decides when the channels to the other members of the log must be reset. It observes the leadership twice a second.
  */
 final class ChannelAge {
     /** Longer than any election over working channels. */
@@ -19,7 +18,7 @@ final class ChannelAge {
     private Lead before = Lead.OURS;
     private long since;
 
-    /** Returns true when the channels must be renewed now. Remembers the leader and the time for the next call. */
+    /** Returns true when the channels must be reset now. Remembers the leader and the time for the next call. */
     boolean observe(long now, Lead lead) {
         boolean changed = lead != before;
         boolean over = changed

@@ -40,8 +40,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Passes each committed entry of Ratis to the core's loop, in order and once. Ratis sees a state machine, but the state
- * is the core's. A snapshot asks the core for its state after all delivered entries, so it matches exactly that entry.
+ * Passes each committed entry of Ratis to the core's event loop, in order and once. Ratis sees a state machine, but the
+ * state is the core's. A snapshot requests the core's state after all delivered entries, so it matches exactly the last
+ * of them.
  */
 final class DeliveringMachine extends BaseStateMachine {
     private static final long SNAPSHOT_SECONDS_MAX = 10;
@@ -53,7 +54,7 @@ final class DeliveringMachine extends BaseStateMachine {
     private final CountDownLatch led = new CountDownLatch(1);
     /** Ratis stores files from other members here; the directory is missing until the first one arrives. */
     private Path received = Path.of("");
-    /** This future never gets a state. It fails when the log closes, which ends the wait for a snapshot. */
+    /** This future never completes normally. It fails when the log closes, which ends the wait for a snapshot. */
     private final CompletableFuture<byte[]> closing = new CompletableFuture<>();
 
     /** @param home the coordinator's data directory, for messages */
@@ -102,7 +103,7 @@ final class DeliveringMachine extends BaseStateMachine {
     }
 
     /**
-     * Prepares for a snapshot of another member, which is about to replace the present one. No entry is applied until
+     * Prepares for a snapshot of another member, which is about to replace the current one. No entry is applied until
      * then. The snapshot is synced here because Ratis syncs only its digest and then drops the log that it replaces.
      */
     @Override
@@ -214,14 +215,14 @@ final class DeliveringMachine extends BaseStateMachine {
     }
 
     /**
-     * Prepares for the end of this member. A shutdown is no error from now on. No snapshot waits any more, because the
+     * Prepares for the shutdown of this member, which is no error from now on. No snapshot waits any more, because the
      * core may be gone.
      */
     void closing() {
         closing.completeExceptionally(new IOException("the log is being closed"));
     }
 
-    /** Ratis calls this when the other members have told this one to end, or when it cannot continue. */
+    /** Ratis calls this when the other members have told this one to shut down, or when it cannot continue. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean all) {
         if (!closing.isDone()) {

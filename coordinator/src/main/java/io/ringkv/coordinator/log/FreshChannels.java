@@ -15,10 +15,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Renews the gRPC channels to the other members of the log, so that a returning member takes part in elections at once.
- * gRPC retries a lost member after ever longer pauses, up to two minutes, and requests of Ratis fail meanwhile. Three
- * running coordinators could be without a leader for that long. Channels are renewed while there is no leader, and when
- * another member begins to lead. They are not in use at these times. Ratis itself looks after a leader's channels.
+ * Resets the gRPC channels to the other members of the log, so that a returning member takes part in elections at once.
+ * gRPC reconnects to a lost member with a backoff of up to two minutes, and requests of Ratis fail meanwhile. Three
+ * running coordinators could be without a leader for that long. Channels are reset while there is no leader, and when
+ * another member becomes the leader. They are not in use at these times. Ratis itself maintains a leader's channels.
  */
 final class FreshChannels implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FreshChannels.class);
@@ -53,7 +53,7 @@ final class FreshChannels implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            // The log is being opened or closed. No exception may end the regular checks.
+            // The log is being opened or closed. No exception may stop the periodic checks.
             LOG.debug("cannot look at the channels of the log", e);
         }
     }

@@ -56,7 +56,7 @@ final class Groups {
 
     /**
      * Checks that this member is at the address in its log. The others look for it only there. A second process with a
-     * copy of the directory would make promises that the first one does not know.
+     * copy of the directory would cast votes that the first one does not know of.
      *
      * @throws IOException if the address differs
      */

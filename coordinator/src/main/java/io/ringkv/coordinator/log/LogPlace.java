@@ -8,13 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The directory and address of a member of the log, and the members with which the log begins.
+ * The directory and address of a member of the log, and the log's initial members.
  *
  * @param home the coordinator's data directory, for messages
  * @param bindHost the host on which the log's port listens
  * @param begins the first members of a new log, this one included; empty for a member that joins an existing log
  * @param groupId the id of the existing or new log; a directory with a log has its own
- * @param secret the cluster's secret, which protects the traffic of the log; without it the traffic is open
+ * @param secret the cluster's secret, from which the TLS certificates of the log's traffic derive; without it the
+ *     traffic is unencrypted
  * @param snapshotEntries number of entries after which a snapshot replaces the log
  */
 public record LogPlace(

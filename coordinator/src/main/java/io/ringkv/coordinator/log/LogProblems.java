@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 
-/** Turns failed starts of Ratis into readable errors. Ratis itself reports none, or ends the whole process. */
+/** Turns failed starts of Ratis into readable errors. Ratis itself reports none, or exits the whole process. */
 final class LogProblems {
 
     private LogProblems() {}
@@ -24,7 +24,7 @@ final class LogProblems {
         }
     }
 
-    /** Uses the message of the last cause, which has the actual reason. */
+    /** Uses the message of the root cause, which has the actual reason. */
     static IOException unreadable(Path home, Throwable failure) {
         Throwable reason = failure;
         while (reason.getCause() != null) {

@@ -82,9 +82,9 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
     }
 
     /**
-     * Opens the log, or begins a new one in a directory without one. Nothing is delivered before {@link #start}.
+     * Opens the log, or creates one in a directory without one. Nothing is delivered before {@link #start}.
      *
-     * @param onFailure takes an error of the disk, after which no entry is appended
+     * @param onFailure receives a disk error, after which no entry is appended
      */
     public static RatisLog open(LogPlace place, ActorLoop loop, Consumer<Throwable> onFailure)
             throws IOException {
@@ -140,7 +140,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         }
     }
 
-    /** Returns false if the time is over first. */
+    /** Returns false on a timeout. */
     public boolean awaitLeading(long seconds) throws InterruptedException {
         return machine.awaitLeading(seconds);
     }
@@ -165,7 +165,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         change(number, () -> members.remove(id));
     }
 
-    /** Changes the members. Returns the reason if the change failed; otherwise an empty text. */
+    /** Changes the members. Returns the reason if the change failed; otherwise an empty string. */
     @FunctionalInterface
     private interface Change {
         String make() throws IOException;
@@ -197,7 +197,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         });
     }
 
-    /** Makes another member lead before a planned stop, if one can. Waits no longer than this. */
+    /** Transfers leadership before a planned stop, if another member can lead. Waits no longer than this. */
     public void leaveLead(long millisMax) {
         members.leaveLead(millisMax);
     }

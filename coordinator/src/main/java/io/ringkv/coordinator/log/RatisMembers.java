@@ -28,15 +28,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The members of the Ratis group. It tells which member leads and which ones are away, and adds or removes one member
- * at a time. This member's address comes from its own settings, and the others' addresses from the group.
+ * The members of the Ratis group. It reports which member leads and which ones are unreachable, and adds or removes one
+ * member at a time. This member's address comes from its own settings, and the others' addresses from the group.
  */
 final class RatisMembers {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMembers.class);
     private static final long AWAY_MILLIS = 2_000;
 
     /**
-     * Three heartbeats. Choosing a dead member costs an election, and waiting for one that has just ended costs more.
+     * Three heartbeats. Choosing a dead member as the successor costs an election, and waiting for one that has just
+     * exited costs more.
      */
     private static final long SILENT_MILLIS = 600;
 
@@ -88,8 +89,8 @@ final class RatisMembers {
     }
 
     /**
-     * Whether another directory has taken this one's place. This member then has no leader any more, even if messages
-     * still reach it.
+     * Whether a member with another data directory has replaced this one. This member then has no leader any more, even
+     * if messages still reach it.
      */
     private boolean isReplaced() throws IOException {
         return peers().stream()
@@ -101,7 +102,7 @@ final class RatisMembers {
         Map<String, String> disks = new TreeMap<>();
         peers().forEach(peer ->
                 disks.put(id(peer), LogMember.diskOf(peer.getId().toString())));
-        // This member reports its own disk, even if another one has taken its place.
+        // This member reports its own disk, even if it has been replaced.
         disks.put(self.id(), self.disk());
         disks.values().removeIf(String::isEmpty);
         return disks;
@@ -123,8 +124,8 @@ final class RatisMembers {
     }
 
     /**
-     * Returns the members that this leader has not heard. A leader elected during the removal of a member keeps missing
-     * it, so only present members count. Another one may have its id by now.
+     * Returns the members from which this leader has not heard recently. A leader elected during the removal of a
+     * member keeps tracking it, so only current members count. Another one may have its id by now.
      */
     private List<String> away(RaftServer.Division division, long silentMillis) throws IOException {
         List<String> away = new ArrayList<>();
@@ -156,7 +157,7 @@ final class RatisMembers {
 
     /**
      * Waits until a new member knows that it is one. A majority may have accepted it earlier, but Ratis lets it vote
-     * only afterwards. If the leader ended too early, the others would wait for that vote until the leader is back.
+     * only afterwards. If the leader exited too early, the others would wait for that vote until the leader is back.
      */
     private void awaitVoter(String memberId) throws IOException {
         RaftServer.Division division = server.getDivision(group);
@@ -185,7 +186,7 @@ final class RatisMembers {
         return set(wanted);
     }
 
-    /** Returns the other members as the group has them, and this one with its present address. */
+    /** Returns the other members as the group has them, and this one with its current address. */
     private List<RaftPeer> known() throws IOException {
         List<RaftPeer> known = peers();
         known.removeIf(peer -> peer.getId().equals(server.getId()));
@@ -200,8 +201,8 @@ final class RatisMembers {
     }
 
     /**
-     * Hands the lead over before this member ends. With less than a majority left, no other member could lead, so it
-     * stays.
+     * Transfers leadership before this member shuts down. With less than a majority left, no other member could lead,
+     * so this one stays the leader.
      */
     void leaveLead(long millisMax) {
         try {
@@ -213,7 +214,7 @@ final class RatisMembers {
         }
     }
 
-    /** Ratis refuses at once while a change of the group is not committed, so this asks again until the time is over. */
+    /** Ratis refuses at once while a change of the group is not committed, so this retries until the timeout. */
     void handLeadOver(long millisMax) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         try {
@@ -230,7 +231,7 @@ final class RatisMembers {
         }
     }
 
-    /** Returns the other members that were heard recently. Only the leader knows them. */
+    /** Returns the other members that have responded recently. Only the leader knows them. */
     private List<RaftPeer> heirs() throws IOException {
         List<String> silent = away(server.getDivision(group), SILENT_MILLIS);
         List<RaftPeer> heirs = peers();
@@ -242,7 +243,7 @@ final class RatisMembers {
         return server.getDivision(group).getInfo().isLeader();
     }
 
-    /** Returns why none of them leads now; empty if one does, or if there is none. */
+    /** Returns why the transfer failed for all of them; empty if it succeeded, or if the list is empty. */
     private String handLeadOver(List<RaftPeer> heirs, long millisMax) throws IOException {
         String problem = "";
         for (RaftPeer heir : heirs) {

@@ -62,9 +62,8 @@ final class RatisSettings {
     }
 
     /**
-     * Sets the timeouts of elections. A new leader follows within 2 s of the old one's death. One timeout detects the
-     * death, and a second one is needed if two members stood for election at once. A single member elects itself and
-     * need not wait for others.
+     * Sets the election timeouts. A new leader is elected within 2 s of the old one's death. One timeout detects the
+     * death, and a second one is needed after a split vote. A single member elects itself and need not wait for others.
      */
     private static void elections(RaftProperties properties, boolean alone) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(400));

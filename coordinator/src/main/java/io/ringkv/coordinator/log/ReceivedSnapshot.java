@@ -14,7 +14,7 @@ final class ReceivedSnapshot {
 
     private ReceivedSnapshot() {}
 
-    /** Syncs all files below a directory and their names. A missing directory is ignored. */
+    /** Syncs all files below a directory and their directory entries. A missing directory is ignored. */
     static void sync(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
@@ -25,7 +25,7 @@ final class ReceivedSnapshot {
         }
         for (Path path : all) {
             boolean isFile = Files.isRegularFile(path);
-            // Windows has no call that syncs names.
+            // Windows cannot sync directories.
             if (isFile || File.separatorChar == '/') {
                 try (FileChannel channel = FileChannel.open(
                         path, isFile ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {

@@ -11,10 +11,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Cuts off an entry that a power cut left incomplete, before Ratis opens the log. Ratis would report damage, because
- * zeros that were allocated in advance follow the entry. A sector of only zeros was never written, and neither was an
- * end of only zeros. So neither this entry nor any later one was synced or acknowledged. Any other damage is left for
- * Ratis to refuse.
+ * Truncates an entry that a power cut left incomplete, before Ratis opens the log. Ratis would report damage, because
+ * preallocated zeros follow the entry. A sector of only zeros was never written, and neither was a tail of only zeros.
+ * So neither this entry nor any later one was synced or acknowledged. Any other damage is left for Ratis to refuse.
  *
  * <p>A file is "RaftLog1" and entries of [length as a varint][bytes][checksum of both 4], up to the first zero.
  */
@@ -59,7 +58,7 @@ final class UnfinishedEntry {
         }
     }
 
-    /** Returns the end of the synced entries, or the length of the file if Ratis has to judge it. */
+    /** Returns the end of the synced entries, or the length of the file if Ratis has to check it. */
     private int end() {
         int at = HEADER_BYTES;
         while (at < file.length) {
@@ -72,7 +71,7 @@ final class UnfinishedEntry {
         return file.length;
     }
 
-    /** Returns the end of the entry that begins here; -1 if there is none or it is damaged. */
+    /** Returns the end of the entry that starts here; -1 if there is none or it is damaged. */
     private int behind(int from) {
         int bytes = from + claimedBytes(from);
         int behind = bytes + CHECKSUM_BYTES;
@@ -96,7 +95,7 @@ final class UnfinishedEntry {
         return file.length;
     }
 
-    /** Whether the entry is incomplete. No complete entry may stand between its start and the unwritten part. */
+    /** Whether the entry is incomplete. No complete entry may lie between its start and the unwritten part. */
     private boolean isUnfinished(int from) {
         int unwritten = Math.min(zerosToTheEnd(), unwrittenSector(from));
         boolean isOfThisEntry = file[from] == 0

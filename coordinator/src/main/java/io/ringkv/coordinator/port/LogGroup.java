@@ -13,8 +13,8 @@ import java.util.Map;
  * @param self the id of that member
  * @param leader the id of the leading member; empty while none is known
  * @param members sorted by id; empty while they are unknown
- * @param away ids of members that the leader has not heard recently; only the leader knows them
- * @param disks the disk names of the members and of this one, by id, for those that have a name
+ * @param away ids of members from which the leader has not heard recently; only the leader knows them
+ * @param disks the names of the data directories of the members and of this one, by id, for those that have a name
  */
 public record LogGroup(
         String self,
@@ -24,19 +24,19 @@ public record LogGroup(
         Map<String, String> disks) {
     public LogGroup {
         members = List.copyOf(members);
-        // A leader elected during the removal of a member keeps missing it, although it is no
+        // A leader elected during the removal of a member keeps tracking it, although it is no
         // member any more.
         List<String> ids = members.stream().map(Coordinator::id).toList();
         away = away.stream().filter(ids::contains).toList();
         disks = Map.copyOf(disks);
     }
 
-    /** For members with which the log began. */
+    /** For initial members of the log, which have no disk names. */
     public LogGroup(String self, String leader, List<Coordinator> members, List<String> away) {
         this(self, leader, members, away, Map.of());
     }
 
-    /** Returns a member's disk name; empty for one with which the log began. */
+    /** Returns a member's disk name; empty for an initial member of the log. */
     public String disk(String id) {
         return disks.getOrDefault(id, "");
     }

@@ -6,13 +6,13 @@ import io.ringkv.protocol.view.Coordinator;
 /**
  * A member of the log: the coordinator and its port for the log's own protocol, on the same host.
  *
- * @param disk the name of its directory, for a member that joined an existing log; empty for those with which it began
+ * @param disk the name of its directory, for a member that joined an existing log; empty for the initial members
  */
 public record LogMember(Coordinator coordinator, int logPort, String disk) {
     /** Ids never have this character. */
     private static final char BEHIND_ID = '~';
 
-    /** Makes a member with which the log begins. */
+    /** Creates an initial member of the log. */
     public LogMember(Coordinator coordinator, int logPort) {
         this(coordinator, logPort, "");
     }
@@ -26,8 +26,8 @@ public record LogMember(Coordinator coordinator, int logPort, String disk) {
     }
 
     /**
-     * Returns the id of this member in the log. It includes the disk, because the promises of one directory do not bind
-     * another. A directory that replaces another one under the same id is a new member.
+     * Returns the id of this member in the log. It includes the disk, because one directory does not know the votes and
+     * acknowledgements of another. A directory that replaces another one under the same id is a new member.
      */
     public String memberId() {
         return disk.isEmpty() ? id() : id() + BEHIND_ID + disk;
@@ -39,7 +39,7 @@ public record LogMember(Coordinator coordinator, int logPort, String disk) {
         return behind < 0 ? memberId : memberId.substring(0, behind);
     }
 
-    /** Returns the disk name in a member id; empty for a member with which the log began. */
+    /** Returns the disk name in a member id; empty for an initial member of the log. */
     public static String diskOf(String memberId) {
         return memberId.substring(Math.min(memberId.length(), idOf(memberId).length() + 1));
     }

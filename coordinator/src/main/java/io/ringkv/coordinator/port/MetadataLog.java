@@ -9,21 +9,21 @@ package io.ringkv.coordinator.port;
 public interface MetadataLog {
     /**
      * Appends an entry on the leader. Other members refuse it, and so does a closed log. Entries of one leader are
-     * committed in the order of their appends. The answer is {@link LogEvents#committed} or
-     * {@link LogEvents#appendFailed}.
+     * committed in the order of their appends. The result is {@link LogEvents#committed} or {@link
+     * LogEvents#appendFailed}.
      */
     void append(byte[] entry);
 
     /**
-     * Adds a member, or replaces the one with the same id. Only the leader can do this. The answer is
-     * {@link LogEvents#membersChanged} with this number.
+     * Adds a member, or replaces the one with the same id. Only the leader can do this. The result is {@link
+     * LogEvents#membersChanged} with this number.
      */
     void add(long number, LogMember member);
 
-    /** Removes a member. Only the leader can do this, and the answer is the same. */
+    /** Removes a member. Only the leader can do this, and the result is reported as for {@link #add}. */
     void remove(long number, String id);
 
-    /** Makes another member lead, if one can. There is no answer. */
+    /** Transfers leadership to another member, if one can lead. No event reports the result. */
     void handLeadOver();
 
     /** Returns the id of this log, which a joining member needs. */

@@ -113,7 +113,7 @@ final class CoordinatorDirectory implements AutoCloseable {
         return createdHere;
     }
 
-    /** Returns the id for a cluster that begins here. */
+    /** Returns the random id that a cluster gets if this coordinator creates it. */
     String drawnId() {
         return identity.getProperty(DRAWN, "");
     }
@@ -143,8 +143,8 @@ final class CoordinatorDirectory implements AutoCloseable {
     }
 
     /**
-     * Returns the name by which an existing log tells this directory from others of the same id; empty if the log began
-     * with it.
+     * Returns the name by which an existing log distinguishes this directory from others of the same id; empty for an
+     * initial member of the log.
      */
     String disk() {
         return identity.getProperty(DISK, "");

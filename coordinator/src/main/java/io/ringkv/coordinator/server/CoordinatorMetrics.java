@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The metrics of a coordinator. Only the leading one tells about the cluster, so that sums count nothing twice. */
+/** The metrics of a coordinator. Only the leader reports cluster-wide metrics, so that sums count nothing twice. */
 final class CoordinatorMetrics implements MetricSource {
     private final ActorLoop loop;
 
@@ -36,7 +36,7 @@ final class CoordinatorMetrics implements MetricSource {
                                     hasLeader ? 1 : 0)
                             .counter(
                                     "coordinator_leader_changes",
-                                    "How often this coordinator has begun to lead.",
+                                    "How often this coordinator has become the leader.",
                                     times);
                     return hasLeader && Objects.equals(leader, info.field("id"))
                             ? cluster(own)
@@ -63,13 +63,13 @@ final class CoordinatorMetrics implements MetricSource {
                                         status.longField("unavailable", 0))
                                 .gauge(
                                         "slots_under_replicated",
-                                        "Slots that have fewer copies than they should.",
+                                        "Slots that have fewer replicas than they should.",
                                         status.longField("under-replicated", 0)))
                 .thenCombine(
                         loop.ask(moves()),
                         (told, plan) -> told.gauge(
                                 "slots_moving",
-                                "Slots that have still to move to other nodes.",
+                                "Slots that still have to move to other nodes.",
                                 plan.longField("slots", 0)));
     }
 

@@ -30,19 +30,14 @@ public final class CoordinatorOptions {
             names = "--peers",
             paramLabel = "ID=HOST:PORT[,...]",
             description =
-                    "All coordinators of a cluster, the same list on each, this one included: three"
-                            + " go on when one is lost. Without it there is one. /PORT behind an"
-                            + " address is that of its log, else 1000 above. Of kv server the"
-                            + " addresses are those of --port, and the first /PORT is that of"
-                            + " --coordinator-port.")
+                    "All coordinators of a cluster, the same list on each, this one included: three tolerate the loss of one. Without it there is a single coordinator. /PORT after an address is its log port (default: 1000 above). For kv server the addresses are those of --port, and the first /PORT is the --coordinator-port.")
     private @Nullable String peers;
 
     @Option(
             names = "--replicas",
             paramLabel = "N",
             description =
-                    "Copies of each key, for a new cluster (default: 3; of kv server as many as"
-                            + " --peers, 3 at most).")
+                    "Replicas of each key, for a new cluster (default: 3; for kv server as many as --peers, 3 at most).")
     private @Nullable String replicas;
 
     @Option(
@@ -56,7 +51,7 @@ public final class CoordinatorOptions {
     @Option(
             names = "--cluster",
             paramLabel = "NAME",
-            description = "Name of a new cluster, for people.")
+            description = "Display name of a new cluster.")
     private @Nullable String cluster;
 
     @Option(
@@ -64,7 +59,7 @@ public final class CoordinatorOptions {
             defaultValue = "2s",
             paramLabel = "TIME",
             description =
-                    "A cluster forms this long after its first node, or once all copies have a node"
+                    "A cluster forms this long after its first node registers, or once it has as many nodes as replicas"
                             + " (default: ${DEFAULT-VALUE}).")
     private String formAfter = "2s";
 
@@ -89,8 +84,7 @@ public final class CoordinatorOptions {
             defaultValue = "10m",
             paramLabel = "TIME",
             description =
-                    "A node that is down for this long gives its places to others, if there are"
-                            + " enough (default: ${DEFAULT-VALUE}).")
+                    "A node that is down for this long is replaced in its replica sets, if there are enough other nodes (default: ${DEFAULT-VALUE}).")
     private String removeAfter = "10m";
 
     @Option(
@@ -102,7 +96,7 @@ public final class CoordinatorOptions {
             names = "--log-port",
             paramLabel = "PORT",
             description =
-                    "Port of the metadata log, without --peers on this machine only (default: 1000"
+                    "Port of the metadata log; without --peers it listens on loopback only (default: 1000"
                             + " above the coordinator's).")
     private @Nullable String logPort;
 
@@ -116,13 +110,13 @@ public final class CoordinatorOptions {
     @Option(
             names = "--rebuild-without",
             paramLabel = "ID[,...]",
-            description = "Nodes that are lost for good: --rebuild does not wait for them.")
+            description = "Nodes that are permanently lost: --rebuild does not wait for them.")
     private @Nullable String rebuildWithout;
 
     /**
      * Returns all of {@code --peers}, sorted by id; empty without the option.
      *
-     * @param behind the distance from the given addresses to the coordinators' ports
+     * @param behind the offset from the given ports to the coordinators' ports
      */
     public List<Peer> peers(Problems problems, int behind) {
         return new PeerOptions(problems, behind).read(peers);

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 
 /**
  * Wires up a coordinator: its directory, log, core and event loop. A single coordinator listens once it leads, so that
- * every connection gets answers. One of several listens at once, because the others ask it.
+ * every connection gets replies. One of several listens at once, because the others query it.
  */
 public final class CoordinatorProcess implements ServerCommand.Running {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorProcess.class);
@@ -169,8 +169,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     /**
-     * Returns the id for the log of a single coordinator. It follows from the cluster id, which tells it from other
-     * logs.
+     * Returns the id for the log of a single coordinator. It derives from the cluster id, which distinguishes it from
+     * other logs.
      */
     private @Nullable String groupOfOne() {
         return settings.alone()
@@ -255,7 +255,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 + (directory.createdHere().isEmpty() ? "" : " with " + directory.createdHere());
     }
 
-    /** Hands the lead over first. Then it closes the log, while the loop still takes the last entries. */
+    /** Transfers leadership first. Then it closes the log, while the event loop still takes the last entries. */
     @Override
     public void stop() {
         if (http != null) {

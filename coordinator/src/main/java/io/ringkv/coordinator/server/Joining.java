@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Finds the log of a coordinator that has peers. A new log begins only when all its members are running. Otherwise a
- * member with a lost disk could take part as if it had never promised anything. If the others already have a log, this
- * coordinator joins it as a new member.
+ * Finds the log of a coordinator that has peers. A new log is created only when all its members are running. Otherwise
+ * a member with a lost disk could take part as if it had never voted or acknowledged anything. If the others already
+ * have a log, this coordinator joins it as a new member.
  */
 final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.coordinator");
@@ -45,7 +45,10 @@ final class Joining {
         this.access = access;
     }
 
-    /** The log of the others; null if they begin a new one with this coordinator. */
+    /**
+     * The id of the others' log, null if they create a new one with this coordinator; and whether this coordinator is
+     * listed as a member.
+     */
     record Found(@Nullable String log, boolean listed) {
         static final Found NOTHING = new Found(null, true);
     }
@@ -85,22 +88,22 @@ final class Joining {
     /** Waits until all others are running, or one of them has a log. */
     Found find() throws IOException {
         while (true) {
-            int here = 0;
+            int running = 0;
             for (LogMember other : others) {
                 Found found = look(other);
                 if (found != null && found.log != null) {
                     return found;
                 }
-                here += found == null ? 0 : 1;
+                running += found == null ? 0 : 1;
             }
-            if (here == others.size()) {
+            if (running == others.size()) {
                 return Found.NOTHING;
             }
             LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }
     }
 
-    /** Returns null if the other coordinator does not answer. */
+    /** Returns null if the other coordinator does not respond. */
     private @Nullable Found look(LogMember other) throws IOException {
         Reply greeting;
         View view = View.none();
@@ -160,7 +163,10 @@ final class Joining {
         }
     }
 
-    /** Removes this coordinator's earlier membership. The promises of its lost disk then bind no member any more. */
+    /**
+     * Removes this coordinator's earlier membership, so that the group no longer relies on the votes and entries of its
+     * lost disk.
+     */
     void leaveFirst() throws IOException {
         say("the others know " + self.id() + " already, but this directory is empty: it joins them"
                 + " again as a new member");
@@ -178,7 +184,7 @@ final class Joining {
                 .build());
     }
 
-    /** Notes that the log is running and an operator can add this coordinator. */
+    /** Records that the log is running and an operator can add this coordinator. */
     void waitsToBeAdded() {
         waiting = true;
         LOG.info(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The log of a coordinator that already answers requests before it has found its log. Until then it reports the
- * configured members and no leader.
+ * The log of a coordinator that serves requests before it has found its log. Until then it reports the configured
+ * members and no leader.
  */
 final class LateLog implements MetadataLog {
     private final LogGroup before;

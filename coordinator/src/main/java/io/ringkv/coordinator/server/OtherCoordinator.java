@@ -22,7 +22,7 @@ import java.net.Socket;
 import javax.net.ssl.SSLException;
 
 /**
- * A blocking connection to another coordinator, for use during the start. It opens with the cluster's secret and the
+ * A blocking connection to another coordinator, for use during startup. Its HELLO has the cluster's secret and the
  * directory's cluster.
  */
 final class OtherCoordinator implements AutoCloseable {
@@ -52,14 +52,14 @@ final class OtherCoordinator implements AutoCloseable {
         }
     }
 
-    /** What this coordinator needs to know to be let in by the others. */
+    /** The credentials with which this coordinator connects to the others. */
     record Access(String secret, ServerTls tls) {
         /** @param cluster empty while this coordinator belongs to none */
         OtherCoordinator connect(Coordinator to, String cluster) throws IOException {
             return connect(to, CoordinatorHello.with(secret, cluster).build());
         }
 
-        /** Tells another coordinator that this one waits to be added. */
+        /** Notifies another coordinator that this one waits to be added. */
         void reportWaiting(Coordinator to, LogMember self) throws IOException {
             connect(to, CoordinatorHello.waiting(secret, self)).close();
         }
@@ -91,7 +91,7 @@ final class OtherCoordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the answer to the introduction, which may be an error. */
+    /** Returns the reply to HELLO, which may be an error. */
     Reply greeting() {
         return greeting;
     }

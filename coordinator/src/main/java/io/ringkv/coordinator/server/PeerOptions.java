@@ -26,7 +26,7 @@ final class PeerOptions {
     private final Problems problems;
     private final int behind;
 
-    /** @param behind the distance from the given address to the coordinator's port; 0 if they are equal */
+    /** @param behind the offset from the given port to the coordinator's port; 0 if they are equal */
     PeerOptions(Problems problems, int behind) {
         this.problems = problems;
         this.behind = behind;

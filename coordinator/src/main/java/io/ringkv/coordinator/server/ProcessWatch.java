@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The periodic checks of a coordinator, on a thread of their own. Its directory may be gone, the others may have removed
- * it while it was away, or it may still wait to be added. None of these causes an event by itself.
+ * The periodic checks of a coordinator, on a thread of their own. Its directory may be gone, the others may have
+ * removed it while it was down, or it may still wait to be added. None of these causes an event by itself.
  */
 final class ProcessWatch implements AutoCloseable {
     private static final long EVERY_MILLIS = 1_000;

@@ -13,11 +13,11 @@ import java.util.Collection;
 
 /**
  * Checks whether the others still count this coordinator as a member. The others do not contact a coordinator that they
- * removed while it was away. Without the check it would wait for a leader for ever and report that there is none.
+ * removed while it was down. Without the check it would wait for a leader forever and report that there is none.
  */
 final class StillMember {
     /**
-     * A leader that has just lost its lead may not know the newest members, so the check is repeated after this time.
+     * A leader that has just been deposed may not know the newest members, so the check is repeated after this time.
      */
     private static final long AGAIN_MILLIS = 2_500;
 
@@ -39,11 +39,11 @@ final class StillMember {
     }
 
     /**
-     * Asks the leader, and once more before it believes that this coordinator was removed. Without a leader this
-     * coordinator counts as a member.
+     * Queries the leader, and does so twice before it concludes that this coordinator was removed. Without a leader
+     * this coordinator counts as a member.
      *
      * @param cluster the cluster of its directory
-     * @throws ServerMain.Explained if this coordinator is no member
+     * @throws ServerMain.Explained if this coordinator is not a member
      */
     void require(Collection<Coordinator> others, String cluster) throws InterruptedException {
         if (isMissing(others, cluster)) {
@@ -70,7 +70,7 @@ final class StillMember {
                     return list.items().stream().noneMatch(this::isThis);
                 }
             } catch (IOException away) {
-                // This coordinator cannot answer now; another one may.
+                // This coordinator cannot reply now; another one may.
             }
         }
         return false;

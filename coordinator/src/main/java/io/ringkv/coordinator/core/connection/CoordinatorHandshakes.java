@@ -19,8 +19,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Answers {@code HELLO} on a coordinator. Nodes and other coordinators are checked for cluster and secret. Clients
- * learn the cluster.
+ * Handles {@code HELLO} on a coordinator. Nodes and other coordinators are checked for cluster and secret. Clients
+ * learn the cluster id.
  */
 public final class CoordinatorHandshakes {
     private final CoordinatorConfig config;
@@ -88,7 +88,7 @@ public final class CoordinatorHandshakes {
                 connection, sequence, coordinators.contains(connection) ? info() : greeting());
     }
 
-    /** Returns this process's part in the cluster and in the group of coordinators. */
+    /** Returns the reply to {@code INFO}: this process's identity in the cluster and in the group of coordinators. */
     public Reply info() {
         LogGroup group = log.group();
         return greeting()

@@ -8,7 +8,7 @@ import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
 
-/** The introduction of a coordinator on a connection that it opens. */
+/** Builds the {@code HELLO} that a coordinator sends on a connection that it opens. */
 public final class CoordinatorHello {
     private static final String WAITING = "waiting";
 
@@ -25,7 +25,7 @@ public final class CoordinatorHello {
     }
 
     /**
-     * Returns the introduction to other coordinators, which refuse those of another cluster.
+     * Returns the {@code HELLO} for other coordinators, which reject one from another cluster.
      *
      * @param cluster the id of this coordinator's cluster; empty while it belongs to none
      */
@@ -49,7 +49,9 @@ public final class CoordinatorHello {
                 .build();
     }
 
-    /** Returns the waiting coordinator as {@link LogMember#asArgument} has it; null for any other {@code HELLO}. */
+    /**
+     * Returns the waiting coordinator in the format of {@link LogMember#asArgument}; null for any other {@code HELLO}.
+     */
     public static @Nullable String waitingIn(Request hello) {
         return WAITING.equals(hello.option(Option.MODE)) ? hello.option(Option.NODE) : null;
     }

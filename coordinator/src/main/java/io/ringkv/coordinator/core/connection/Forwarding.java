@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Forwards requests to the leading coordinator when a client has asked another one. All requests share one connection,
- * each is sent once, and the leader's reply is passed back. A change without an answer is UNKNOWN. If no leader is
- * found, nothing was changed.
+ * Forwards to the leading coordinator the requests that clients send to this one. All requests share one connection,
+ * each is sent once, and the leader's reply is relayed. The outcome of a change without a reply is UNKNOWN. If no
+ * leader is found, nothing was changed.
  */
 public final class Forwarding implements OwnConnections {
     private static final int OPEN_MAX = 1_000;
@@ -131,7 +131,7 @@ public final class Forwarding implements OwnConnections {
         }
         Passed passed = reply.tag() == null ? null : open.remove(reply.tag());
         if (passed != null) {
-            // The other coordinator no longer leads, so it has changed nothing.
+            // The other coordinator is no longer the leader, so it has changed nothing.
             boolean isLeaders = !reply.isError(ErrorCode.NOT_LEADER);
             answer(passed, isLeaders ? reply.withTag(null) : noLeader());
         }
@@ -154,7 +154,7 @@ public final class Forwarding implements OwnConnections {
         }
     }
 
-    /** Gives up the requests whose time is over. Later answers to them are ignored. */
+    /** Fails the requests that have timed out. Later replies to them are ignored. */
     @Override
     public void tick(long now) {
         Coordinator leader = group.get().leaderElsewhere();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** All connections that a coordinator has opened itself. Events go to the part that opened the connection. */
+/** All connections that a coordinator has opened itself. Events go to the component that opened the connection. */
 public final class OpenedConnections implements OwnConnections {
     private final List<OwnConnections> openers = new ArrayList<>();
 

@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core.connection;
 
 import io.ringkv.protocol.Reply;
 
-/** A part of a coordinator that opens connections itself. It gets only the events of its own connections. */
+/** A component of a coordinator that opens connections itself. It gets only the events of its own connections. */
 public interface OwnConnections {
     boolean owns(long connection);
 
@@ -12,6 +12,6 @@ public interface OwnConnections {
 
     void disconnected(long connection);
 
-    /** Gives up what has taken too long. */
+    /** Handles timeouts. */
     default void tick(long now) {}
 }

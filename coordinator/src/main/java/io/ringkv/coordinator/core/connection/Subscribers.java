@@ -9,8 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The connections that have subscribed to views. Each first gets a whole view and then only the changes, which are
- * encoded once for all.
+ * The connections that have subscribed to views. Each first gets a full view and then only deltas, which are encoded
+ * once for all.
  */
 public final class Subscribers {
     private final Network network;

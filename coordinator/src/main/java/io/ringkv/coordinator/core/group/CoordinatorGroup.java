@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A coordinator's reports about its group: which member leads, which are away, and the state of the cluster while
- * none leads.
+ * A coordinator's reports about its Raft group: which member leads, which are unreachable, and the state of the cluster
+ * while there is no leader.
  */
 public final class CoordinatorGroup {
     /** An election of normal length is not reported. */
@@ -57,7 +57,7 @@ public final class CoordinatorGroup {
     }
 
     /**
-     * Whether this coordinator has heard of no leader since its start. Its metadata may then be outdated. A single
+     * Whether this coordinator has seen no leader since it started. Its metadata may then be outdated. A single
      * coordinator never counts as starting.
      */
     public boolean isStarting() {
@@ -71,7 +71,7 @@ public final class CoordinatorGroup {
                         + " ask another one");
     }
 
-    /** Refers a node to the leader, which it needs. The reply has no address while the leader is unknown. */
+    /** Redirects a node to the leader. The reply has no address while the leader is unknown. */
     public Reply redirect() {
         Coordinator leader = group.get().leaderElsewhere();
         Reply reply = Reply.error(
@@ -95,7 +95,7 @@ public final class CoordinatorGroup {
                 : List.of(new MetadataRecord.CoordinatorsChanged(members));
     }
 
-    /** Returns a reason for {@code STATUS} for each coordinator that is away. Only the leader knows them. */
+    /** Returns a reason for {@code STATUS} for each unreachable coordinator. Only the leader knows them. */
     public List<Item> away() {
         LogGroup now = group.get();
         List<Item> reasons = new ArrayList<>();
@@ -120,7 +120,10 @@ public final class CoordinatorGroup {
                         : "which is the least that can lead; start it again");
     }
 
-    /** Answers {@code STATUS} without a leader, from the last view. Nodes may have died since, and they know. */
+    /**
+     * Returns the reply to {@code STATUS} without a leader, from the last view. Nodes may have died since, which only
+     * the other nodes know.
+     */
     public Reply statusWithoutLeader() {
         return ViewStatus.of(metadata.view(), new WithoutLeader()).with("led", "no");
     }

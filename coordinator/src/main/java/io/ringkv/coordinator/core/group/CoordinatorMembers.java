@@ -56,7 +56,7 @@ public final class CoordinatorMembers {
         this.journal = journal;
     }
 
-    /** Notes the addresses of the coordinators while a leader confirms the members. */
+    /** Records the addresses of the coordinators while a leader confirms the members. */
     public void tick() {
         LogGroup group = log.group();
         if (group.hasLeader()) {
@@ -89,8 +89,8 @@ public final class CoordinatorMembers {
     }
 
     /**
-     * Changes the members; only the leader can do this. A change that has already happened succeeds at once. A repeated
-     * request waits for the open change.
+     * Changes the members; only the leader can do this. A change that has already happened succeeds at once. A retry
+     * waits for the pending change.
      */
     public void change(long now, Request request, Consumer<Reply> answer) {
         if (isUnderWay(request)) {

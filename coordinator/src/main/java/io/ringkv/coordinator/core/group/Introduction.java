@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 
 /**
- * Checks a coordinator before it is added: whether it answers at its address, has the expected id, and waits for this
+ * Checks a coordinator before it is added: whether it responds at its address, has the expected id, and waits for this
  * log. The log itself would retry for a long time and could not name the problem. One check runs at a time.
  */
 public final class Introduction implements OwnConnections {
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
 
-    /** The answer of a coordinator that has not found its log yet. */
+    /** The log id reported by a coordinator that has not found its log yet. */
     private static final String NO_LOG = "-";
 
     private record Question(LogMember candidate, Consumer<Reply> answer, long deadline) {}
@@ -35,7 +35,7 @@ public final class Introduction implements OwnConnections {
         this.log = log;
     }
 
-    /** @param answer takes the candidate's description of itself, or an error */
+    /** @param answer receives the candidate's {@code INFO} reply, or an error */
     void ask(long now, LogMember candidate, Consumer<Reply> answer) {
         open = new Question(candidate, answer, now + TIMEOUT_NANOS);
         link = network.connect(
@@ -49,7 +49,7 @@ public final class Introduction implements OwnConnections {
 
     @Override
     public void connected(long connection) {
-        // Any client may name a candidate, so the candidate gets no secret. Its answer proves
+        // Any client may name a candidate, so the candidate gets no secret. Its reply proves
         // nothing; the log itself admits only members with the secret.
         network.request(connection, Request.of(Verb.INFO));
     }

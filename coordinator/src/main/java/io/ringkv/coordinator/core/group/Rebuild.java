@@ -20,13 +20,14 @@ import java.util.TreeSet;
 
 /**
  * Decides whether the views of the nodes suffice to rebuild lost metadata, and which view to use (rule M4). A majority
- * of each earlier list has promised every view that took effect. The coordinator must therefore hear all members of the
- * newest view that it knows, and get views from a majority of every list. Then it has missed no newer view.
+ * of each earlier replica set has saved every view that took effect. The coordinator must therefore hear from all
+ * members of the newest view that it knows, and get views from a majority of every replica set. Then it has missed no
+ * newer view.
  */
 public final class Rebuild {
     /**
-     * Clients, or nodes that are left out, may have seen later views than the nodes that answer. Skipping these epochs
-     * ensures that none is given out twice (rule E1).
+     * Clients, or nodes that are left out, may have seen later views than the nodes that respond. Skipping these epochs
+     * ensures that none is issued twice (rule E1).
      */
     static final long EPOCHS_LEFT_FREE = 1_000_000;
 
@@ -35,17 +36,17 @@ public final class Rebuild {
     private final Map<String, View> views = new TreeMap<>();
     private long highestEpoch;
 
-    /** @param without nodes that are lost for good according to an operator; the rebuild does not wait for them */
+    /** @param without nodes that an operator has declared permanently lost; the rebuild does not wait for them */
     public Rebuild(Set<String> without) {
         this.without = new TreeSet<>(without);
     }
 
-    /** Notes an epoch that was given out. */
+    /** Records an epoch that was issued. */
     void seen(long epoch) {
         highestEpoch = Math.max(highestEpoch, epoch);
     }
 
-    /** Takes a node's view. A node with a new disk sends a view of epoch 0. */
+    /** Adds a node's view. A node with a new disk sends a view of epoch 0. */
     void carries(String id, View view) {
         seen(view.epoch());
         heard.add(id);
@@ -54,7 +55,7 @@ public final class Rebuild {
         }
     }
 
-    /** Returns why the rebuild cannot begin yet, for people; null if it can. */
+    /** Returns the human-readable reason why the rebuild cannot start yet; null if it can. */
     @Nullable
     String obstacle() {
         View newest = newest();
@@ -82,7 +83,9 @@ public final class Rebuild {
                         + " unknown; start more of the nodes";
     }
 
-    /** Returns the newest view with an epoch above all that were seen. Allowed only when there is no obstacle. */
+    /**
+     * Returns the newest view with an epoch above all that were seen. Allowed only when {@link #obstacle} returns null.
+     */
     View result() {
         View newest = newest();
         if (newest == null || obstacle() != null) {
@@ -101,7 +104,7 @@ public final class Rebuild {
     }
 
     /**
-     * Returns the newest view of the history that most nodes know. A majority never followed an older copy of a
+     * Returns the newest view of the history that most nodes know. A majority never followed an old copy of a
      * coordinator's disk.
      */
     private @Nullable View newest() {

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Collects the views of nodes for a rebuild. It asks every node that tries to register, at its advertised address. No
- * node is admitted before {@link Rebuild} has enough views, and nodes try again by themselves.
+ * Collects the views of nodes for a rebuild. It queries every node that tries to register, at its advertised address.
+ * No node is admitted before {@link Rebuild} has enough views, and nodes retry by themselves.
  */
 public final class RebuildInquiry implements OwnConnections {
     private static final String VIEW_TAG = "v";
@@ -88,7 +88,7 @@ public final class RebuildInquiry implements OwnConnections {
     @Override
     public void reply(long connection, Reply reply) {
         if (USERS_TAG.equals(reply.tag())) {
-            // A node of version 0.1.0 has none, and answers with an error.
+            // A node of version 0.1.0 has no users, and replies with an error.
             byte[] block = reply.block();
             Users carried = block == null ? Users.NONE : Users.decode(block);
             users = carried.version() > users.version() ? carried : users;

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Raises the format of the cluster once every member knows a newer one. Nodes name theirs with each heartbeat. Other
- * coordinators are asked, one after the other, because their log must be readable for them as well.
+ * Raises the format version of the cluster once every member supports a newer one. Nodes report theirs with each
+ * heartbeat. Other coordinators are queried one after the other, because they must be able to read the log as well.
  */
 public final class Versions implements OwnConnections {
     private static final long PAUSE_NANOS = 2_000_000_000L;
@@ -45,12 +45,11 @@ public final class Versions implements OwnConnections {
         this.self = self;
     }
 
-    /** Begins the time as leader. */
     public void began() {
         coordinators.clear();
     }
 
-    /** Asks the next coordinator, while the cluster could use a newer format. For the leader. */
+    /** Queries the next coordinator, while the cluster could use a newer format. */
     public void lead(long now) {
         if (metadata.view().format() >= Formats.NEWEST || now < askAt || link >= 0) {
             return;
@@ -74,7 +73,7 @@ public final class Versions implements OwnConnections {
                 : List.of();
     }
 
-    /** Returns the members that do not know the newest format, as far as this leader has heard. */
+    /** Returns the members that are not known to support the newest format. */
     public List<String> older() {
         List<String> older = new ArrayList<>();
         for (Member member : metadata.view().members()) {
@@ -116,7 +115,7 @@ public final class Versions implements OwnConnections {
 
     @Override
     public void connected(long connection) {
-        // The greeting for clients names the format, and needs no login.
+        // The reply to a client's HELLO has the format, and needs no login.
         network.request(connection, Request.builder(Verb.HELLO).argument("1").build());
     }
 

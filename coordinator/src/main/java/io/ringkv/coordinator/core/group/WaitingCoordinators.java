@@ -29,7 +29,7 @@ public final class WaitingCoordinators {
         this.now = now;
     }
 
-    /** Takes the {@code HELLO} of a coordinator that was admitted. */
+    /** Handles the {@code HELLO} of a coordinator that has passed the handshake. */
     public void greeted(Request hello) {
         String waiting = CoordinatorHello.waitingIn(hello);
         if (waiting != null) {

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * Decides which nodes are DOWN. A node is DOWN after silence for the node timeout. It is DOWN earlier if its connection
- * broke and no other node reaches it, or if it was silent for half of the timeout and enough nodes suspect it. The
- * decision is a hint: a mistake costs time, never safety (rule M2).
+ * broke and no other node reaches it, or if it was silent for half of the timeout and enough nodes suspect it. A wrong
+ * decision costs time, never safety (rule M2).
  */
 public final class FailureDetector {
     private static final int WORDS_ENOUGH = 3;
@@ -28,7 +28,7 @@ public final class FailureDetector {
     private long begunUntil = Long.MAX_VALUE;
     private long judgeFrom = Long.MAX_VALUE;
 
-    /** @param down takes the node's id and the reason */
+    /** @param down receives the node's id and the reason */
     public FailureDetector(
             CoordinatorConfig config,
             NodeStates nodeStates,
@@ -43,13 +43,13 @@ public final class FailureDetector {
         this.suspicions = new Suspicions(nodeStates, view, config.nodeTimeoutNanos() / 2);
     }
 
-    /** Begins the time as leader. A new leader has heard no nodes yet, so it judges none for a while. */
+    /** Starts a grace period in which no node is declared DOWN, because a new leader has received no heartbeats yet. */
     public void began(long now) {
         begunUntil = now + config.nodeTimeoutNanos() + CoordinatorConfig.GRACE_NANOS;
         judgeFrom = begunUntil;
     }
 
-    /** Whether this coordinator leads but has not yet had the time to hear all live nodes. */
+    /** Whether this coordinator leads but has not yet had the time to hear from all live nodes. */
     public boolean hasJustBegun(long now) {
         return now < begunUntil;
     }
@@ -85,9 +85,9 @@ public final class FailureDetector {
     }
 
     /**
-     * A check of one start of a node whose connection broke. A single failure may be due to the link of the node that
-     * tried. The node is therefore DOWN only if neither this process nor some other nodes can reach it. If only a few
-     * others answer, their answers suffice. A single success ends the check.
+     * A check of one incarnation of a node whose connection broke. A single failure may be due to the link of the
+     * probing node. The node is therefore DOWN only if neither this process nor several other nodes can reach it. If
+     * only a few others reply, their replies suffice. A single success ends the check.
      */
     private final class Inquiry {
         private final Member target;
@@ -136,7 +136,7 @@ public final class FailureDetector {
             nodeStates.cutOff(silence > config.nodeTimeoutNanos() / 2 && isAlone(judged));
         }
         if (nodeStates.cutOff() && silence > config.nodeTimeoutNanos() * 2 / 3) {
-            // Until this much silence, all nodes return soon enough not to be judged.
+            // After a shorter silence, all nodes report again before the node timeout.
             giveTimeToReturn(now);
             nodeStates.disconnectSilent(now - config.nodeTimeoutNanos());
         }
@@ -162,8 +162,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Whether this process is probably the one that is cut off. This is the case if all of several nodes fall silent
-     * while their connections stand. They still serve, so declaring them DOWN would end their terms for nothing.
+     * Whether this process is probably the one that is partitioned. This is the case if all of several nodes fall
+     * silent while their connections stay open. They still serve, so declaring them DOWN would end their terms
+     * needlessly.
      */
     private boolean isAlone(List<Member> judged) {
         boolean anyConnected =

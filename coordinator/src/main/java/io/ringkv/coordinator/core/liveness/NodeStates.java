@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The soft state of nodes, which is not in the log: when they were heard, and what they reported. A change of leader
- * loses it, and the next heartbeats restore it. It is a hint, and safety never depends on it (rule M2).
+ * The soft state of nodes, which is not in the log: the time of their last heartbeat, and what they reported. A change
+ * of leader loses it, and the next heartbeats restore it. It is a hint, and safety never depends on it (rule M2).
  */
 public final class NodeStates {
     private static final long STALLED_NANOS = 1_000_000_000L;
@@ -31,23 +31,23 @@ public final class NodeStates {
         public long lastHeard;
         public long epoch;
         public long writes;
-        /** The newest format that the node knows. */
+        /** The newest format version that the node supports. */
         public int format = Formats.FIRST;
 
-        /** Where clients in the cluster mode of Redis reach the node; 0 for nowhere. */
+        /** The node's port for Redis Cluster clients; 0 for none. */
         public int clusterPort;
 
         /** The version of the users that the node enforces. */
         public long users;
 
-        /** The sizes of the slots that the node leads. */
+        /** The sizes of the slots of which the node is the primary. */
         public SlotSizes sizes = SlotSizes.NONE;
 
         public StoreDoubt doubt = StoreDoubt.NONE;
-        /** The reason that the node itself gave why it should lead no slots; null for none. */
+        /** The reason that the node itself reported why it should not be a primary; null for none. */
         public @Nullable String sick;
 
-        /** The time since the node's loop last finished a turn, according to its last pulse; in nanoseconds. */
+        /** The time since the node last finished an event loop turn, according to its last pulse; in nanoseconds. */
         public long turnAge;
 
         public boolean pinged;
@@ -64,7 +64,7 @@ public final class NodeStates {
             return connection >= 0 && incarnation == memberIncarnation;
         }
 
-        /** Whether the node's loop is stuck, most likely in a call to its disk. */
+        /** Whether the node's event loop is stuck, most likely in a disk call. */
         public boolean stalled() {
             return turnAge > STALLED_NANOS;
         }
@@ -80,7 +80,7 @@ public final class NodeStates {
             return failedPings >= FAILED_PINGS_ENOUGH;
         }
 
-        /** Whether the node should lead no slots if another one can. */
+        /** Whether the node should not be a primary if another node can. */
         public boolean unwell() {
             return sick != null || stalled() || outOfReach();
         }
@@ -91,7 +91,7 @@ public final class NodeStates {
     private final Map<String, Node> nodes = new TreeMap<>();
     private boolean cutOff;
 
-    /** Whether this coordinator hears no node at all and takes that for its own failure. */
+    /** Whether this coordinator hears from no node at all and assumes that it is the one that is partitioned. */
     public boolean cutOff() {
         return cutOff;
     }
@@ -122,14 +122,14 @@ public final class NodeStates {
                 && of(voter.node()).isRegistered(holder.incarnation());
     }
 
-    /** Whether the disk is here and not doubtful. */
+    /** Whether the disk is present and its store is not suspect (it has lost no recent writes). */
     public boolean isSound(View view, Disk voter) {
         Member holder = view.holder(voter);
         return holder != null && !holder.doubtful() && isHere(view, voter);
     }
 
     /**
-     * Returns the slots of a share in which this member's store may lack its newest writes. In a doubtful store these
+     * Returns the slots of a share in which this member's store may lack its newest writes. In a suspect store these
      * are all slots that it has not reported as in sync since it registered.
      */
     public SlotSet doubted(Member holder, View.Share share) {
@@ -143,7 +143,7 @@ public final class NodeStates {
     }
 
     /**
-     * Whether a node is connected to a majority of these voters, itself included, according to its reports. A network
+     * Whether a node is connected to a majority of these voters, itself included, according to its reports. A partition
      * may separate nodes from each other and not from this process. A primary without a majority cannot acknowledge
      * writes.
      */
@@ -151,10 +151,7 @@ public final class NodeStates {
         return reached(view, voters, node) >= Majority.of(voters.size());
     }
 
-    /**
-     * Whether a node should become primary. It must be well, must have reported its connections, and must reach a
-     * majority.
-     */
+    /** The node must be healthy, must have reported its connections, and must reach a majority. */
     public boolean isFit(View view, List<Disk> voters, String node) {
         return !of(node).unwell()
                 && of(node).unconnectedPeers.isKnown()
@@ -182,7 +179,7 @@ public final class NodeStates {
                 && !reachesMajority(view, assignment.voters(), assignment.primary());
     }
 
-    /** Returns the approximate size of one copy of each slot, according to its primary. */
+    /** Returns the approximate size of one replica of each slot, according to its primary. */
     public long[] slotBytes(View view) {
         long[] bytes = new long[SlotSet.SLOTS];
         nodes.forEach((id, node) -> node.sizes.copyTo(bytes, slot -> {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Asks nodes over short connections, with one question each: whether a node answers at its advertised address, or, with
- * {@code PROBE}, whether it reaches another node.
+ * Probes nodes over short-lived connections, with one request each: whether a node responds at its advertised address,
+ * or, with {@code PROBE}, whether it reaches another node.
  */
 public final class Probing implements OwnConnections {
     private static final long TIMEOUT_NANOS = 1_500_000_000L;
@@ -27,7 +27,7 @@ public final class Probing implements OwnConnections {
     public enum Word {
         REACHED,
         NOT_REACHED,
-        /** The node that was asked did not answer. */
+        /** The node that should have probed the target did not reply. */
         NONE
     }
 
@@ -52,7 +52,7 @@ public final class Probing implements OwnConnections {
         return open.containsKey(connection);
     }
 
-    /** Checks whether a node answers this process at its advertised address. */
+    /** Checks whether a node responds to this process at its advertised address. */
     public void ping(long now, Member node, BiConsumer<String, Word> answer) {
         open.put(
                 network.connect(node.host(), node.port()),

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The slots that a primary hands over, by their next primary.
+ * The slots that a primary hands off, by their next primary.
  *
  * @param slotsByHeir node id to slots
  */
 public record SlotGifts(Map<String, SlotSet> slotsByHeir) {
 
     /**
-     * Parses the text form: a line for each next primary, with its id, a blank and its slots.
+     * Parses the text form: a line for each next primary, with its id, a space and its slots.
      *
      * @throws IllegalArgumentException for other text
      */

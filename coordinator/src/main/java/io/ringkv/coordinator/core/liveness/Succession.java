@@ -21,9 +21,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Chooses new primaries: the first live voter in ring order that is well, in sync and connected to a majority (rule
- * T9). Safety does not depend on the choice, because every take-over recovers the same state. A good choice only avoids
- * copying.
+ * Chooses new primaries: the first live voter in ring order that is healthy, in sync and connected to a majority (rule
+ * T9). Safety does not depend on the choice, because every new primary recovers the same state. A good choice only
+ * avoids slot transfers.
  */
 public final class Succession {
     private final NodeStates nodeStates;
@@ -41,7 +41,7 @@ public final class Succession {
         return heirs(view, servedBy(from), (assignment, id) -> !id.equals(from), false);
     }
 
-    /** Returns new primaries for the slots of a node whose loop is stuck, as far as other nodes are well. */
+    /** Returns new primaries for the slots of a node whose event loop is stuck, as far as other nodes are healthy. */
     public List<MetadataRecord> relieved(View view, String from) {
         return heirs(
                 view,
@@ -52,7 +52,7 @@ public final class Succession {
 
     /**
      * Returns new primaries for slots whose live primary is not connected to a majority of the voters. The new one must
-     * be well and have such connections.
+     * be healthy and have such connections.
      */
     public List<MetadataRecord> heirsOfUnconnected(View view) {
         return heirs(
@@ -76,7 +76,7 @@ public final class Succession {
 
     /**
      * @param which returns the affected slots of a share
-     * @param forced doubtful stores count in the new terms
+     * @param forced suspect stores, which may have lost recent writes, count in the new terms
      */
     public List<MetadataRecord> heirs(
             View view,
@@ -88,8 +88,8 @@ public final class Succession {
             SlotSet theirs = which.apply(share);
             if (!theirs.isEmpty()) {
                 Assignment assignment = share.assignment();
-                // Stores without doubt come first, because the primary's own rows are used if all
-                // replicas are at the same position.
+                // Stores that are not suspect come first, because the primary's own rows are used
+                // if all replicas are at the same position.
                 List<Member> alive = assignment.voters().stream()
                         .map(view::holder)
                         .filter(Succession::lives)
@@ -116,8 +116,8 @@ public final class Succession {
     }
 
     /**
-     * Returns the slots that their primary hands over itself. It knows which replicas are in sync, and the slots'
-     * requests have finished. Slots that no longer fit the view stay where they are.
+     * Returns the record for a handoff that the primary itself requested. It knows which replicas are in sync, and the
+     * slots' requests have finished. Slots for which the request no longer matches the view keep their primary.
      */
     public List<MetadataRecord> given(View view, String from, long incarnation, SlotGifts gifts) {
         List<MetadataRecord.PrimariesChanged.Heir> heirs = new ArrayList<>();
@@ -154,8 +154,8 @@ public final class Succession {
     }
 
     /**
-     * Returns the candidates that are well and reach a majority without the present primary. If there are none, returns
-     * those that are well.
+     * Returns the candidates that are healthy and reach a majority without the current primary. If there are none,
+     * returns those that are healthy.
      */
     private List<String> best(View view, Assignment assignment, List<String> alive) {
         List<String> well =
@@ -171,8 +171,8 @@ public final class Succession {
     }
 
     /**
-     * Gives each slot to the best candidate that is not behind in it. If all of those are behind, it goes to the first
-     * of them; if there are none, it goes to the first live voter.
+     * Assigns each slot to the best candidate that is not lagging in it. If all of those are lagging, it goes to the
+     * first of them; if there are none, it goes to the first live voter.
      */
     private void distribute(
             SlotSet slots, List<String> alive, List<String> best, Map<String, BitSet> byHeir) {
@@ -188,8 +188,8 @@ public final class Succession {
     }
 
     /**
-     * Gives slots to doubtful stores that are in sync in them. Doubt ends slot by slot, so a store with doubt in other
-     * slots may be complete here.
+     * Assigns slots to suspect stores that are in sync in them. A store is resynced slot by slot, so one that is
+     * suspect in other slots may be complete here.
      */
     private void distributeInSync(
             View.Share share, List<Member> doubtful, Map<String, BitSet> byHeir) {

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Evaluates the suspicions that nodes report from gossip. They shorten the wait for a node that is silent here too, and
- * never make a node DOWN that this coordinator hears. One suspicion is not enough, because the link of that node may be
- * broken. Three are enough in a large cluster, where not every node asks every other.
+ * never make a node DOWN whose heartbeats arrive. One suspicion is not enough, because the link of the suspecting node
+ * may be broken. Three are enough in a large cluster, where not every node probes every other.
  */
 final class Suspicions {
     private static final int ENOUGH = 3;
@@ -26,7 +26,7 @@ final class Suspicions {
         this.silenceNanos = silenceNanos;
     }
 
-    /** Whether a node that was last heard at this time counts as gone. */
+    /** Whether a node whose last heartbeat arrived at this time counts as DOWN. */
     boolean confirm(long now, Member suspect, long lastHeard) {
         if (now - lastHeard <= silenceNanos) {
             return false;

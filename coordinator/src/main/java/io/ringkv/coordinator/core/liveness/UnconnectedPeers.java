@@ -26,7 +26,7 @@ public final class UnconnectedPeers {
         lasting.retainAll(before == null ? List.of() : before);
     }
 
-    /** Forgets the reports after a new connection or a new start of the node. */
+    /** Forgets the reports after a new connection or a restart of the node. */
     public void forget() {
         last = null;
         lasting = new TreeSet<>();
@@ -46,7 +46,7 @@ public final class UnconnectedPeers {
         return !lasting.isEmpty();
     }
 
-    /** Returns the names for people. */
+    /** Returns the names for display. */
     @Override
     public String toString() {
         return lasting.contains(TOO_MANY) ? "most other nodes" : String.join(", ", lasting);

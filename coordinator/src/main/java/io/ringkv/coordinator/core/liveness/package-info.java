@@ -1,4 +1,4 @@
-/** The liveness of nodes: which are DOWN, and which replicas take over their slots. */
+/** The liveness of nodes: which are DOWN, and to which replicas their slots fail over. */
 @NullMarked
 package io.ringkv.coordinator.core.liveness;
 

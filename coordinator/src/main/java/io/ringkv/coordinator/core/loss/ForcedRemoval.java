@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Handles {@code REMOVE_NODE --force}, by which an operator confirms that a DOWN node and its disk never return. The
- * node leaves like any other. Slots that thereby lose a majority of their stores continue with the remaining ones, as
- * after {@link LossAcceptance}. If another of a slot's stores is only away, the slot waits for it.
+ * Handles {@code REMOVE_NODE --force}, by which an operator confirms that a DOWN node and its disk will never return.
+ * The node leaves like any other. Slots that thereby lose a majority of their stores continue with the surviving ones,
+ * as after {@link LossAcceptance}. If another of a slot's stores is only temporarily down, the slot waits for it.
  */
 public final class ForcedRemoval {
     private final Metadata metadata;
@@ -48,7 +48,7 @@ public final class ForcedRemoval {
     }
 
     /**
-     * Removes the node. The reply, also for a plan, names the slots that may lose writes, grouped by their remaining
+     * Removes the node. The reply, also for a plan, names the slots that may lose writes, grouped by their surviving
      * stores.
      */
     public Decision remove(long now, Request request) {
@@ -93,7 +93,7 @@ public final class ForcedRemoval {
         return lost.left(slot).stream().filter(voter -> !voter.equals(gone)).toList();
     }
 
-    /** Returns the slots that lose their majority with this store and whose other stores are all here. */
+    /** Returns the slots that lose their majority with this store and whose other stores are all present. */
     private SlotSet ready(Disk gone) {
         BitSet ready = new BitSet(SlotSet.SLOTS);
         lost.slotsWithout(gone).intersection(askedFor(gone)).forEach(slot -> {
@@ -105,13 +105,16 @@ public final class ForcedRemoval {
         return SlotSet.of(ready);
     }
 
-    /** Returns the slots in whose lists this store has counted. Losses of other slots need a decision of their own. */
+    /**
+     * Returns the slots in whose replica sets this store has counted. Losses of other slots need a decision of their
+     * own.
+     */
     private SlotSet askedFor(Disk gone) {
         return metadata.where(
                 state -> state.lists().stream().anyMatch(list -> list.contains(gone)));
     }
 
-    /** Returns the slots without a majority here that wait for stores that are away. */
+    /** Returns the slots that have no majority present and wait for stores that are down. */
     private SlotSet waiting(Disk gone, List<LossAccepted.FreshSlots> begun) {
         View view = metadata.view();
         SlotSet waiting = metadata.where(state -> state.lists().stream()
@@ -124,9 +127,8 @@ public final class ForcedRemoval {
     }
 
     /**
-     * Builds the reply. Its block has a line for each group of slots: the nodes with the remaining stores, {@code -}
-     * for none, and the slots. The lost writes themselves are unknown, but the primaries have reported the sizes of the
-     * slots.
+     * The block has a line for each group of slots: the nodes with the surviving stores, {@code -} for none, and the
+     * slots. The lost writes themselves are unknown, but the primaries have reported the sizes of the slots.
      */
     private Reply named(List<LossAccepted.FreshSlots> begun, SlotSet waiting) {
         Map<String, SlotSet> byLeft = new TreeMap<>();

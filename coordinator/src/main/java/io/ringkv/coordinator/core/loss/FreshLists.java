@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 
 /**
- * Makes new lists for slots that have lost a majority of their stores. The old places stay, with the present disks of
- * their nodes, except for nodes that leave the cluster. A remaining store becomes primary if there is one.
+ * Builds new replica sets for slots that have lost a majority of their stores. The same nodes stay in the set, with
+ * their current disks, except for nodes that leave the cluster. A surviving store becomes primary if there is one.
  */
 final class FreshLists {
     private final View view;
@@ -34,7 +34,7 @@ final class FreshLists {
 
     /**
      * @param target the nodes on which data belongs from then on
-     * @param left returns the remaining stores of a slot's lists
+     * @param left returns the surviving stores of a slot's replica sets
      */
     FreshLists(View view, NodeStates nodeStates, Target target, IntFunction<List<Disk>> left) {
         this.view = view;
@@ -44,7 +44,7 @@ final class FreshLists {
         this.placed = PlacedSlots.compute(target.members(), target.replicas(), view.virtualNodes());
     }
 
-    /** Returns the new lists of all slots that can restart now. */
+    /** Returns the new replica sets of all slots that can restart now. */
     List<LossAccepted.FreshSlots> of(SlotSet slots) {
         Map<LossAccepted.Fresh, BitSet> lists = new LinkedHashMap<>();
         slots.forEach(slot -> {
@@ -59,15 +59,15 @@ final class FreshLists {
         return begun;
     }
 
-    /** Returns null if no store that could lead the slot is here. */
+    /** Returns null if no store that could be the slot's primary is present. */
     private LossAccepted.@Nullable Fresh of(int slot) {
         List<Disk> stores = left.apply(slot);
         List<Disk> voters = places(slot, stores);
         if (voters.isEmpty()) {
             voters = elsewhere(slot);
         }
-        // The remaining stores may belong to an earlier list only. They then lead the slot again,
-        // and it moves once more.
+        // The surviving stores may belong to an earlier replica set only. They then serve the slot
+        // again, and it moves once more.
         if (!stores.isEmpty() && Collections.disjoint(voters, stores)) {
             voters = stores;
         }
@@ -93,7 +93,7 @@ final class FreshLists {
         return voters;
     }
 
-    /** Returns the target's list for a slot that has no store and no place left. */
+    /** Returns the target's replica set for a slot of whose stores and nodes none is left. */
     private List<Disk> elsewhere(int slot) {
         List<Disk> voters = new ArrayList<>();
         for (String id : placed.of(slot)) {

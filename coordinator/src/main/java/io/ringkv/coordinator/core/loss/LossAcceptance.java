@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Handles {@code ACCEPT_LOSS}, by which an operator gives up stores that are gone. All remaining stores must be here,
- * and the next take-over needs every one of them.
+ * Handles {@code ACCEPT_LOSS}, by which an operator gives up stores that are gone. All surviving stores must be
+ * present, and the next term recovery needs every one of them.
  */
 public final class LossAcceptance {
     private final Metadata metadata;
@@ -46,7 +46,7 @@ public final class LossAcceptance {
 
     /**
      * Returns why the loss cannot be accepted; null if it can. The request must name the epoch in which the operator
-     * read it.
+     * read the status.
      */
     private @Nullable String whyNot(String seen) {
         long epoch = metadata.view().epoch();
@@ -65,7 +65,7 @@ public final class LossAcceptance {
                         + " first; if its disk is lost as well, start it with an empty directory";
     }
 
-    /** Returns the nodes of remaining stores that are away. */
+    /** Returns the nodes of surviving stores that are down. */
     private Set<String> away() {
         View view = metadata.view();
         Set<String> away = new TreeSet<>();

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds the slots that have lost a majority of their stores for good, because their nodes returned with other disks. No
- * take-over can succeed, so they stay blocked until an operator gives up the lost stores ({@link LossAcceptance}).
+ * Finds the slots that have permanently lost a majority of their stores, because their nodes returned with other disks.
+ * No failover can succeed, so they stay blocked until an operator gives up the lost stores ({@link LossAcceptance}).
  */
 public final class LostMajorities {
     private static final String TEXT =
@@ -52,7 +52,7 @@ public final class LostMajorities {
         return slots;
     }
 
-    /** Returns the slots that have lost a majority, or would without this store. */
+    /** Returns the slots that have lost a majority, or would lose it without this store. */
     SlotSet slotsWithout(Disk gone) {
         return slots(voter -> voter.equals(gone) ? null : metadata.view().holder(voter));
     }
@@ -62,7 +62,7 @@ public final class LostMajorities {
                 .anyMatch(list -> !Majority.of(list, voter -> holder.apply(voter) != null)));
     }
 
-    /** Returns the remaining stores in all lists of a slot, including those that are only away. */
+    /** Returns the surviving stores in all replica sets of a slot, including those that are only temporarily down. */
     List<Disk> left(int slot) {
         Set<Disk> left = new LinkedHashSet<>();
         metadata.lists(slot).forEach(left::addAll);

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Handles {@code RAISE_EPOCH n}, for a cluster that takes the place of a lost one. Versions begin with their term, so every slot
- * begins a new one, with the primary that it has.
+ * Handles {@code RAISE_EPOCH n}, for a cluster that replaces a lost one. A version starts with its term, so every slot
+ * starts a new term, with its current primary.
  */
 public final class RaisedEpoch {
     private RaisedEpoch() {}
@@ -40,7 +40,7 @@ public final class RaisedEpoch {
         }
         List<Heir> heirs = new ArrayList<>();
         byPrimary.forEach((node, slots) -> heirs.add(new Heir(node, slots)));
-        // Each change adds one by itself.
+        // Every log entry that changes the view adds one by itself.
         long by = Math.max(1, Long.parseLong(wanted) - view.epoch() - 1);
         return new Decision(
                 List.of(

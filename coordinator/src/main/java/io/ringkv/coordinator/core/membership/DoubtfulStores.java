@@ -13,9 +13,10 @@ import io.ringkv.protocol.view.View;
 import java.util.List;
 
 /**
- * Handles stores that may lack their newest writes. It finds the slots that are blocked by doubt, decides when doubtful
- * stores may count, and tells whether a node's store is doubtful. Earlier lists are treated like the present one. A
- * take-over needs all of them, and no primary brings a store of an earlier list in sync before it ends.
+ * Handles suspect stores, which may lack their newest writes. It finds the slots that they block, decides when they may
+ * count for quorums anyway, and determines whether a node's store is suspect. Earlier replica sets are treated like the
+ * current one: a term recovery needs all of them, and no primary resyncs a store of an earlier set before the recovery
+ * has finished.
  */
 public final class DoubtfulStores {
     private final Metadata metadata;
@@ -29,9 +30,9 @@ public final class DoubtfulStores {
     }
 
     /**
-     * Returns the slots that are blocked because one of their lists lacks a majority of stores without doubt. A store
-     * that is away may be gone for good. Slots with a live primary in an active term are not blocked, because that
-     * primary brings the doubtful stores in sync.
+     * Returns the slots that are blocked because one of their replica sets lacks a majority of present stores that are
+     * not suspect. A store that is down may never return. Slots with a live primary in an active term are not blocked,
+     * because that primary brings the suspect stores in sync.
      */
     SlotSet slots() {
         View view = metadata.view();
@@ -42,7 +43,8 @@ public final class DoubtfulStores {
     }
 
     /**
-     * Returns the blocked slots with a majority of each list here. Only then does the wait for the other stores begin.
+     * Returns the blocked slots with a majority of each replica set present. Only then does the wait for the other
+     * stores start.
      */
     SlotSet waitingForTheRest() {
         return slots().without(missing(true));
@@ -54,10 +56,10 @@ public final class DoubtfulStores {
     }
 
     /**
-     * Returns new terms in which doubtful stores count. All voters must be here, or a majority must have waited long
+     * Returns new terms in which suspect stores count. All voters must be present, or a majority must have waited long
      * enough.
      *
-     * @param waited the slots whose wait is over
+     * @param waited the slots whose wait has timed out
      */
     public List<MetadataRecord> accept(SlotSet waited) {
         SlotSet ready = slots().without(missing(true)).without(missing(false).without(waited));
@@ -69,7 +71,7 @@ public final class DoubtfulStores {
                 true);
     }
 
-    /** Returns the slots of which some list is not here. */
+    /** Returns the slots for which too few members of some replica set are present. */
     private SlotSet missing(boolean majorityIsEnough) {
         View view = metadata.view();
         return metadata.where(state ->
@@ -83,8 +85,8 @@ public final class DoubtfulStores {
     }
 
     /**
-     * Whether the member's store counts as doubtful, according to its last report. The member does not know which of
-     * the earlier lists with its name still count, but this coordinator does.
+     * Whether the member's store counts as suspect, according to its last report. The member does not know which of its
+     * earlier replica sets still count, but this coordinator does.
      */
     boolean isDoubtful(Member member) {
         return switch (nodeStates.of(member.id()).doubt) {

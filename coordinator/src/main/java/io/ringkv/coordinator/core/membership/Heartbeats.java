@@ -16,7 +16,7 @@ import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 
-/** Handles {@code HEARTBEAT}: takes a node's report, and admits a node that is not UP yet. */
+/** Handles {@code HEARTBEAT}: records a node's report, and admits a node that is not UP yet. */
 public final class Heartbeats {
     private final Network network;
     private final Metadata metadata;
@@ -83,10 +83,7 @@ public final class Heartbeats {
         }
     }
 
-    /**
-     * Admits the node. This runs with every heartbeat until the node is UP, because a proposal or an answer may be
-     * lost.
-     */
+    /** This runs with every heartbeat until the node is UP, because a proposal or a reply may be lost. */
     private void welcome(long now, Member member, NodeStates.Node node) {
         if (node.format < metadata.view().format()) {
             node.unreachable = "it runs an older version, which does not know the formats of this"

@@ -50,7 +50,7 @@ public final class Membership {
     /**
      * Handles {@code REGISTER_NODE}.
      *
-     * @param anotherIsAlive another incarnation with this id was heard within the node timeout
+     * @param anotherIsAlive another incarnation with this id has sent a heartbeat within the node timeout
      */
     public Decision register(Request request, boolean anotherIsAlive) {
         View view = metadata.view();
@@ -83,19 +83,19 @@ public final class Membership {
     }
 
     /**
-     * Whether a list counts on this disk although another disk has replaced it. The returning disk may be any copy of
-     * the original.
+     * Whether a replica set counts on this disk although another disk has replaced it. The returning disk may be any
+     * copy of the original.
      */
     private static boolean isNamed(View view, Disk disk) {
         return view.shares().stream().anyMatch(share -> share.assignment().counts(disk));
     }
 
-    /** Whether the disk lacks its last registration. It is then an older copy, even if it seems intact. */
+    /** Whether the disk lacks its last registration. It is then an old copy, even if it seems intact. */
     private static boolean isOlderThan(@Nullable Member known, Request request) {
         return known != null && request.longOption(Option.PREVIOUS, 0) != known.incarnation();
     }
 
-    /** Adds the state of the store to the reply. Only the cluster can tell a node that its disk is an older copy. */
+    /** Adds the state of the store to the reply. Only the cluster can tell a node that its disk is an old copy. */
     private static Reply withWorth(Reply reply, Member member) {
         return reply.with("store", member.doubtful() ? "doubtful" : "whole");
     }
@@ -170,7 +170,7 @@ public final class Membership {
                 known == null ? 0 : known.clusterPort());
     }
 
-    /** Marks a node as UP that sends heartbeats and answers at its address. */
+    /** Marks a node as UP that sends heartbeats and responds at its address. */
     public List<MetadataRecord> up(String id) {
         Member member = metadata.view().member(id);
         boolean waits = member != null
@@ -195,7 +195,7 @@ public final class Membership {
                 false);
     }
 
-    /** Marks an unreachable node as DOWN. This takes one epoch and two records, however many slots it led. */
+    /** Marks an unreachable node as DOWN. This takes one epoch and two records, however many slots it served. */
     public List<MetadataRecord> down(String id) {
         View view = metadata.view();
         Member member = view.member(id);
@@ -211,8 +211,8 @@ public final class Membership {
     }
 
     /**
-     * Gives the slots of a live node to others if its loop is stuck or other nodes cannot reach it. They return when it
-     * is well again.
+     * Fails over the slots of a live node if its event loop is stuck or other nodes cannot reach it. They return when
+     * it is healthy again.
      */
     List<MetadataRecord> relieve(String id) {
         NodeStates.Node node = nodeStates.of(id);
@@ -221,13 +221,13 @@ public final class Membership {
                 : List.of();
     }
 
-    /** Gives the slots of live primaries without a majority to nodes that have one. */
+    /** Fails over the slots of live primaries that reach no majority to nodes that do. */
     List<MetadataRecord> heirsOfUnconnected() {
         return succession.heirsOfUnconnected(metadata.view());
     }
 
     /**
-     * Handles a primary that hands slots over to other voters. This takes one epoch and one record, however many slots
+     * Handles a primary that hands off slots to other voters. This takes one epoch and one record, however many slots
      * there are.
      */
     Decision handOver(Request request, SlotGifts gifts) {
@@ -260,8 +260,8 @@ public final class Membership {
     }
 
     /**
-     * Assigns slots that a formed cluster does not have yet. Those of the databases from 1 on follow once every member
-     * knows them.
+     * Assigns slots that a formed cluster does not have yet. Those of databases 1–15 follow once every member supports
+     * them.
      */
     List<MetadataRecord> assignMissing(SlotSet slots) {
         View view = metadata.view();
@@ -292,7 +292,7 @@ public final class Membership {
                         Reply.ok());
     }
 
-    /** Returns the lasting changes that follow from a heartbeat. */
+    /** Returns the metadata changes that follow from a heartbeat. */
     List<MetadataRecord> heard(String id) {
         List<MetadataRecord> records = new ArrayList<>();
         NodeStates.Node node = nodeStates.of(id);
@@ -312,8 +312,8 @@ public final class Membership {
     }
 
     /**
-     * Coordinators of the first format cannot read the port. A doubtful store waits, because its registration would
-     * withdraw an operator's word on it.
+     * Coordinators of the first format cannot read the port. The update is delayed for a suspect store, because a new
+     * registration record would withdraw the decision to count that store anyway.
      */
     private boolean hasOtherClusterPort(Member member, NodeStates.Node node) {
         return metadata.view().format() > Formats.FIRST

@@ -125,8 +125,8 @@ public final class Registration {
     }
 
     /**
-     * Handles {@code HAND_OVER}: a primary names followers that are in sync. The block has a line for each, such as
-     * {@code n2 0-100,205}.
+     * Handles {@code HAND_OVER}: a primary names in-sync followers as its successors. The block has a line for each,
+     * such as {@code n2 0-100,205}.
      */
     public void handOver(long connection, long sequence, Request request) {
         SlotGifts gifts = SlotGifts.parse(request.requiredValue());
@@ -135,7 +135,7 @@ public final class Registration {
                 reply -> network.answer(connection, sequence, reply));
     }
 
-    /** Handles {@code PROMOTE}: a primary names slots whose next list is in sync with it. */
+    /** Handles {@code PROMOTE}: a primary names slots whose pending replica set is in sync with it. */
     public void promote(long connection, long sequence, Request request) {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         proposals.submit(
@@ -150,7 +150,7 @@ public final class Registration {
         network.answer(connection, sequence, Reply.ok());
     }
 
-    /** Handles {@code RELEASE}: a node names slots that it still has although no list includes it. */
+    /** Handles {@code RELEASE}: a node names slots that it still has although no replica set includes it. */
     public void release(long connection, long sequence, Request request) {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         String dataId = request.option(Option.DATA_ID);
@@ -158,7 +158,7 @@ public final class Registration {
         network.answer(connection, sequence, moves.release(disk, terms));
     }
 
-    /** Handles a node that stops on purpose, so that the cluster does not wait for its timeout. */
+    /** Handles a node that shuts down gracefully, so that the cluster does not wait for its timeout. */
     public void unregister(long connection, long sequence, Request request) {
         String id = request.argument(0);
         long incarnation = request.longOption(Option.INCARNATION, nodeStates.of(id).incarnation);

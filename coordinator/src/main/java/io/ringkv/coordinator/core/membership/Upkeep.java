@@ -19,9 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The regular work of the leading coordinator. It creates and forms the cluster, and forms it again while it has no
- * data. It finds late successors for lost primaries, and lets doubtful stores count if there is no other way. Each
- * change is proposed until the state shows it, because any proposal may be lost.
+ * The periodic work of the leading coordinator. It creates and forms the cluster, and forms it again while it has no
+ * data. It finds primaries for slots that could not fail over at once, and lets suspect stores (which may have lost
+ * recent writes) count if there is no other way. Each change is proposed until the state shows it, because any proposal
+ * may be lost.
  */
 public final class Upkeep {
     private static final String DOUBT_ACCEPTED =
@@ -61,13 +62,13 @@ public final class Upkeep {
         this.journal = journal;
     }
 
-    /** Begins the time as leader, without the waits of an earlier one. */
+    /** Resets the timers of an earlier term as leader. */
     public void began() {
         formAt = Long.MAX_VALUE;
         doubtful.forget();
     }
 
-    /** Notes a registration. The first one starts the wait for other nodes. */
+    /** Records a registration. The first one starts the wait for other nodes. */
     void registered(long now) {
         if (!metadata.view().formed() && formAt == Long.MAX_VALUE) {
             formAt = now + config.formAfterNanos();
@@ -87,8 +88,8 @@ public final class Upkeep {
     }
 
     /**
-     * Finds new primaries for slots whose primary is gone. It looks once in each view. While a store is doubtful it
-     * looks with every heartbeat, because a store that comes in sync does not change the view.
+     * Finds new primaries for slots whose primary is gone. It checks once in each view. While a store is suspect it
+     * checks once per heartbeat interval, because a store that catches up does not change the view.
      */
     private void findLatePrimaries(long now) {
         long epoch = metadata.view().epoch();
@@ -135,7 +136,7 @@ public final class Upkeep {
         return records;
     }
 
-    /** Looks as often as nodes report their connections. */
+    /** Checks as often as nodes report their connections. */
     private void relieveUnconnectedNodes(long now) {
         boolean any = metadata.view().members().stream()
                 .anyMatch(member -> member.isUp()
@@ -181,7 +182,7 @@ public final class Upkeep {
         }
     }
 
-    /** Returns the slots that the cluster has. Members of the first format know only those of database 0. */
+    /** Returns the slots that the cluster has. Members of the first format support only those of database 0. */
     private SlotSet slots() {
         return metadata.view().format() > Formats.FIRST
                 ? config.slots()

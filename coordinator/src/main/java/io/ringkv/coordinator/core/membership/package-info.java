@@ -1,4 +1,4 @@
-/** Nodes that join, return and leave, and the regular work of the leader. */
+/** Nodes that join, return and leave, and the periodic work of the leader. */
 @NullMarked
 package io.ringkv.coordinator.core.membership;
 

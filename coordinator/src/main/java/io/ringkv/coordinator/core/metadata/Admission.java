@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
 
 /**
- * Checks the words in a registration before they enter the log and the views. A word that cannot be parsed would stop
- * every process that reads it, at each start.
+ * Validates the arguments of a registration before they enter the log and the views. A value that cannot be parsed
+ * would stop every process that reads it, at each start.
  */
 public final class Admission {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
@@ -34,13 +34,12 @@ public final class Admission {
 
     /** Returns null if the arguments of {@code ADD_COORDINATOR} are valid. */
     public static @Nullable Reply wrongCoordinator(Request request) {
-        boolean wrong = !WORD.matcher(request.argument(0)).matches()
+        boolean invalid = !WORD.matcher(request.argument(0)).matches()
                 || !HOST.matcher(request.argument(1)).matches();
         for (int i = 2; i < request.arguments().size(); i++) {
-            wrong |= !Port.isPort(request.argument(i));
+            invalid |= !Port.isPort(request.argument(i));
         }
-        return wrong
-                ? Reply.error(
+        return invalid ? Reply.error(
                         ErrorCode.BAD_ARGUMENT,
                         "a coordinator has an id, a host, a port, and the port of its log, if that is"
                                 + " not 1000 above; nothing was changed. As in: ADD_COORDINATOR c2"

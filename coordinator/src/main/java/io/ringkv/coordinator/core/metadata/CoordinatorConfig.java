@@ -6,11 +6,11 @@ import io.ringkv.protocol.view.SlotSet;
  * The validated configuration of a coordinator process. Times are in nanoseconds.
  *
  * @param clusterId id for a new cluster, used only when the log is empty
- * @param restartWaitNanos how long doubtful stores wait for the rest of their lists
- * @param removeAfterNanos a node that is DOWN for this long gives its places to others, if there are any
+ * @param restartWaitNanos how long stores that may have lost recent writes wait for the rest of their replica sets
+ * @param removeAfterNanos a node that is DOWN for this long is replaced in its replica sets, if there are other nodes
  * @param manualMoves data moves for joining and leaving nodes only when an operator starts it
  * @param secret proves membership; empty if none is configured
- * @param epochLeap random number for this start, by which the first change raises the epoch; 0 for no leap
+ * @param epochLeap random number for this run of the process, by which its first change raises the epoch; 0 for no leap
  * @param slots the slots of a new cluster: all of them, except in simulations, where each slot costs time
  */
 public record CoordinatorConfig(
@@ -27,7 +27,7 @@ public record CoordinatorConfig(
         long epochLeap,
         SlotSet slots) {
 
-    /** More than the epochs of one start of a coordinator, and still a short number. */
+    /** More than the epochs that one run of a coordinator issues, and still a short number. */
     public static final long LEAP_MIN = 1 << 10;
 
     public static final long LEAP_MAX = 1 << 20;

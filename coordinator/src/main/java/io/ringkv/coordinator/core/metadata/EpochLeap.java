@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Raises the epoch by a random number with the first change after each start. An older copy of the log may replace the
- * original, or a log may be rebuilt from views of nodes. Neither then gives out an epoch or term that the original has
- * already given out (rule E1). The skipped epochs are recorded. A node that has seen one of them has seen changes that
- * the copy lacks, so the two refuse each other.
+ * Raises the epoch by a random number with the first change after each start. An old copy of the log may replace the
+ * original, or a log may be rebuilt from views of nodes. Neither then issues an epoch or term that the original has
+ * already issued (rule E1). The skipped epochs are recorded. A node that has seen one of them has seen changes that the
+ * copy lacks, so the two reject each other.
  */
 public final class EpochLeap {
     private final long by;
@@ -18,7 +18,7 @@ public final class EpochLeap {
         this.by = by;
     }
 
-    /** Adds the leap to the records. A log that begins with this process needs none. */
+    /** Adds the leap to the records. A log that this process has created needs none. */
     List<MetadataRecord> addTo(List<MetadataRecord> records) {
         boolean begins = records.get(0) instanceof MetadataRecord.ClusterCreated;
         if (done || by == 0 || begins || !new LogEntry(0, records).changesView()) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * One entry of the metadata log: records that are applied together.
+ * One entry of the metadata log: records that are applied atomically.
  *
  * @param basedOn the version of the state on which they were decided; on any other state the entry is skipped
  */
@@ -29,7 +29,7 @@ public record LogEntry(long basedOn, List<MetadataRecord> records) {
         return false;
     }
 
-    /** Names the kinds of its records for people, as in "member state changed, primaries changed". */
+    /** Names the kinds of its records for logs, as in "member state changed, primaries changed". */
     public String summary() {
         return records.stream()
                 .map(record -> record.getClass().getSimpleName())
@@ -49,7 +49,7 @@ public record LogEntry(long basedOn, List<MetadataRecord> records) {
     /**
      * Decodes an entry.
      *
-     * @throws IllegalArgumentException if the bytes are no entry
+     * @throws IllegalArgumentException if the bytes are not an entry
      */
     public static LogEntry decode(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /**
  * The state that results from replaying the metadata log. Only {@link #apply} changes it, and it makes no decisions, so
  * the same entries give the same state on every coordinator. An entry that is based on another state is skipped
- * everywhere. This happens to entries that were appended twice, or by a leader that was behind.
+ * everywhere. This happens to entries that were appended twice, or by a leader with a stale state.
  */
 public final class Metadata implements MetadataRecord.Handler {
     private String clusterId = "";
@@ -55,12 +55,12 @@ public final class Metadata implements MetadataRecord.Handler {
         return !clusterId.isEmpty();
     }
 
-    /** Whether any write may have been acknowledged. From then on, lists change only by moving data. */
+    /** Whether any write may have been acknowledged. From then on, replica sets change only by moving data. */
     public boolean writesSeen() {
         return writesSeen;
     }
 
-    /** Returns the users with what is needed to check passwords, which is not part of the view that clients get. */
+    /** Returns the users with their password hashes, which are not part of the view that clients get. */
     public Users users() {
         return users;
     }
@@ -92,8 +92,8 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /**
-     * Returns the number of slots in a take-over for each primary. Slots without a majority of their list are left out,
-     * because their take-over cannot end.
+     * Returns the number of slots in term recovery for each primary. Slots without a live majority of their replica set
+     * are left out, because their recovery cannot finish.
      */
     public Map<String, Integer> slotsBeingTakenOver() {
         Map<String, Integer> byPrimary = new TreeMap<>();
@@ -150,7 +150,7 @@ public final class Metadata implements MetadataRecord.Handler {
         virtualNodes = record.virtualNodes();
     }
 
-    /** Restores the state from a view. Earlier lists may still count, until a term is reported active. */
+    /** Restores the state from a view. Earlier replica sets may still count, until a term is reported active. */
     @Override
     public void rebuilt(MetadataRecord.ClusterRebuilt record) {
         View carried = record.decoded();
@@ -175,8 +175,8 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /**
-     * Withdraws the acceptance of this store's doubt. It concerned an earlier doubt and not the one with which the
-     * store returns.
+     * Withdraws the decision to count this store although it is suspect (may have lost writes). That decision concerned
+     * an earlier loss, and not the one with which the store returns now.
      */
     private void withdrawAcceptance(Disk voter) {
         slots.replace(slots.slots(), state -> {
@@ -233,7 +233,7 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /**
-     * Whether the doubtful stores that count in this term still matter. Until the term is active, their content has not
+     * Whether the suspect stores that count in this term still matter. Until the term is active, their content has not
      * been recovered.
      */
     private static boolean isForcedStill(SlotState state) {
@@ -241,7 +241,7 @@ public final class Metadata implements MetadataRecord.Handler {
                 && state.history().active() < state.assignment().term();
     }
 
-    /** Begins a new term. The term is the epoch of this entry, and terms come from nowhere else (rule E1). */
+    /** Starts a new term. The term is the epoch of this entry, and terms come from nowhere else (rule E1). */
     private SlotState stateInNewTerm(
             SlotHistory history, String primary, List<Disk> voters, boolean forced) {
         Assignment assignment = new Assignment(
@@ -280,7 +280,10 @@ public final class Metadata implements MetadataRecord.Handler {
         }
     }
 
-    /** Restarts slots from the stores that are left. Earlier lists no longer count, and each of these stores does. */
+    /**
+     * Restarts slots from the surviving stores. Earlier replica sets no longer count, and each of these stores is
+     * required.
+     */
     @Override
     public void accepted(MetadataRecord.LossAccepted record) {
         for (MetadataRecord.LossAccepted.FreshSlots list : record.lists()) {
@@ -349,7 +352,7 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /**
-     * Takes everything from a view except the slots, whose histories it lacks, and the coordinators, which belong to
+     * Loads everything from a view except the slots, whose histories it lacks, and the coordinators, which belong to
      * this log.
      */
     private void take(View whole) {

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * One change of the metadata. The records of one log entry are applied together and make one epoch. Each record names
+ * One change of the metadata. The records of one log entry are applied atomically and make one epoch. Each record names
  * sets of slots, so the death of a node takes only a few records, however many slots it had (rule M1).
  */
 public sealed interface MetadataRecord {
@@ -102,7 +102,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** A node's store has become doubtful or has been brought in sync. */
+    /** A node's store has become suspect (it may have lost recent writes) or has been brought in sync. */
     record MemberDoubt(String id, boolean doubtful) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
@@ -110,9 +110,9 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** New lists with their primaries. Every named slot begins a new term. */
+    /** New replica sets with their primaries. Every named slot starts a new term. */
     record SlotsAssigned(List<ListOfSlots> lists) implements MetadataRecord {
-        /** The slots that share a list. */
+        /** The slots that share a replica set. */
         public record ListOfSlots(List<Disk> voters, String primary, SlotSet slots) {}
 
         @Override
@@ -122,9 +122,9 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * New primaries for the existing lists. Every named slot begins a new term.
+     * New primaries for the existing replica sets. Every named slot starts a new term.
      *
-     * @param forced doubtful stores count in these terms
+     * @param forced suspect stores count in these terms
      */
     record PrimariesChanged(List<Heir> heirs, boolean forced) implements MetadataRecord {
         /** The slots that one node takes over. */
@@ -137,8 +137,8 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * The next list of some slots. Its new members get a copy and every write, but count for nothing yet (rule T4). The
-     * term stays the same; giving up the move begins a new one (rule T5).
+     * The pending replica set of some slots. Its new members are learners: they get a slot transfer and every write,
+     * but count for no majority yet (rule T4). The term stays the same; cancelling the move starts a new one (rule T5).
      */
     record MoveBegun(List<Disk> next, SlotSet slots) implements MetadataRecord {
         @Override
@@ -179,17 +179,17 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** An operator has given up stores that are gone, for slots that had lost a majority of their list. */
+    /** An operator has given up stores that are gone, for slots that had lost a majority of their replica set. */
     record LossAccepted(List<FreshSlots> lists) implements MetadataRecord {
         /**
-         * The new start of such slots.
+         * The replica set with which such slots restart.
          *
-         * @param voters the list, with the present stores of the same nodes in place of those that are gone
-         * @param left the stores that are left; until a term is active, a take-over needs all of them
+         * @param voters the replica set, with the current stores of the same nodes instead of those that are gone
+         * @param left the surviving stores; until a term is active, a term recovery needs all of them
          */
         public record Fresh(List<Disk> voters, List<Disk> left, String primary) {}
 
-        /** The slots with the same new start. */
+        /** The slots that restart with the same replica set. */
         public record FreshSlots(Fresh fresh, SlotSet slots) {}
 
         @Override
@@ -206,7 +206,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** Every member knows this format, and it is used from now on. */
+    /** Every member supports this format version, and it is used from now on. */
     record FormatRaised(int format) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
@@ -222,7 +222,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** A write was given a version. From now on, lists change only by moving data. */
+    /** A write was given a version. From now on, replica sets change only by moving data. */
     record WritesSeen() implements MetadataRecord {
         @Override
         public void accept(Handler handler) {

@@ -56,7 +56,7 @@ record MetadataSnapshot(
     /**
      * Decodes a snapshot.
      *
-     * @throws IllegalArgumentException with the wrong line, if the bytes are no snapshot
+     * @throws IllegalArgumentException with the invalid line, if the bytes are not a snapshot
      */
     static MetadataSnapshot decode(byte[] bytes) {
         Map<SlotHistory, SlotSet> histories = new LinkedHashMap<>();

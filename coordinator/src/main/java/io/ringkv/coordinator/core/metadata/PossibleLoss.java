@@ -3,8 +3,8 @@ package io.ringkv.coordinator.core.metadata;
 import io.ringkv.protocol.view.SlotSet;
 
 /**
- * The slots in which acknowledged writes may be lost, because doubtful stores or a minority of the stores had to count.
- * It is reported until an operator acknowledges it.
+ * The slots in which acknowledged writes may be lost, because a quorum had to rely on stores that may have lost recent
+ * writes, or on a minority of the stores. It is reported until an operator acknowledges it.
  *
  * @param epoch the last epoch in which this happened
  */

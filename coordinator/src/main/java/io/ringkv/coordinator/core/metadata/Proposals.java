@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Takes one decision at a time. Each is based on the state after the previous one, appended to the log, and answered
- * once committed. Handlers therefore never see a state that might not be committed.
+ * Serialises decisions. Each is based on the state after the previous one and appended to the log, and its reply is
+ * sent once it is committed. Handlers therefore never see a state that might not be committed.
  */
 public final class Proposals {
     private record Proposal(Supplier<Decision> handler, Consumer<Reply> answer) {}

@@ -18,7 +18,7 @@ import java.util.List;
 /** The text form of metadata records, with one line for each. Encoding and decoding stand side by side. */
 final class RecordCodec {
     private static final String ZONE_MARK = "=";
-    /** Marks a list that may be empty. */
+    /** Precedes a list that may be empty, so that it is still a word of the line. */
     private static final String LEFT_MARK = "=";
 
     private RecordCodec() {}
@@ -32,7 +32,7 @@ final class RecordCodec {
     /**
      * Decodes a record.
      *
-     * @throws IllegalArgumentException if the line is no record
+     * @throws IllegalArgumentException if the line is not a record
      */
     static MetadataRecord decode(String text) {
         RecordLine line = new RecordLine(text);
@@ -90,7 +90,6 @@ final class RecordCodec {
         return Base64.getEncoder().encodeToString(record.view().getBytes(UTF_8));
     }
 
-    /** Returns the users as one word. */
     static String oneWord(Users users) {
         return Base64.getEncoder().encodeToString(users.encode());
     }

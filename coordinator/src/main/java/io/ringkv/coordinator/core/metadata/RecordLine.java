@@ -38,7 +38,7 @@ final class RecordLine {
         return word.equals("true");
     }
 
-    /** Returns the text after this mark, which may be empty. */
+    /** Returns the next word without this prefix; the rest may be empty. */
     String marked(String mark) {
         String word = word();
         if (!word.startsWith(mark)) {
@@ -54,7 +54,7 @@ final class RecordLine {
     }
 
     IllegalArgumentException junk() {
-        // Users have hashes of passwords, which must not reach a log.
+        // A users record has password hashes, which must not reach a log.
         String shown = line.startsWith("users ") ? "users ..." : line;
         return new IllegalArgumentException("not a record of the metadata log: " + shown);
     }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The lists of one slot since its base, the last active term. The oldest list comes first and the present one last. A
- * take-over asks a majority of each list (rule T1). A late report of an older active term still moves the base (rule
- * T3).
+ * The replica sets of one slot since its base, the last active term. The oldest set comes first and the current one
+ * last. A term recovery needs a majority of each set (rule T1). A late report of an older active term still moves the
+ * base (rule T3).
  *
  * @param active the newest term that was reported active; 0 for none
  */
@@ -21,7 +21,7 @@ public record SlotHistory(long active, List<TermList> lists) {
         lists = List.copyOf(lists);
     }
 
-    /** Returns the history that a view implies. A view does not tell which terms are active. */
+    /** Returns the history that a view implies. A view does not say which terms are active. */
     static SlotHistory carriedBy(Assignment assignment) {
         List<TermList> lists = new ArrayList<>(assignment.priorLists());
         lists.add(new TermList(assignment.term(), assignment.voters()));
@@ -29,8 +29,8 @@ public record SlotHistory(long active, List<TermList> lists) {
     }
 
     /**
-     * Returns a history with a list for each store. A take-over then needs the promise of every store, until a term is
-     * active.
+     * Returns a history with a one-member replica set for each store. A term recovery then needs the promise of every
+     * store, until a term is active.
      */
     static SlotHistory ofEach(long term, List<Disk> stores) {
         return new SlotHistory(
@@ -39,8 +39,8 @@ public record SlotHistory(long active, List<TermList> lists) {
     }
 
     /**
-     * Adds a term. If the same list repeats, only its first and its newest term are kept, because there may be any
-     * number of them.
+     * Adds a term. If the same replica set repeats, only its first and its newest term are kept, because there may be
+     * any number of them.
      */
     SlotHistory with(long term, List<Disk> voters) {
         List<TermList> longer = new ArrayList<>(lists);
@@ -55,7 +55,7 @@ public record SlotHistory(long active, List<TermList> lists) {
         return new SlotHistory(active, longer);
     }
 
-    /** Notes that the term is active, and drops the lists before it. */
+    /** Records that the term is active, and drops the replica sets before it. */
     SlotHistory activated(long term) {
         return isNews(term)
                 ? new SlotHistory(
@@ -82,7 +82,7 @@ public record SlotHistory(long active, List<TermList> lists) {
         return hash;
     }
 
-    /** Returns every other list since the base, each once, with the newest term that had it. */
+    /** Returns every other replica set since the base, each once, with the newest term that had it. */
     public List<TermList> othersThan(List<Disk> voters) {
         List<TermList> others = new ArrayList<>();
         for (TermList list : lists) {

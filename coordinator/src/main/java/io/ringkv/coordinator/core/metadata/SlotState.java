@@ -6,7 +6,7 @@ import io.ringkv.protocol.view.Disk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The metadata of an assigned slot: its present assignment, which views show, and its history. */
+/** The metadata of an assigned slot: its current assignment, which views show, and its history. */
 public record SlotState(Assignment assignment, SlotHistory history) {
     SlotState with(Assignment changed) {
         return new SlotState(changed, history);
@@ -16,7 +16,7 @@ public record SlotState(Assignment assignment, SlotHistory history) {
         return new SlotState(assignment, changed);
     }
 
-    /** Returns every list that a take-over asks (rule T1), the present one first. */
+    /** Returns every replica set of which a term recovery needs a majority (rule T1), the current one first. */
     public List<List<Disk>> lists() {
         List<List<Disk>> lists = new ArrayList<>();
         lists.add(assignment.voters());
@@ -24,7 +24,7 @@ public record SlotState(Assignment assignment, SlotHistory history) {
         return lists;
     }
 
-    /** Whether a take-over is open, because the primary has not reported the term active. */
+    /** Whether term recovery is in progress: the primary has not reported the term active. */
     public boolean isTakenOver() {
         return history.active() < assignment.term();
     }

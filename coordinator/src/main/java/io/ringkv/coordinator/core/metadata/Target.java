@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The nodes on which data belongs, and how it moves there, as operators and the cluster have decided. {@code Moves}
- * changes the lists of slots step by step to match it.
+ * The desired placement: the nodes on which data belongs, and how it moves there, as operators and the cluster have
+ * decided. {@code Moves} changes the replica sets of slots step by step to match it.
  *
  * @param members the members on the ring, by id
- * @param replicas the number of copies of each slot, if there are enough nodes
+ * @param replicas the number of replicas of each slot, if there are enough nodes
  * @param leaving members whose data moves to others
- * @param bytesPerSecond limit for a node's copies to new places; 0 for no limit
+ * @param bytesPerSecond each node's rate limit for slot transfers to new replicas; 0 for no limit
  */
 public record Target(
         List<RingMember> members,
@@ -38,9 +38,9 @@ public record Target(
     /** Whether data moves. */
     public enum Mode {
         RUNNING,
-        /** Open moves wait. */
+        /** Moves in progress wait. */
         PAUSED,
-        /** Open moves are given up, and lists stay as they are. */
+        /** Moves in progress are abandoned, and replica sets stay as they are. */
         CANCELLED
     }
 
@@ -110,7 +110,7 @@ public record Target(
         return new Target(members, replicas, fewer, mode, bytesPerSecond);
     }
 
-    /** Returns the target in words of one log line. */
+    /** Encodes the target as space-separated words of one log line. */
     String encode() {
         StringBuilder text = new StringBuilder()
                 .append(replicas)
@@ -129,7 +129,7 @@ public record Target(
     /**
      * Decodes a target.
      *
-     * @throws IllegalArgumentException if the rest of the line is no target
+     * @throws IllegalArgumentException if the rest of the line is not a target
      */
     static Target decode(RecordLine line) {
         int replicas = line.number();

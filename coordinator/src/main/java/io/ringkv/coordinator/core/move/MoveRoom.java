@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Limits how many slots move at once, because each of them has one more copy to write to. A new node compiles its code
- * while it receives its first slots, which slows down other processes on its machine. The limit is therefore lower
- * until it has some slots.
+ * Limits how many slots move at once, because each of them has one more replica to write to. A new node's JIT compiler
+ * is busy while it receives its first slots, which slows down other processes on its machine. The limit is therefore
+ * lower until the node has some slots.
  */
 public final class MoveRoom {
     /** Enough to keep every node sending. */
@@ -27,14 +27,12 @@ public final class MoveRoom {
     private static final int MOST_WITH_A_NEW_NODE = 512;
 
     /**
-     * The limit for slots that get no new copy. If the target changes during their moves, each of them needs another
+     * The limit for slots that get no new replica. If the target changes during their moves, each of them needs another
      * term, so the number is limited.
      */
     private static final int MOST_WITHOUT = 4_096;
 
-    /**
-     * A node is new if it has less than this fraction of its future slots. A node with a replaced disk is new again.
-     */
+    /** A node is new if it has less than 1/8 of its future slots. A node with a replaced disk is new again. */
     private static final int NEW_PART = 8;
 
     private final int most;
@@ -50,13 +48,13 @@ public final class MoveRoom {
     }
 
     /**
-     * Returns the first of these slots for which their primaries have room. A primary gets new ones when half of the
+     * Returns the first of these slots that fit into their primaries' quotas. A primary gets new moves when half of the
      * previous ones are done.
      *
-     * @param copied slots that need a new copy
-     * @param others slots whose next list has only present voters
-     * @param takesCopies whether a node has room for copies
-     * @param isWell whether a node accepts all writes; slots without new copies need nothing else
+     * @param copied slots that need a transfer to a new replica
+     * @param others slots whose pending replica set has only current voters
+     * @param takesCopies whether a node has space for transfers
+     * @param isWell whether a node accepts all writes; slots without new replicas need nothing else
      */
     SlotSet among(
             SlotSet copied,
@@ -71,8 +69,8 @@ public final class MoveRoom {
     }
 
     /**
-     * Gives each primary an equal part of the room. One primary may be unable to reach the next replicas of its slots,
-     * and must not block the others.
+     * Gives each primary an equal quota. One primary may be unable to reach the new replicas of its slots, and must not
+     * block the others.
      */
     private static SlotSet next(
             SlotSet waiting, int atOnce, View view, Map<String, Integer> begunByPrimary) {
@@ -96,7 +94,7 @@ public final class MoveRoom {
         return SlotSet.of(next);
     }
 
-    /** Returns the slots with the lowest numbers. Slot numbers do not depend on places, so every node gets some. */
+    /** Returns the slots with the lowest numbers. Slot numbers are unrelated to placement, so every node gets some. */
     private static SlotSet first(SlotSet slots, int count) {
         BitSet some = new BitSet(SlotSet.SLOTS);
         slots.addTo(some);
@@ -108,7 +106,7 @@ public final class MoveRoom {
         return SlotSet.of(some);
     }
 
-    /** Counts the moving slots of each primary. Slots that wait for a node that is away or unwell take no room. */
+    /** Counts the moving slots of each primary. Slots that wait for a node that is down or unhealthy do not count. */
     private static Map<String, Integer> begun(View view, boolean copied, Predicate<String> isWell) {
         Map<String, Integer> byPrimary = new TreeMap<>();
         view.shares().stream()

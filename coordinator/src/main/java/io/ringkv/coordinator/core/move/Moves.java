@@ -28,11 +28,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Changes the list of each slot step by step to match the {@link Target}. It names the next list, and gives it up if
- * the target has changed since. It begins the next term when the primary reports that the whole next list is in sync
- * (rules T4 and T5). A slot has one change at a time, and none before its last one is active. The number of moving
- * slots is limited, because each new copy needs all writes too. All input is in the metadata, so a new leader continues
- * where the last one ended.
+ * Changes the replica set of each slot step by step to match the {@link Target}. It sets a pending replica set, and
+ * cancels it if the target has changed since. It starts the next term when the primary reports that the whole pending
+ * set is in sync (rules T4 and T5). A slot has one change at a time, and none before its previous term is active. The
+ * number of moving slots is limited, because each new replica needs all writes too. All input is in the metadata, so a
+ * new leader continues where the last one stopped.
  */
 public final class Moves {
     private final Metadata metadata;
@@ -54,7 +54,7 @@ public final class Moves {
         this.room = room;
     }
 
-    /** Returns the moves to begin and those to give up. They are computed once for each state of the metadata. */
+    /** Returns the moves to start and those to cancel. They are computed once for each state of the metadata. */
     public List<MetadataRecord> next() {
         if (settledAt == metadata.version()
                 || metadata.target().mode() == Target.Mode.PAUSED
@@ -113,7 +113,10 @@ public final class Moves {
         return records;
     }
 
-    /** Returns the slots of a share that need another list than their present or next one, grouped by that list. */
+    /**
+     * Returns the slots of a share that need another replica set than their current or pending one, grouped by that
+     * set.
+     */
     private Map<List<Disk>, SlotSet> otherLists(View.Share share) {
         Assignment now = share.assignment();
         List<Disk> coming = now.next().isEmpty() ? now.voters() : now.next();
@@ -128,8 +131,8 @@ public final class Moves {
     }
 
     /**
-     * Returns the best list that the slot can have now; null if it is no improvement. A new learner must be UP, and so
-     * must a majority of the list. If the list has fewer copies than the present one, all of it must be UP.
+     * Returns the best replica set that the slot can have now; null if it is no improvement. A new learner must be UP,
+     * and so must a majority of the set. If the set is smaller than the current one, all of it must be UP.
      */
     private @Nullable List<Disk> wanted(List<String> ids, Assignment now) {
         if (metadata.target().mode() == Target.Mode.CANCELLED) {
@@ -154,7 +157,7 @@ public final class Moves {
         return isEnough && isThere ? list : null;
     }
 
-    /** Returns the target's place for each slot, which is computed once for each target. */
+    /** Returns the target's nodes for each slot, which are computed once for each target. */
     PlacedSlots placed() {
         Target target = metadata.target();
         int virtualNodes = metadata.view().virtualNodes();
@@ -172,9 +175,9 @@ public final class Moves {
     }
 
     /**
-     * Handles {@code PROMOTE}. The primary reports that the whole next list of these slots is in sync in these terms,
-     * and that no request is open if another node will lead. This takes one epoch and one record. Slots that no longer
-     * fit the view stay as they are.
+     * Handles {@code PROMOTE}. The primary reports that the whole pending replica set of these slots is in sync in
+     * these terms, and that no request is in flight if another node will be the primary. This takes one epoch and one
+     * record. Slots for which the request no longer matches the view stay as they are.
      */
     public Decision promote(String from, long incarnation, List<SlotTerms.Entry> terms) {
         if (metadata.target().mode() != Target.Mode.RUNNING) {
@@ -212,8 +215,8 @@ public final class Moves {
     }
 
     /**
-     * Returns the next primary. The present one stays unless the slot belongs to a new member. That member has
-     * everything now. A later hand-over to it would need a term of its own, and requests would wait once more.
+     * The current primary stays unless the slot's preferred primary is a new member. That member has everything now. A
+     * later handoff to it would need a term of its own, and requests would wait once more.
      */
     private String heir(Assignment now) {
         return now.next().stream()
@@ -228,8 +231,8 @@ public final class Moves {
     private record ListKey(List<Disk> voters, String primary) {}
 
     /**
-     * Returns the list with its primary, which stays if it is in the list and sound. Returns null if there is no list
-     * or it lacks a sound majority.
+     * Returns the replica set with its primary, which stays if it is in the set, UP, and has lost no writes. Returns
+     * null if the set is empty or lacks a majority of such members.
      */
     private @Nullable ListKey withPrimary(List<Disk> list, String primary) {
         View view = metadata.view();
@@ -264,7 +267,7 @@ public final class Moves {
 
     /**
      * Handles {@code RELEASE}: returns the slots that the disk may drop. Their terms must be active, and neither the
-     * present nor the next list may include the disk (rule T7).
+     * current nor the pending replica set may include the disk (rule T7).
      */
     public Reply release(Disk disk, List<SlotTerms.Entry> terms) {
         SlotTerms free = new SlotTerms();
@@ -280,8 +283,8 @@ public final class Moves {
     }
 
     /**
-     * Returns the slots that still need this member. The present list names it, with any disk, or its present disk is
-     * in the next list or in an earlier one that still counts.
+     * Returns the slots that still need this member. The current replica set names it, with any disk, or its current
+     * disk is in the pending set or in an earlier one that still counts.
      */
     SlotSet needing(Member member) {
         Disk disk = member.disk();
@@ -294,7 +297,7 @@ public final class Moves {
         return !needing(member).isEmpty();
     }
 
-    /** Returns the slots whose list does not match the target yet. */
+    /** Returns the slots whose replica set does not match the target yet. */
     public SlotSet left() {
         BitSet left = new BitSet(SlotSet.SLOTS);
         View view = metadata.view();

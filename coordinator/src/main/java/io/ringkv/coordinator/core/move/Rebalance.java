@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * Handles {@code REBALANCE}, by which an operator plans, starts, slows, pauses and cancels moves and follows their
+ * Handles {@code REBALANCE}, by which an operator plans, starts, throttles, pauses and cancels moves and follows their
  * progress.
  */
 public final class Rebalance {
@@ -111,7 +111,7 @@ public final class Rebalance {
         return member != null && member.state() == MemberState.DOWN;
     }
 
-    /** Returns the remaining work of open moves and of those that would begin by themselves. */
+    /** Returns the remaining work of moves in progress and of those that would start by themselves. */
     Reply status() {
         Target target = metadata.target();
         return planFor(moves.placed(), target.bytesPerSecond())

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Decides which members are on the ring. Joining nodes are added, and nodes that are away for too long are removed.
- * Operators can remove nodes and change the number of copies. This class changes the {@link Target}, and {@link Moves}
- * does the rest.
+ * Decides which members are on the ring. Joining nodes are added, and nodes that are down for too long are removed.
+ * Operators can remove nodes and change the number of replicas. This class changes the {@link Target}, and {@link
+ * Moves} does the rest.
  */
 public final class RingMembership {
     /** Nodes that start together are added together, so that no slot moves twice. */
@@ -50,7 +50,7 @@ public final class RingMembership {
         this.moves = moves;
     }
 
-    /** Begins the time as leader. A new leader does not know how long nodes have been away. */
+    /** Resets the timers, because a new leader does not know how long nodes have been down. */
     public void began() {
         downSince.clear();
         wanted = List.of();
@@ -99,7 +99,7 @@ public final class RingMembership {
     /** Returns the members that belong on the ring: those that are UP, and those on the ring that may return. */
     List<RingMember> counted(long now) {
         Target target = metadata.target();
-        List<Member> stay = new ArrayList<>();
+        List<Member> staying = new ArrayList<>();
         List<Member> overdue = new ArrayList<>();
         for (Member member : metadata.view().members()) {
             boolean known = target.counts(member.id());
@@ -108,19 +108,19 @@ public final class RingMembership {
                 continue;
             }
             if (member.isUp()) {
-                stay.add(member);
+                staying.add(member);
             } else if (known) {
                 boolean isOverdue =
                         now - downSince.getOrDefault(member.id(), now) >= config.removeAfterNanos();
-                (isOverdue ? overdue : stay).add(member);
+                (isOverdue ? overdue : staying).add(member);
             }
         }
-        // If no other nodes can take their places, nodes that are away keep them.
-        if (stay.size() < target.replicas()) {
-            stay.addAll(overdue);
+        // Nodes that are down stay on the ring if too few other nodes could replace them.
+        if (staying.size() < target.replicas()) {
+            staying.addAll(overdue);
         }
-        stay.sort(Comparator.comparing(Member::id));
-        return Target.ringMembers(stay);
+        staying.sort(Comparator.comparing(Member::id));
+        return Target.ringMembers(staying);
     }
 
     private static List<MetadataRecord> set(Target target) {
@@ -159,7 +159,7 @@ public final class RingMembership {
     /**
      * Handles {@code REMOVE_NODE node}: moves the node's data to others and then ends its membership.
      *
-     * @param dataId the disk to remove; null for the present one. A late request could otherwise remove a node that has
+     * @param dataId the disk to remove; null for the current one. A late request could otherwise remove a node that has
      *     joined again with another disk
      */
     public Decision remove(long now, String id, @Nullable String dataId) {
@@ -221,7 +221,7 @@ public final class RingMembership {
     /** Returns how many members on the ring are UP. */
     private long countUp(Target target) {
         return target.members().stream()
-                .map(counted -> metadata.view().member(counted.id()))
+                .map(onRing -> metadata.view().member(onRing.id()))
                 .filter(RingMembership::isUp)
                 .count();
     }
@@ -272,12 +272,12 @@ public final class RingMembership {
     }
 
     /**
-     * Removes nodes that are DOWN from the ring, so that no present copy is given up for a missing one. Nodes that
-     * return are added again.
+     * Removes nodes that are DOWN from the ring, so that no live replica is dropped in favour of a missing one. Nodes
+     * that return are added again.
      */
     private Target withoutTheDown(Target target) {
         return target.withMembers(target.members().stream()
-                .filter(counted -> isUp(metadata.view().member(counted.id())))
+                .filter(onRing -> isUp(metadata.view().member(onRing.id())))
                 .toList());
     }
 

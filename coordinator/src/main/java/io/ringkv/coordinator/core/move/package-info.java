@@ -1,4 +1,4 @@
-/** Moves of slots from their present nodes to those of the target. */
+/** Moves of slots from their current nodes to those of the target placement. */
 @NullMarked
 package io.ringkv.coordinator.core.move;
 

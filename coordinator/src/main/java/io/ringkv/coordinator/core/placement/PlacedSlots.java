@@ -13,9 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The placement of all slots on the ring of some members. Slots with the same list are kept together. */
+/** The placement of all slots on the ring of some members. Slots with the same replica set are grouped. */
 public final class PlacedSlots {
-    /** The different lists, and the index of each slot's list. */
+    /** The distinct replica sets, and the index of each slot's set. */
     private final List<List<String>> lists;
 
     private final int[] numberOf = new int[SlotSet.SLOTS];
@@ -65,8 +65,8 @@ public final class PlacedSlots {
     }
 
     /**
-     * Groups slots by their nodes, in the order of their lowest slots. It finds lists by index, because hashing a list
-     * for each slot would take most of the time.
+     * Groups slots by their nodes, in the order of their lowest slots. It finds replica sets by index, because hashing
+     * a list for each slot would take most of the time.
      */
     Map<List<String>, SlotSet> grouped(SlotSet slots) {
         @Nullable BitSet[] gathered = new @Nullable BitSet[lists.size()];

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Describes a placement: how even it is, whether copies of a slot share a zone, and how many more nodes may fail before
- * a slot is blocked. Nodes that are away now are assumed to stay away.
+ * Describes a placement: how even it is, whether replicas of a slot share a zone, and how many more nodes may fail
+ * before a slot is blocked. Nodes that are down now are assumed to stay down.
  */
 public final class PlacementSummary {
     private final List<RingMember> members;

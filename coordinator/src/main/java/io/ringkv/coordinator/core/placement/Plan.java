@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * The work between the present lists and those of a placement. For each node it counts the copies that it has, gets and
- * loses, and estimates the bytes to copy.
+ * The work needed to get from the current replica sets to those of a placement. For each node it counts the replicas
+ * that it has, gains and loses, and estimates the bytes to transfer.
  */
 public final class Plan {
-    /** The number of copies of one node, in slots. */
+    /** The slot counts of one node. */
     private static final class Share {
         int now;
         int then;
@@ -32,7 +32,7 @@ public final class Plan {
     private int copies;
     private long bytes;
 
-    /** @param slotBytes the approximate size of one copy of each slot */
+    /** @param slotBytes the approximate size of one replica of each slot */
     public Plan(View view, PlacedSlots placed, long bytesPerSecond, long[] slotBytes) {
         this.bytesPerSecond = bytesPerSecond;
         view.members().forEach(member -> shareOf(member.id()));
@@ -49,31 +49,33 @@ public final class Plan {
         return shares.computeIfAbsent(id, node -> new Share());
     }
 
-    /** Counts slots with the same assignment. Returns how many new copies each of them gets. */
-    private int add(View view, Assignment now, List<String> then, int alike) {
+    /** Counts slots with the same assignment. Returns how many new replicas each of them gets. */
+    private int add(View view, Assignment now, List<String> then, int slotCount) {
         int coming = 0;
         for (String id : then) {
             Share share = shareOf(id);
             Member member = view.member(id);
-            share.then += alike;
+            share.then += slotCount;
             boolean has = member != null && now.voters().contains(new Disk(id, member.dataId()));
-            share.comes += has ? 0 : alike;
+            share.comes += has ? 0 : slotCount;
             coming += has ? 0 : 1;
         }
         if (!then.isEmpty()) {
-            shareOf(then.get(0)).primariesThen += alike;
+            shareOf(then.get(0)).primariesThen += slotCount;
         }
         for (Disk voter : now.voters()) {
             Share share = shareOf(voter.node());
-            share.now += alike;
-            share.goes += then.contains(voter.node()) ? 0 : alike;
+            share.now += slotCount;
+            share.goes += then.contains(voter.node()) ? 0 : slotCount;
         }
-        slots += coming > 0 ? alike : 0;
-        copies += coming * alike;
+        slots += coming > 0 ? slotCount : 0;
+        copies += coming * slotCount;
         return coming;
     }
 
-    /** @param needing returns how many slots need a node, which must not be stopped for good while there are any */
+    /**
+     * @param needing returns how many slots need a node, which must not be shut down permanently while there are any
+     */
     public Reply addedTo(Reply reply, ToIntFunction<String> needing) {
         for (Map.Entry<String, Share> entry : shares.entrySet()) {
             Share share = entry.getValue();

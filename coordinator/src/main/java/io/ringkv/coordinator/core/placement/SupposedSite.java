@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The assumption of {@code REBALANCE PLAN} about one node: that it returns with another weight or in another zone. A
- * node gets both only at its start, so nothing else can be planned.
+ * The what-if options of {@code REBALANCE PLAN} for one node: another weight or another zone. A node gets both only at
+ * its start, so they can be planned but not changed by a request.
  */
 public final class SupposedSite {
     private SupposedSite() {}
@@ -20,7 +20,7 @@ public final class SupposedSite {
         return request.has(Option.NODE) || request.has(Option.WEIGHT) || request.has(Option.ZONE);
     }
 
-    /** Returns why the assumption is invalid; null if it is valid. */
+    /** Returns why the options are invalid; null if they are valid. */
     public static @Nullable String wrong(Request request, List<RingMember> counted) {
         if (!isGiven(request)) {
             return null;
@@ -35,7 +35,7 @@ public final class SupposedSite {
                 : "there is no node " + node + " that data is moved to; kv nodes lists all";
     }
 
-    /** Returns the members under this assumption. */
+    /** Returns the members with the override applied. */
     public static List<RingMember> among(List<RingMember> counted, Request request) {
         return counted.stream()
                 .map(member -> member.id().equals(request.option(Option.NODE))

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Take-overs that cannot end. Their slots have a primary and a majority of the present list, but no majority of an
- * earlier list that still counts (rule T1).
+ * Term recoveries that cannot finish. Their slots have a primary and a majority of the current replica set, but no
+ * majority of an earlier set that still counts (rule T1).
  *
- * @param nodes missing nodes of those lists that may return with the data; nodes with a lost disk cannot
+ * @param nodes missing nodes of those sets that may return with the data; nodes with a lost disk cannot
  */
 public record BlockedTakeOvers(int slots, Set<String> nodes) {
     static final BlockedTakeOvers NOTHING = new BlockedTakeOvers(0, new TreeSet<>());

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Answers questions about the health of the cluster and the place of a key, with reasons. */
+/** Handles queries about the health of the cluster and the placement of a key, with reasons. */
 public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     private static final String STALLED =
             "its process is stuck, most likely in a call to its disk; look at that disk";
@@ -43,8 +43,8 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     private long ringEpoch;
 
     /**
-     * @param coordinatorsAway returns a reason for each coordinator that is away
-     * @param hasJustBegun whether this coordinator leads but has not had the time to hear all live nodes
+     * @param coordinatorsAway returns a reason for each unreachable coordinator
+     * @param hasJustBegun whether this coordinator leads but has not had the time to hear from all live nodes
      */
     public ClusterStatus(
             Metadata metadata,
@@ -64,7 +64,10 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         this.survival = new Survival(metadata, nodeStates);
     }
 
-    /** Answers {@code STATUS} from the view, the heartbeats and the losses that no operator has acknowledged. */
+    /**
+     * Builds the reply to {@code STATUS} from the view, the heartbeats and the losses that no operator has
+     * acknowledged.
+     */
     public Reply status() {
         return losses.addedTo(lost.addedTo(health()));
     }
@@ -78,8 +81,8 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     /**
-     * Whether the member counts as reachable. The log may say UP of a node that this leader has not heard. Shortly
-     * after the leader began, that means nothing.
+     * Whether the member counts as reachable. The log may say UP of a node that has not registered with this leader.
+     * Shortly after an election, that is normal.
      */
     @Override
     public boolean reaches(Member member) {
@@ -179,7 +182,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     /**
-     * Answers {@code EXPLAIN key}. Only the leader can add the effects of a failure of each replica to {@link #place}.
+     * Handles {@code EXPLAIN key}. Only the leader can add the effects of a failure of each replica to {@link #place}.
      */
     public Reply explain(Request request) {
         Reply reply = place(request);

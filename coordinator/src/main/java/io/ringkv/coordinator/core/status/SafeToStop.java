@@ -14,9 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Answers {@code SAFE_TO_STOP node}: whether every slot would keep a majority without this node. This must hold for
- * every list that counts. The majority must be here and in sync, and one of its members must reach the others. The
- * reply names the slots for which it does not hold.
+ * Handles {@code SAFE_TO_STOP node}: whether every slot would keep a majority without this node. This must hold for
+ * every replica set that counts. The majority must be registered and in sync, and one of its members must reach the
+ * others. The reply names the slots for which it does not hold.
  */
 public final class SafeToStop {
     private final Metadata metadata;
@@ -47,7 +47,7 @@ public final class SafeToStop {
     private SlotSet atRisk(String id) {
         SlotSet without = metadata.where(state -> names(state, id)
                 && state.lists().stream().anyMatch(list -> !hasMajority(list, id)));
-        // A replica that is behind in a slot counts there only after it has caught up.
+        // A replica that is lagging in a slot counts there only after it has caught up.
         SlotSet late = SlotSet.NONE;
         for (Member other : metadata.view().members()) {
             if (!other.id().equals(id)) {

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Predicts the failure of each node for one slot: the next primary and the number of further failures that the slot
- * survives, or the nodes for which it would wait. {@code EXPLAIN} shows this, and no decision depends on it.
+ * Predicts the effect of each node's failure on one slot: the next primary and the number of further failures that the
+ * slot survives, or the nodes for which it would wait. {@code EXPLAIN} shows this, and no decision depends on it.
  */
 final class Survival {
     private final Metadata metadata;
@@ -31,7 +31,7 @@ final class Survival {
         this.succession = new Succession(nodeStates);
     }
 
-    /** Returns an item for each node in any list of the slot. */
+    /** Returns an item for each node in any replica set of the slot. */
     List<Item> of(int slot) {
         Set<String> nodes = new LinkedHashSet<>();
         metadata.lists(slot).forEach(list -> list.forEach(voter -> nodes.add(voter.node())));
@@ -63,7 +63,7 @@ final class Survival {
                 && !nodeStates.of(voter.node()).behind.contains(slot);
     }
 
-    /** Returns the next primary as the succession would choose it. A primary that is not affected stays. */
+    /** Returns the next primary as a failover would choose it. A primary that is not affected stays. */
     private String heir(int slot, String node) {
         View view = metadata.view();
         SlotSet only = SlotSet.parse(Integer.toString(slot));

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the slots with new terms that are not active yet, by primary. Every move causes such a moment, which operators
- * need not see. Slots therefore count only if their node has been taking over slots for longer.
+ * Counts the slots with new terms that are not active yet, by primary. Every move causes a brief term recovery, which
+ * operators need not see. Slots therefore count only if their node has been recovering slots for longer than a
+ * threshold.
  */
 public final class TakeOvers {
     private static final long MOMENT_NANOS = 1_000_000_000L;
@@ -33,7 +34,7 @@ public final class TakeOvers {
             countedVersion = metadata.version();
             Map<String, Integer> before = slots;
             slots = metadata.slotsBeingTakenOver();
-            // Fewer slots than before are progress.
+            // Fewer slots than before is progress, which restarts the timer.
             since.keySet()
                     .removeIf(node -> slots.getOrDefault(node, 0) < before.getOrDefault(node, 0));
             slots.keySet().forEach(node -> since.putIfAbsent(node, now));
@@ -45,7 +46,7 @@ public final class TakeOvers {
         }
     }
 
-    /** Returns how many slots this node is taking over; 0 if it began only a moment ago. */
+    /** Returns how many slots this node is recovering; 0 until the threshold has passed. */
     int lasting(String node) {
         Long began = since.get(node);
         long moment = now < movingUntil ? MOVING_NANOS : MOMENT_NANOS;

@@ -1,4 +1,4 @@
-/** Answers about the health of the cluster. */
+/** Queries about the health of the cluster. */
 @NullMarked
 package io.ringkv.coordinator.core.status;
 

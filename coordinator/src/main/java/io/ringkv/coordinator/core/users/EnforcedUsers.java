@@ -15,8 +15,8 @@ import io.ringkv.protocol.view.Coordinator;
 import java.util.function.Supplier;
 
 /**
- * The users that this coordinator enforces. After a start its log may be empty or half replayed, and so say that anybody
- * may do everything. It therefore admits nobody until it leads, or has fetched the users of the leader.
+ * The users that this coordinator enforces. After a start its log may be empty or partly replayed, and so seem to allow
+ * unrestricted access. It therefore admits nobody until it leads, or has fetched the users from the leader.
  */
 public final class EnforcedUsers implements OwnConnections {
     private static final long RETRY_NANOS = 1_000_000_000L;

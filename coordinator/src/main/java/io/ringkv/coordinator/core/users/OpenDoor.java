@@ -10,8 +10,8 @@ import io.ringkv.protocol.view.Member;
 import java.util.stream.Stream;
 
 /**
- * Tells operators while anybody may do everything, which matters less if only programs of one machine reach the ports; and
- * while the users can be bypassed.
+ * Warns operators while access is unrestricted, which matters less if all ports are on loopback; and while access
+ * control can be bypassed because there is no cluster secret.
  */
 public final class OpenDoor {
     private final Metadata metadata;
@@ -22,7 +22,7 @@ public final class OpenDoor {
         this.hasSecret = !secret.isEmpty();
     }
 
-    /** Whether these users keep anybody out, and a local program could get past them. */
+    /** Whether these users restrict access, but a local program could bypass them because there is no secret. */
     boolean canBeBypassed(Users users) {
         return !hasSecret && !users.letAnybodyIn();
     }

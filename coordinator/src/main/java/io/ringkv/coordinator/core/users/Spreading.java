@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Answers a change of the users once every node enforces it. Nodes fetch the users when a heartbeat names a new version,
- * and their next one confirms it. A node that does not is named in the answer after a while.
+ * Delays the reply to a change of the users until every node enforces it. Nodes fetch the users when a heartbeat reply
+ * has a new version, and their next heartbeat confirms it. After a timeout, the reply names the nodes that have not
+ * confirmed.
  */
 public final class Spreading {
     private static final long PATIENCE_NANOS = 1_500_000_000L;

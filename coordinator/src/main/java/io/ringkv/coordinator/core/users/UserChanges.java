@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Changes the users at the leader. The answer waits until the nodes enforce the change, see {@link Spreading}. */
+/** Changes the users at the leader. The reply waits until the nodes enforce the change, see {@link Spreading}. */
 public final class UserChanges {
-    /** Earlier formats know no users. */
+    /** Earlier formats do not support users. */
     private static final int FORMAT = 2;
 
     private final Metadata metadata;
