@@ -75,7 +75,7 @@ final class NodeRequests {
     private static Reply beginning() {
         return Reply.error(
                 ErrorCode.STARTING,
-                "the cluster is about to begin; nothing was changed. Try again");
+                "the cluster is still being created; nothing was changed. Try again");
     }
 
     private void register(long connection, long sequence, Request request) {

@@ -76,8 +76,7 @@ final class OperatorRequests {
                 ? change(request)
                 : Decision.refused("the epoch is " + epoch + ", not "
                         + request.option(Option.IF_EPOCH)
-                        + ": the cluster has changed since that plan, if not by an earlier try of this."
-                        + " Nothing was done now; see how it is, then plan again");
+                        + ": the cluster has changed since that plan, possibly by an earlier attempt of this request. Nothing was done now; check the status, then plan again");
         return request.has(Option.PLAN) ? rebalance.planned(decision) : decision;
     }
 
@@ -110,11 +109,11 @@ final class OperatorRequests {
 
     private void tellOfLoss(Request request, Reply reply) {
         if (request.verb() == Verb.ACCEPT_LOSS) {
-            journal.accept("a person accepted the loss of stores: " + reply.field("slots")
-                    + " slots go on with what is left");
+            journal.accept("an operator accepted the loss of stores: " + reply.field("slots")
+                    + " slots continue with the surviving stores");
         } else if (request.has(Option.FORCE)) {
-            journal.accept("a person removed " + request.argument(0) + " by force: "
-                    + reply.field("at-risk") + " slots go on with what is left");
+            journal.accept("an operator removed " + request.argument(0) + " by force: "
+                    + reply.field("at-risk") + " slots continue with the surviving stores");
         }
     }
 }

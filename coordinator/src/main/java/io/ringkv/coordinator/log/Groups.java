@@ -68,7 +68,7 @@ final class Groups {
                 throw new IOException("the others know coordinator "
                         + place.self().id() + " at "
                         + member.getClientAddress() + ", its log at " + member.getAddress()
-                        + ", and here it is to be at "
+                        + ", but it is configured at "
                         + place.self().coordinator().address() + ", its log at "
                         + place.self().logAddress() + ". Start it where it was. To move it, "
                         + Coordinator.MOVING);

@@ -210,7 +210,7 @@ final class RatisMembers {
                 handLeadOver(millisMax);
             }
         } catch (IOException e) {
-            LOG.warn("this coordinator stops without handing its lead over: {}", e.getMessage());
+            LOG.warn("this coordinator stops without transferring its leadership: {}", e.getMessage());
         }
     }
 
@@ -224,10 +224,10 @@ final class RatisMembers {
                 problem = handLeadOver(heirs(), millisMax);
             }
             if (!problem.isEmpty() && leads()) {
-                LOG.warn("the lead is not handed over: {}", problem);
+                LOG.warn("the leadership transfer failed: {}", problem);
             }
         } catch (IOException e) {
-            LOG.warn("the lead is not handed over: {}", e.getMessage());
+            LOG.warn("the leadership transfer failed: {}", e.getMessage());
         }
     }
 

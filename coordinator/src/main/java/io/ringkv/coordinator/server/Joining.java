@@ -158,7 +158,7 @@ final class Joining {
         Address here = Address.parse(self.coordinator().address());
         if (!Address.parse(listed.address()).isSameAs(here)) {
             throw new IOException("the others know coordinator " + listed.id() + " at "
-                    + listed.address() + ", and here it is to be at " + here
+                    + listed.address() + ", but it is configured at " + here
                     + ". Give each coordinator its own --id. To move one, " + Coordinator.MOVING);
         }
     }

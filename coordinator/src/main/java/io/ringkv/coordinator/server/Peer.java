@@ -29,7 +29,7 @@ public record Peer(Address given, LogMember member) {
         if (port != null && !port.equals(Integer.toString(told))) {
             problems.add("--peers tells the others that the " + (ofLog ? "log" : "coordinator")
                     + " of " + id() + " has port " + told + ", and " + option + "=" + port
-                    + "; write /" + port + " behind its address in --peers, and leave " + option
+                    + "; write /" + port + " after its address in --peers, and leave " + option
                     + " out");
         }
     }

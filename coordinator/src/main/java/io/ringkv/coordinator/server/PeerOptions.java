@@ -112,7 +112,7 @@ final class PeerOptions {
 
     private void noPort(String text, String of, String example) {
         problems.add("--peers: " + text + " has no port for " + of
-                + ", which is a number up to " + Port.MAX + "; write one behind it, as in "
+                + ", which is a number up to " + Port.MAX + "; write one after it, as in "
                 + example);
     }
 

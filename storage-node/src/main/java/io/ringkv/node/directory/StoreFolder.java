@@ -171,7 +171,7 @@ final class StoreFolder {
             if (!found.equals(dataId)) {
                 throw new StoreException(
                         Kind.CORRUPT,
-                        folder + " belongs to another life of this disk (its data id is " + found
+                        folder + " belongs to another generation of this disk (its data id is " + found
                                 + ", the"
                                 + " node's is " + dataId
                                 + "): move it away, and the node copies its data"

@@ -47,7 +47,7 @@ final class OpenStore {
             if (directory.health() == StoreHealth.DOUBTFUL) {
                 LOG.warn(
                         "the machine or the disk went down while it was in use, or its log is damaged: this store may"
-                                + " have lost its newest writes, and counts for nothing until it is brought in sync");
+                                + " have lost its newest writes, and is excluded from quorums until it is brought in sync");
             }
             return new OpenStore(directory, store);
         } catch (RuntimeException e) {

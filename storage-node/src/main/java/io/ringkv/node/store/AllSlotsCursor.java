@@ -46,7 +46,7 @@ public final class AllSlotsCursor implements RowCursor {
 
     private RowCursor here() {
         if (current == null) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return current;
     }

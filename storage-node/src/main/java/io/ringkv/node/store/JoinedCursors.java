@@ -40,7 +40,7 @@ final class JoinedCursors implements FrozenRows {
 
     private RowCursor here() {
         if (left.isEmpty()) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return left.element();
     }

@@ -34,7 +34,7 @@ final class ListedKeys implements KeyCursor {
 
     private Map.Entry<byte[], Integer> current() {
         if (here == null) {
-            throw new IllegalStateException("the cursor stands on no key");
+            throw new IllegalStateException("the cursor is not positioned on a key");
         }
         return here;
     }

@@ -262,7 +262,7 @@ public final class MemoryStore implements KeyValueStore {
 
         private Map.Entry<byte[], byte[]> current() {
             if (here == null) {
-                throw new IllegalStateException("the cursor stands on no row");
+                throw new IllegalStateException("the cursor is not positioned on a row");
             }
             return here;
         }

@@ -222,7 +222,7 @@ class DataDirectoryTest {
         DamagedFiles.copy(temp.resolve("aside"), store);
         assertThatThrownBy(() -> open(N1))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("another life of this disk")
+                .hasMessageContaining("another generation of this disk")
                 .hasMessageContaining(before)
                 .hasMessageContaining("move it away");
     }

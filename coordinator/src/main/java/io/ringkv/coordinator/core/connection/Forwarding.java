@@ -91,7 +91,7 @@ public final class Forwarding implements OwnConnections {
     private static Reply noLeader() {
         return Reply.error(
                 ErrorCode.UNAVAILABLE,
-                "no coordinator that leads answers now; nothing was changed. Try again, and start"
+                "no leading coordinator is reachable now; nothing was changed. Try again, and start"
                         + " the coordinators that are down");
     }
 
@@ -177,8 +177,8 @@ public final class Forwarding implements OwnConnections {
         return passed.sent && passed.request.changes()
                 ? Reply.error(
                         ErrorCode.CONNECTION_LOST,
-                        "the change was passed on to the leading coordinator, and " + why
-                                + ": it may have been made. Ask for the STATUS, and again")
+                        "the change was forwarded to the leading coordinator, and " + why
+                                + ": it may have been made. Check STATUS, then retry")
                 : noLeader();
     }
 }

@@ -114,10 +114,10 @@ public final class CoordinatorGroup {
         int members = group.members().size();
         int here = members - group.away().size();
         int spare = here - (members / 2 + 1);
-        return here + " of " + members + " coordinators are here, "
+        return here + " of " + members + " coordinators are reachable, "
                 + (spare > 0
-                        ? "and " + spare + " more may go; start it again"
-                        : "which is the least that can lead; start it again");
+                        ? "and " + spare + " more may fail; start it again"
+                        : "which is the minimum for a majority; start it again");
     }
 
     /**

@@ -135,8 +135,7 @@ public final class CoordinatorMembers {
     private static Reply busy() {
         return Reply.error(
                 ErrorCode.UNAVAILABLE,
-                "another change of the coordinators is under way; nothing was changed. Try again"
-                        + " when that is over");
+                "another change of the coordinators is in progress; nothing was changed. Try again when it has finished");
     }
 
     private @Nullable Reply checkChange(Request request) {
@@ -187,7 +186,7 @@ public final class CoordinatorMembers {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
                     "without " + id + " only " + here + " of " + left
-                            + " coordinators would be here, and none could lead; nothing was"
+                            + " coordinators would be reachable, and none could lead; nothing was"
                             + " changed. Start those that are away first, or remove them");
         }
         boolean takesItsNodeAlong = !group.away().contains(id)
@@ -203,7 +202,7 @@ public final class CoordinatorMembers {
             log.handLeadOver();
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    id + " leads, and hands the lead over first; nothing was changed yet. Try"
+                    id + " leads, and transfers its leadership first; nothing was changed yet. Try"
                             + " again");
         }
         return null;
@@ -249,9 +248,9 @@ public final class CoordinatorMembers {
                     ErrorCode.UNAVAILABLE,
                     adds
                             ? id
-                                    + " answers, and could not be brought up to the others' log; nothing"
+                                    + " responds, but could not catch up with the others' log; nothing"
                                     + " was changed. Can the other coordinators reach its port "
-                                    + member(request).logPort() + ", and it theirs?"
+                                    + member(request).logPort() + ", and can it reach theirs?"
                             : "the other coordinators did not agree to remove " + id
                                     + "; try again"));
         }

@@ -132,7 +132,7 @@ public final class RebuildInquiry implements OwnConnections {
             say("rebuilding: " + obstacle);
             return List.of();
         }
-        say("rebuilt from the newest view that nodes carry");
+        say("rebuilt from the newest view that nodes have saved");
         MetadataRecord cluster = MetadataRecord.ClusterRebuilt.of(rebuild.result());
         return users.version() == 0
                 ? List.of(cluster)

@@ -143,8 +143,7 @@ public final class Membership {
         return anotherIsAlive
                 ? Reply.error(
                         ErrorCode.STARTING,
-                        "another process is registered as " + id + " and was heard just now;"
-                                + " this one waits until that is gone. Give each node its own --id")
+                        "another process is registered as " + id + " and has just sent a heartbeat; this one waits until that process is gone. Give each node its own --id")
                 : null;
     }
 

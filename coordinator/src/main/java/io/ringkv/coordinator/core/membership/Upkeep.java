@@ -26,8 +26,7 @@ import java.util.function.Supplier;
  */
 public final class Upkeep {
     private static final String DOUBT_ACCEPTED =
-            "no majority of stores beyond doubt is left for some slots: doubtful stores count now;"
-                    + " the last moments before the power cut may be lost";
+            "some slots have no majority of intact stores left: stores that may have lost writes count now; the last moments before the power cut may be lost";
 
     private static final long HEARTBEAT_NANOS = 500_000_000L;
 

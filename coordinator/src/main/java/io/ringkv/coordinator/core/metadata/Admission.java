@@ -55,7 +55,7 @@ public final class Admission {
             return "a node id is 1 to 128 letters, digits and . _ : -";
         }
         if (!HOST.matcher(request.argument(1)).matches()) {
-            return "this is no host name or address";
+            return "this is not a host name or address";
         }
         if (!Port.isPort(request.argument(2))) {
             return "a port is a number from 1 to " + Port.MAX;

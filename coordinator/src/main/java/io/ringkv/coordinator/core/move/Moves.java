@@ -182,7 +182,7 @@ public final class Moves {
     public Decision promote(String from, long incarnation, List<SlotTerms.Entry> terms) {
         if (metadata.target().mode() != Target.Mode.RUNNING) {
             return Decision.answer(Reply.error(
-                    ErrorCode.UNAVAILABLE, "moves are paused or given up; slots stay as they are"));
+                    ErrorCode.UNAVAILABLE, "moves are paused or cancelled; slots stay as they are"));
         }
         Map<ListKey, BitSet> slotsByList = new LinkedHashMap<>();
         for (SlotTerms.Entry entry : terms) {
@@ -202,7 +202,7 @@ public final class Moves {
         if (slotsByList.isEmpty()) {
             return Decision.answer(Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    "none of these slots has a next list in that term; they stay as they are"));
+                    "none of these slots has a pending replica set in that term; they stay as they are"));
         }
         return new Decision(List.of(assigned(slotsByList)), Reply.ok());
     }

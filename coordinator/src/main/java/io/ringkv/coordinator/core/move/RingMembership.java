@@ -168,7 +168,7 @@ public final class RingMembership {
                 ? leaves(now, id, Target.Leaving.GOES)
                 : Decision.refused(id
                         + " has joined again with another disk than the one to remove, and stays."
-                        + " If it is to go all the same, ask once more");
+                        + " To remove it anyway, repeat the request");
     }
 
     private Decision leaves(long now, String id, Target.Leaving how) {

@@ -27,12 +27,12 @@ public final class SupposedSite {
         }
         String node = request.option(Option.NODE);
         if (node == null || !request.has(Option.WEIGHT) && !request.has(Option.ZONE)) {
-            return "a plan for another weight or zone names the node, and one of the two at least:"
+            return "a plan for another weight or zone names the node and at least one of the two:"
                     + " REBALANCE --node=n2 --weight=2 PLAN";
         }
         return counted.stream().anyMatch(member -> member.id().equals(node))
                 ? Admission.wrongSite(request)
-                : "there is no node " + node + " that data is moved to; kv nodes lists all";
+                : "there is no node " + node + " on the ring; kv nodes lists all";
     }
 
     /** Returns the members with the override applied. */

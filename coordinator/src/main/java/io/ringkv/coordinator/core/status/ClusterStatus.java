@@ -131,7 +131,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
 
     private String unheard() {
         if (nodeStates.cutOff()) {
-            return "was not heard for a while, nor was any other node: this coordinator may be cut"
+            return "has sent no heartbeat for a while, nor has any other node: this coordinator may be cut"
                     + " off from them, and they may serve";
         }
         return hasJustBegun.getAsBoolean()
@@ -146,7 +146,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         if (!blockedTakeOvers.nodes().isEmpty()) {
             more.add(Item.of("REASON")
                     .with("slots", blockedTakeOvers.slots())
-                    .withText("their take-over needs stores that are away: "
+                    .withText("their failover needs stores that are away: "
                             + String.join(", ", blockedTakeOvers.nodes()) + "; start them"));
         }
         more.addAll(coordinatorsAway.get());

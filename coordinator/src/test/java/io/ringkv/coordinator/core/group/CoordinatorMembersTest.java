@@ -216,7 +216,7 @@ class CoordinatorMembersTest {
     void who_is_left_must_be_a_majority_that_is_here() {
         leads(THREE, "c3");
         ask(remove("c2"));
-        assertThat(answers().get(0).text()).contains("only 1 of 2 coordinators would be here");
+        assertThat(answers().get(0).text()).contains("only 1 of 2 coordinators would be reachable");
         ask(remove("c9"));
         assertThat(answers().get(1).isError(ErrorCode.NOT_FOUND_NODE)).isTrue();
         assertThat(coordinator.log.changes).isEmpty();

@@ -42,7 +42,7 @@ final class FrozenPart {
             return Reply.error(
                     ErrorCode.TOO_LARGE,
                     "so many keys changed while the backup was read that this node could not keep their old"
-                            + " values; take it while less is written");
+                            + " values; take it when the write load is lower");
         }
         read++;
         last = next();

@@ -117,7 +117,7 @@ final class OwnCut {
     private void freeze(long now, String id, long atMs, Consumer<Reply> answer) {
         if (!holding.equals(id)) {
             answer.accept(Reply.error(
-                    ErrorCode.UNAVAILABLE, "writes could not wait any longer for the other nodes"));
+                    ErrorCode.UNAVAILABLE, "the write pause timed out before all nodes were ready"));
             return;
         }
         BitSet led = new BitSet(SlotSet.SLOTS);

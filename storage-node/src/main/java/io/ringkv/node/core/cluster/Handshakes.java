@@ -168,7 +168,7 @@ public final class Handshakes {
                 : Reply.error(
                         ErrorCode.STARTING,
                         id + " runs at " + other.address()
-                                + ", and this is another start of it: a copy of its data directory may"
+                                + ", and this is a second process with its id: a copy of its data directory may"
                                 + " not join. Stop one of the two; a restart is admitted within"
                                 + " seconds");
     }

@@ -18,7 +18,7 @@ import java.util.zip.Inflater;
  */
 final class CursorText {
     private static final String NO_CURSOR =
-            "this is no cursor, or not a whole one; see HELP FOLLOW";
+            "the cursor is invalid or truncated; see HELP FOLLOW";
     private static final int CHECKSUM = 4;
     private static final int VARINT_BYTES_MAX = 10;
 

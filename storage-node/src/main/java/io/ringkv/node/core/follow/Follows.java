@@ -110,7 +110,7 @@ public final class Follows {
         }
         if (byConnection.containsKey(connection)) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "this connection follows already; open another one");
+                    ErrorCode.BAD_ARGUMENT, "this connection is already subscribed; open another one");
         }
         return byConnection.size() < OPEN_MAX
                 ? null

@@ -64,8 +64,7 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
                     && config.rules().keep(Rule.DOUBT);
             if (isNews) {
                 journal.event(
-                        "this disk has no record of its last start, so it is an older copy: it"
-                                + " counts for nothing until it is brought in sync");
+                        "this disk has no record of its last start, so it is an older copy: it is excluded from quorums until it is brought in sync");
                 for (Slot slot : slots.all()) {
                     slot.doubt();
                 }

@@ -36,7 +36,7 @@ import java.util.List;
 public final class ReplicaStream implements Counted {
     private static final Reply TYPED_COMES_LATER = Reply.error(
             ErrorCode.UNSUPPORTED,
-            "a record cannot be typed in this build; a stream carries them in blocks: REPLICATE --pos= --count= --length=");
+            "this build does not support records in text form; a stream carries them in blocks: REPLICATE --pos= --count= --length=");
 
     private final SlotTable slots;
     private final Rows rows;

@@ -45,7 +45,7 @@ final class RowVerdicts {
         }
         journal.event("slot " + follower.role().slot().number() + " on "
                 + follower.voter().node()
-                + " differs from the rows on this node's disk; a copy replaces it");
+                + " differs from the rows on this node's disk; a slot transfer replaces it");
         follower.differ();
         differing++;
         catchUp.lookSoon();
@@ -62,7 +62,6 @@ final class RowVerdicts {
                         + ": their digest is "
                         + Long.toHexString(own.report().digest()) + ", not "
                         + Long.toHexString(own.kept().digest())
-                        + "; check this disk, then start the node again: it keeps its data, and"
-                        + " counts for nothing until it has been brought in sync"));
+                        + "; check this disk, then start the node again: it keeps its data, and is excluded from quorums until it has been brought in sync"));
     }
 }

@@ -58,8 +58,7 @@ final class Sweep implements SlotChecks.Asker {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
                     "sweep " + tally.number()
-                            + " of this node was started and still runs; REPAIR STATUS shows how far"
-                            + " it is");
+                            + " of this node was started and still runs; REPAIR STATUS shows its progress");
         }
         if (verdicts.distrusted()) {
             return Reply.error(

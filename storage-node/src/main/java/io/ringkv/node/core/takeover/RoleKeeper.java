@@ -113,7 +113,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
         }
         if (begun + ended > 0) {
             journal.event("epoch " + view.epoch() + ": primary of " + roles.size() + " slots, "
-                    + begun + " terms begin here, " + ended + " end");
+                    + begun + " terms start here, " + ended + " end");
         }
     }
 

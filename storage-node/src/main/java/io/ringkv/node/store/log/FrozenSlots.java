@@ -165,7 +165,7 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
 
     private Found here() {
         if (here == null) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return here;
     }

@@ -102,7 +102,7 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     @Override
     public byte[] key() {
         if (key == null) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return key;
     }

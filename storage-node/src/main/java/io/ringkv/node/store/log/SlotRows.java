@@ -152,7 +152,7 @@ final class SlotRows {
 
         private Map.Entry<byte[], byte[]> here() {
             if (here == null) {
-                throw new IllegalStateException("the cursor stands on no row");
+                throw new IllegalStateException("the cursor is not positioned on a row");
             }
             return here;
         }

@@ -59,7 +59,7 @@ final class SmallSlotCursor implements RowCursor {
 
     private Entry here() {
         if (here == null) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return here;
     }

@@ -150,7 +150,7 @@ final class RocksDbCursor implements RowCursor {
         gate.enter();
         try {
             if (!onRow || released) {
-                throw new IllegalStateException("the cursor stands on no row");
+                throw new IllegalStateException("the cursor is not positioned on a row");
             }
             return part.apply(iterator);
         } finally {

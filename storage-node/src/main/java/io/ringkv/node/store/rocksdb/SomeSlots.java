@@ -45,7 +45,7 @@ final class SomeSlots implements FrozenRows {
 
     private RocksDbCursor here() {
         if (!isThere) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return all;
     }

@@ -57,6 +57,6 @@ class CursorTextTest {
         byte[] half = Arrays.copyOf(cursor, cursor.length / 2);
         assertThatThrownBy(() -> CursorText.decode("c", ALL, half))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no cursor");
+                .hasMessageContaining("cursor is invalid");
     }
 }

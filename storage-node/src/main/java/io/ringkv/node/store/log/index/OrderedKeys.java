@@ -255,7 +255,7 @@ public final class OrderedKeys {
 
         private int present() {
             if (present < 0) {
-                throw new IllegalStateException("the cursor stands on no key");
+                throw new IllegalStateException("the cursor is not positioned on a key");
             }
             return present;
         }
