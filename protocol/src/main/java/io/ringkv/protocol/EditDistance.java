@@ -1,6 +1,6 @@
 package io.ringkv.protocol;
 
-/** The Levenshtein distance between two words: the letters to insert, drop or replace. Serves "did you mean". */
+/** The Levenshtein distance between two words, for "did you mean" suggestions. */
 public final class EditDistance {
     private EditDistance() {}
 

@@ -1,15 +1,15 @@
 package io.ringkv.protocol;
 
 /**
- * What a client may do about an error. Programs act on the class alone and need not know the code. A client takes a
- * newer server's unknown class as {@link #UNKNOWN}, which promises least.
+ * What a client may do about an error. Programs act on the class alone and need not know the code. A client treats an
+ * unknown class from a newer server as {@link #UNKNOWN}, which guarantees the least.
  */
 public enum ErrorClass {
     /** Nothing was applied: retry with backoff. */
     RETRY,
     /**
-     * Another server answers this request: follow the redirect, and refresh the view. Applications rarely see this
-     * class, since the client library follows by itself.
+     * Another server handles this request: follow the redirect, and refresh the view. Applications rarely see this
+     * class, since the client library follows redirects automatically.
      */
     REDIRECT,
     /** Overloaded, nothing was applied: back off. */

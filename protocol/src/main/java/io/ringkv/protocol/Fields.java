@@ -5,24 +5,23 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code name=value} pairs of one line, in the order written. Immutable. A line has a handful of them at most, so
- * searching an array costs less than a map. A version becomes text only where text is asked for, because nearly every
- * reply has one.
+ * The {@code name=value} pairs of one line, in the order written. Immutable. A line has a handful of pairs at most, so
+ * searching an array costs less than a map. A version is converted to text lazily, because nearly every reply has one.
  */
 public final class Fields {
     public static final Fields NONE = new Fields(new Object[0]);
 
-    /** Announces a block on the wire, so no field can have this name. */
+    /** Reserved for the length of a block on the wire, so no field can have this name. */
     public static final String LENGTH = "len";
 
-    /** Names, each with a value behind it whose {@code toString} is the field's text. */
+    /** Alternating names and values; a value's {@code toString} is the field's text. */
     private final Object[] pairs;
 
     private Fields(Object[] pairs) {
         this.pairs = pairs;
     }
 
-    /** @param pairs names and values in turn, the names valid and distinct; the array is not copied */
+    /** @param pairs alternating names and values, the names valid and distinct; the array is not copied */
     public static Fields taking(String[] pairs) {
         return pairs.length == 0 ? NONE : new Fields(pairs);
     }
@@ -43,7 +42,7 @@ public final class Fields {
         return pairs[2 * i + 1].toString();
     }
 
-    /** Returns the value if the field was made of a version, else null. */
+    /** Returns the value if the field holds a {@code Version}, else null. */
     public @Nullable Version version(int i) {
         return pairs[2 * i + 1] instanceof Version version ? version : null;
     }
@@ -53,14 +52,14 @@ public final class Fields {
         return i < 0 ? null : value(i);
     }
 
-    /** Returns a field as a number, or {@code orElse} if it is absent or no number from 0 that fits a long. */
+    /** Returns a field as a number, or {@code orElse} if it is absent or is not a non-negative long. */
     public long getLong(String name, long orElse) {
         String value = get(name);
         long number = value == null ? -1 : OptionKind.number(value);
         return number < 0 ? orElse : number;
     }
 
-    /** Returns a copy with this field added at the end, or with its new value in the old place. */
+    /** Returns a copy with this field appended, or with its value replaced if the field exists. */
     public Fields with(String name, String value) {
         return withObject(name, value);
     }
@@ -82,7 +81,7 @@ public final class Fields {
         return new Fields(changed);
     }
 
-    /** True for a name that can stand before '=' without quotes: letters, digits, '.', '_' and '-', a letter first. */
+    /** True for a name that needs no quotes before '=': letters, digits, '.', '_' and '-', starting with a letter. */
     public static boolean isName(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

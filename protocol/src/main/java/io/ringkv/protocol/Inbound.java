@@ -1,4 +1,4 @@
 package io.ringkv.protocol;
 
-/** What a server's decoder finds: a request to serve, or an answer that the decoder has already chosen. */
+/** The output of a server's decoder: a request to serve, or a reply that the decoder has generated itself. */
 public sealed interface Inbound permits Request, Refusal {}

@@ -1,4 +1,4 @@
 package io.ringkv.protocol;
 
-/** What a client's decoder finds: the next reply in order, or a push, which no request waits for. */
+/** The output of a client's decoder: the next reply in order, or an unsolicited push. */
 public sealed interface Incoming permits Reply, Push {}

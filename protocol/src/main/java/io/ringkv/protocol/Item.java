@@ -28,7 +28,7 @@ public record Item(Line line) implements Lined {
         return line.words();
     }
 
-    /** Returns the word at this place, or an empty string if the line is shorter. */
+    /** Returns the word at this index, or an empty string if the line is shorter. */
     public String word(int i) {
         return line.word(i);
     }

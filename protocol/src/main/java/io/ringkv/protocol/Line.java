@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The common form of a status line, an item and a push: words, then fields, then free text, and perhaps a block after
- * the line. The codec reads and writes only this form, so it finds the end of any reply in one way, whatever the
- * command. {@link Reply}, {@link Item} and {@link Push} give the words their meaning.
+ * The common form of a status line, an item and a push: words, then fields, then free text, and an optional block of
+ * bytes after the line. The codec reads and writes only this form, so it finds the end of a reply in the same way for
+ * every command. {@link Reply}, {@link Item} and {@link Push} give the words their meaning.
  *
  * @param words bare or quoted words before and between the fields
- * @param fields without the {@code len} that announces the block
+ * @param fields without the {@code len} field, which gives the length of the block
  * @param text the text after {@code " : "}, or empty
  */
 public record Line(
@@ -21,7 +21,7 @@ public record Line(
         Fields fields,
         String text,
         @Nullable Block block) {
-    /** Longer texts are cut, because a line has a limit and no useful explanation is this long. */
+    /** Longer texts are truncated, because the length of a line is limited and no useful explanation is this long. */
     private static final int TEXT_CHARS_MAX = 1000;
 
     public Line {
@@ -53,7 +53,7 @@ public record Line(
         return block == null ? null : block.bytes;
     }
 
-    /** Whether this line was made from the other one, which tells its words without reading them. */
+    /** Whether this line shares its word list with the other one: an identity check that avoids comparing words. */
     @SuppressWarnings("ReferenceEquality")
     boolean hasWordsOf(Line other) {
         return words == other.words;
@@ -63,7 +63,7 @@ public record Line(
         return i < words.size() ? words.get(i) : "";
     }
 
-    /** Cuts a long text, and replaces control characters with spaces so that the text cannot end its line early. */
+    /** Truncates a long text, and replaces control characters with spaces so that it cannot end the line early. */
     private static String oneLine(String text) {
         String cut = text;
         if (text.length() > TEXT_CHARS_MAX) {
@@ -94,7 +94,7 @@ public record Line(
                 + (block == null ? "" : " [" + block.bytes.length + " bytes]");
     }
 
-    /** Bytes with the equality of their content. The array is shared, not copied, so callers must not change it. */
+    /** A byte array that is compared by content. The array is shared, not copied, so callers must not change it. */
     public static final class Block {
         private final byte[] bytes;
 

@@ -2,7 +2,7 @@ package io.ringkv.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/** Anything made of one {@link Line}, with access to its fields and its block. */
+/** A reply, item or push: gives access to the fields and the block of its {@link Line}. */
 public sealed interface Lined permits Reply, Item, Push {
     Line line();
 

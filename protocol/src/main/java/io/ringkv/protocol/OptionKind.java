@@ -5,8 +5,8 @@ import io.ringkv.hashing.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of an option's value. The decoder checks it, so a core never meets a malformed value. Each kind describes in
- * words what it expects.
+ * The type of an option's value. The decoder validates it, so a server never sees a malformed value. Each kind has a
+ * description of the values that it expects, for error messages.
  */
 public enum OptionKind {
     /** The option has no value; its presence is enough. */
@@ -55,7 +55,7 @@ public enum OptionKind {
         };
     }
 
-    /** Returns a decimal number that fits a long, or -1 for anything else, signs and spaces included. */
+    /** Parses a non-negative decimal long. Returns -1 for anything else, including signs and spaces. */
     static long number(String text) {
         return number(text, 0, text.length());
     }

@@ -27,7 +27,7 @@ final class Options {
         return options[i];
     }
 
-    /** Returns the value of the option at this place, or null if it has none. */
+    /** Returns the value of the option at this index, or null if it has none. */
     @Nullable
     String value(int i) {
         return values[i];

@@ -2,7 +2,7 @@ package io.ringkv.protocol;
 
 import java.util.Locale;
 
-/** Translates the command names of other stores to RingKV's. Serves "did you mean". */
+/** Translates the command names of other stores to RingKV's, for "did you mean" suggestions. */
 public final class OtherNames {
     private OtherNames() {}
 

@@ -1,19 +1,19 @@
 package io.ringkv.protocol;
 
-/** The number of a TCP port, as a word of a request or an option. */
+/** TCP port numbers: validation, and the default ports that are derived from a process's main port. */
 public final class Port {
     public static final int MAX = 65_535;
 
-    /** The default port of a metadata log is this much above the port of its coordinator. */
+    /** Offset of the default metadata log port from the port of its coordinator. */
     public static final int LOG_BEHIND = 1_000;
 
-    /** The default coordinator port of a process with both roles is this much above the port of its node. */
+    /** Offset of the default coordinator port from the node's port, in a process with both roles. */
     public static final int COORDINATOR_BEHIND = 100;
 
-    /** The default port of a node for clients of a Redis Cluster is this much above its usual port, or below it. */
+    /** Offset of a node's default Redis Cluster port from its main port; subtracted if the sum is not a port. */
     private static final int CLUSTER_CLIENTS_BEHIND = 10_000;
 
-    /** The default HTTP port of a process is this much above its usual port, or below it. */
+    /** Offset of a process's default HTTP port from its main port; subtracted if the sum is not a port. */
     private static final int HTTP_BEHIND = 2_000;
 
     private static final int DIGITS_MAX = 5;
@@ -30,14 +30,14 @@ public final class Port {
         return isPort(Integer.parseInt(word));
     }
 
-    /** Returns the default port for clients of a Redis Cluster of a node with this port. */
+    /** Returns the default port for Redis Cluster clients, given the node's main port. */
     public static int forClusterClients(int port) {
         return isPort(port + CLUSTER_CLIENTS_BEHIND)
                 ? port + CLUSTER_CLIENTS_BEHIND
                 : port - CLUSTER_CLIENTS_BEHIND;
     }
 
-    /** Returns the default HTTP port of a process with this port. */
+    /** Returns the default HTTP port, given the process's main port. */
     public static int forHttp(int port) {
         return isPort(port + HTTP_BEHIND) ? port + HTTP_BEHIND : port - HTTP_BEHIND;
     }

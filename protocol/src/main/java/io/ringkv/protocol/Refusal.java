@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * An answer that the decoder gives by itself, in the order of the requests around it. It is an error about a line that
- * never became a request, or the exact bytes that another protocol's client understands. A refusal that {@link #closes}
- * ends the connection after it is sent, because the following bytes may not be lines.
+ * A reply that the decoder generates itself, sent in order with the replies to the surrounding requests. It is either
+ * an error about a line that is not a valid request, or raw bytes for a client of another protocol. A refusal that
+ * {@link #closes} the connection does so after it is sent, because the following bytes may not be lines.
  */
 public final class Refusal implements Inbound {
     private final @Nullable Reply reply;
@@ -28,12 +28,12 @@ public final class Refusal implements Inbound {
         return new Refusal(null, bytes, closes);
     }
 
-    /** Returns the answer as a reply, or null if it is {@link #raw} bytes. */
+    /** Returns the reply, or null if this refusal consists of {@link #raw} bytes. */
     public @Nullable Reply reply() {
         return reply;
     }
 
-    /** Returns the answer as bytes to send unchanged, or null if it is a {@link #reply}. */
+    /** Returns the bytes to send unchanged, or null if this refusal is a {@link #reply}. */
     public byte @Nullable [] raw() {
         return raw;
     }

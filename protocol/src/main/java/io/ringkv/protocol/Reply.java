@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The answer to one request: items, then the status line that ends it. Immutable; {@code with...} returns a changed
- * copy. Unknown words are kept as they came, so a client can read a newer server's answer as far as it understands it.
+ * The reply to one request: items, then the status line that ends it. Immutable; {@code with...} returns a changed
+ * copy. Unknown words are preserved, so a client can read the parts of a newer server's reply that it understands.
  *
  * @param tag the tag of the request, or null
  * @param items the rows before the status line
@@ -51,7 +51,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return new Reply(null, List.of(), VALUE.withBlock(value));
     }
 
-    /** Returns the answer to a GET in one step, which costs half of what two do. */
+    /** Builds the reply to a GET in one step, at half the cost of adding the version afterwards. */
     public static Reply value(byte[] value, Version version) {
         return new Reply(
                 null,
@@ -144,9 +144,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return status() == Status.ERR;
     }
 
-    /**
-     * Returns what a client may do about the error, or null if this is none. A newer server's class counts as UNKNOWN.
-     */
+    /** Returns the error's class, or null if this is not an error. An unknown class counts as UNKNOWN. */
     public @Nullable ErrorClass errorClass() {
         if (!isError()) {
             return null;
@@ -159,7 +157,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return ErrorClass.UNKNOWN;
     }
 
-    /** Returns the code as written, even if this build does not know it; null if this is no error. */
+    /** Returns the code as written, even if this build does not know it; null if this is not an error. */
     public @Nullable String errorCode() {
         return isError() ? line.word(2) : null;
     }
@@ -168,7 +166,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return isError() && line.word(2).equals(code.name());
     }
 
-    /** Returns the text for people after {@code " : "}, or an empty string. */
+    /** Returns the human-readable text after {@code " : "}, or an empty string. */
     public String text() {
         return line.text();
     }

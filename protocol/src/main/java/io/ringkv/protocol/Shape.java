@@ -3,11 +3,12 @@ package io.ringkv.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may follow a verb's options: the number of arguments, whether the first is a key, and how a value may come. A
- * key may also come as a block. A value comes as the raw rest of the line, or as a block.
+ * The syntax that may follow a verb's options: the number of arguments, whether the first is a key, and how a value may
+ * be sent. A key may also be sent as a length-prefixed block. A value is sent as the raw rest of the line, or as a
+ * block.
  *
- * @param min fewest arguments; a key counts, a value does not
- * @param max most arguments
+ * @param min the minimum number of arguments; a key counts, a value does not
+ * @param max the maximum number of arguments
  * @param keyed the first argument, if there is one, is a key
  * @param rest a value may follow the last argument, up to the end of the line
  * @param block {@code --length=n} may announce a value
@@ -28,12 +29,12 @@ public record Shape(int min, int max, boolean keyed, boolean rest, boolean block
         return new Shape(min, max, true, false, false, false);
     }
 
-    /** Words, and a block if the message has one. */
+    /** Up to {@code max} words, and an optional block. */
     static Shape message(int max) {
         return new Shape(0, max, false, false, true, false);
     }
 
-    /** Returns why the number of arguments or the value does not fit, or null if both do. */
+    /** Returns why the number of arguments or the value is invalid, or null if both are valid. */
     public @Nullable String problem(int arguments, boolean hasValue) {
         if (arguments < min) {
             return arguments == 0 && keyed ? "a key is missing" : "an argument is missing";

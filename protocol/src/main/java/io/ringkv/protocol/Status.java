@@ -9,9 +9,9 @@ public enum Status {
     /** The condition of a conditional write did not hold; {@code v=} is the version that was found. */
     CONFLICT,
     PONG,
-    /** The request failed; class and code say more. */
+    /** The request failed; the error class and the error code follow. */
     ERR,
-    /** The word is of a newer server. The reply is complete, and {@link Reply#line()} has its words. */
+    /** An unknown word from a newer server. The reply is complete, and {@link Reply#line()} has its words. */
     OTHER;
 
     static Status named(String word) {

@@ -1,6 +1,6 @@
 package io.ringkv.protocol;
 
-/** The words about verbs for users, as {@link VerbHelp} has them about all others. */
+/** Help texts for the verbs that manage users; {@link VerbHelp} has those of all other verbs. */
 final class UserHelp {
     static final VerbHelp AUTH = new VerbHelp(
             "AUTH [user] password",
@@ -28,7 +28,7 @@ final class UserHelp {
 
     static final VerbHelp GET_USERS = new VerbHelp(
             "GET_USERS",
-            "Between servers: the users with what is needed to check passwords.",
+            "Between servers: returns the users with their password hashes.",
             "GET_USERS",
             "OK users=5 len=90\n...");
 

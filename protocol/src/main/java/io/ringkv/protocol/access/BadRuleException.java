@@ -1,6 +1,6 @@
 package io.ringkv.protocol.access;
 
-/** A rule that cannot be applied, with the reason in the words of Redis. Never repeats a password. */
+/** An ACL rule that cannot be applied, with the reason worded as in Redis. Never contains a password. */
 public final class BadRuleException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public final class BadRuleException extends Exception {
         this.why = why;
     }
 
-    /** Returns the rule, with stars in place of a password. */
+    /** Returns the rule, with any password replaced by asterisks. */
     public String rule() {
         return rule;
     }

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 and its usual text. */
+/** SHA-256 and hex encoding. */
 final class Digests {
     private Digests() {}
 
@@ -17,7 +17,7 @@ final class Digests {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JVM provides SHA-256", e);
         }
     }
 

@@ -4,7 +4,7 @@ import io.ringkv.protocol.keys.Glob;
 
 import java.nio.charset.StandardCharsets;
 
-/** The keys of a pattern, and whether a user may read and write them. */
+/** A glob pattern of keys in an ACL, and whether the user may read and write the matching keys. */
 record KeyPattern(String pattern, boolean reads, boolean writes) {
     static final KeyPattern ALL = new KeyPattern("*", true, true);
 
@@ -19,7 +19,7 @@ record KeyPattern(String pattern, boolean reads, boolean writes) {
                         || new Glob(pattern.getBytes(StandardCharsets.UTF_8)).matches(key));
     }
 
-    /** Whether the pattern covers every key with a prefix: a star at its end goes on matching. */
+    /** Whether the pattern covers every key with this prefix, which requires a trailing wildcard. */
     boolean coversAllWith(byte[] prefix, boolean read, boolean write) {
         return pattern.endsWith("*") && !pattern.endsWith("\\*") && covers(prefix, read, write);
     }

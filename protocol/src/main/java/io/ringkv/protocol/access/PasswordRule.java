@@ -6,10 +6,11 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A rule that has a password, or its SHA-256: {@code >pw}, {@code <pw}, {@code #hash}, {@code !hash}. The process that
- * gets it from a client replaces it by one with the {@link StoredPassword}, and only that one travels on.
+ * An ACL rule that contains a password or its SHA-256: {@code >pw}, {@code <pw}, {@code #hash}, {@code !hash}. The
+ * process that receives it from a client replaces it with a rule that contains the {@link StoredPassword}, and forwards
+ * only that rule.
  *
- * @param adds whether the user gets the password, or loses it
+ * @param adds whether the rule adds the password or removes it
  * @param digest the password's SHA-256
  */
 public record PasswordRule(boolean adds, byte[] digest) {
@@ -19,12 +20,12 @@ public record PasswordRule(boolean adds, byte[] digest) {
         return !rule.isEmpty() && "><#!".indexOf(rule.charAt(0)) >= 0;
     }
 
-    /** Returns the rule without what is secret in it, for errors and logs. */
+    /** Returns the rule with its secret masked, for errors and logs. */
     static String discreet(String rule) {
         return isAboutPassword(rule) ? rule.charAt(0) + "***" : rule;
     }
 
-    /** Returns null for any other rule, also for one that has the stored password already. */
+    /** Parses a password rule. Returns null for any other rule, and for one that already has a stored password. */
     public static @Nullable PasswordRule of(String rule) throws BadRuleException {
         if (!isAboutPassword(rule)) {
             return null;
@@ -46,17 +47,17 @@ public record PasswordRule(boolean adds, byte[] digest) {
         return new PasswordRule(kind == '#', HexFormat.of().parseHex(rest));
     }
 
-    /** Returns what stands for a password in every further step. */
+    /** Returns the SHA-256 of a password, which all later steps use instead of the password. */
     public static byte[] digestOf(byte[] password) {
         return Digests.sha256(password);
     }
 
-    /** Returns the rule that servers pass on. */
+    /** Returns the form of this rule that servers forward to each other. */
     public String with(StoredPassword password) {
         return (adds ? "#" : "!") + password.text();
     }
 
-    /** Returns the rules that are not about passwords, which can be tried before any password is hashed. */
+    /** Returns the rules other than password rules; they can be validated before any password is hashed. */
     public static List<String> others(List<String> rules) throws BadRuleException {
         for (String rule : rules) {
             PasswordRule unused = of(rule);

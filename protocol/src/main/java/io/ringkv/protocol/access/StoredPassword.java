@@ -3,9 +3,9 @@ package io.ringkv.protocol.access;
 import java.util.regex.Pattern;
 
 /**
- * What servers keep of a password: PBKDF2 of its SHA-256. It never reaches clients, which see the {@link #label}.
+ * A password as servers store it: PBKDF2 of its SHA-256. It is never sent to clients, which see the {@link #label}.
  *
- * @param salt in hexadecimal digits, as the hash
+ * @param salt in hexadecimal digits, like the hash
  */
 public record StoredPassword(int rounds, String salt, String hash) {
     private static final String KIND = "pbkdf2:";
@@ -23,7 +23,7 @@ public record StoredPassword(int rounds, String salt, String hash) {
         return text.startsWith(LABEL);
     }
 
-    /** Throws IllegalArgumentException if the text is no stored password. */
+    /** Throws IllegalArgumentException if the text is not a stored password. */
     static StoredPassword parse(String text) {
         var parts = FORM.matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(1)) > ROUNDS_MAX) {
@@ -36,7 +36,7 @@ public record StoredPassword(int rounds, String salt, String hash) {
         return KIND + rounds + ':' + salt + ':' + hash;
     }
 
-    /** Returns a name for this password, by which nobody can test guesses. */
+    /** Returns an identifier for this password that cannot be used to test guesses. */
     public String label() {
         return LABEL + Digests.hex(Digests.sha256(text())).substring(0, LABEL_DIGITS);
     }

@@ -8,7 +8,7 @@ import io.ringkv.protocol.actor.NodesOnly;
 
 import java.util.List;
 
-/** The answers about users that nodes and coordinators give alike. */
+/** The replies about users, shared by nodes and coordinators. */
 public final class UserReplies {
     private UserReplies() {}
 
@@ -22,7 +22,7 @@ public final class UserReplies {
         return Reply.ok().withItems(items).with("users", users.version());
     }
 
-    /** Returns everything about the users, for another server. */
+    /** Returns the complete user table, including password hashes, which only another server may request. */
     public static Reply whole(Users users, boolean isForServer) {
         return isForServer
                 ? Reply.ok().with("users", users.version()).withBlock(users.encode())

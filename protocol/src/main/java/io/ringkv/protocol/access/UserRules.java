@@ -7,7 +7,7 @@ import java.util.Locale;
 /** Applies rules to a user, from left to right, as {@code ACL SETUSER} of Redis does. */
 public final class UserRules {
     private static final int PASSWORDS_MAX = 16;
-    /** They travel with each script of the user, on one line. */
+    /** The permissions are sent with each of the user's scripts, and must fit on one line. */
     private static final int RIGHTS_CHARACTERS_MAX = 4_096;
 
     private final String name;
@@ -28,7 +28,7 @@ public final class UserRules {
         commands = user.commands();
     }
 
-    /** Returns the user with these rules applied. Passwords must be stored ones, see {@link PasswordRule}. */
+    /** Returns the user with these rules applied. Passwords must be in stored form, see {@link PasswordRule}. */
     public static User apply(User user, List<String> rules) throws BadRuleException {
         UserRules next = new UserRules(user);
         for (String rule : rules) {
@@ -73,7 +73,7 @@ public final class UserRules {
             case "allcommands" -> commands = CommandRules.ALL;
             case "nocommands" -> commands = CommandRules.NONE;
             case "reset" -> reset();
-            // There are no selectors, and no payloads to restore.
+            // RingKV has no selectors, and no RESTORE payloads to sanitize.
             case "clearselectors", "sanitize-payload", "skip-sanitize-payload" -> {}
             default -> applyMarked(rule);
         }
@@ -162,8 +162,7 @@ public final class UserRules {
         if (StoredPassword.isLabel(rule.substring(1))) {
             throw new BadRuleException(
                     rule,
-                    "This only names a stored password, which the user does not have; give the"
-                            + " password itself");
+                    "This is the label of a stored password that the user does not have; give the password itself");
         }
         try {
             return StoredPassword.parse(rule.substring(1));

@@ -1,4 +1,4 @@
-/** Users and what each may do, by the rules of Redis: pure values and decisions about them. */
+/** Users and their permissions, by the ACL rules of Redis: immutable values and authorization checks. */
 @NullMarked
 package io.ringkv.protocol.access;
 

@@ -3,11 +3,11 @@ package io.ringkv.protocol.actor;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Request;
 
-/** A process that only asks others. No process connects to it, and it sends its requests at once. */
+/** A process that only sends requests. It accepts no connections, and sends its requests immediately. */
 public interface ClientActor extends Actor {
     @Override
     default void start(long now) {
-        // A client connects when it has something to ask.
+        // A client connects lazily, when it has a request to send.
     }
 
     @Override
@@ -27,6 +27,6 @@ public interface ClientActor extends Actor {
 
     @Override
     default void endTurn(long now) {
-        // Nothing waits for the end of a turn.
+        // Nothing is deferred to the end of an event loop turn.
     }
 }

@@ -11,19 +11,19 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * Decides which connections may act as a node or coordinator: those that show the cluster's secret. If no secret is
- * configured, these are the connections from this machine.
+ * Decides which connections may act as a node or coordinator: those that present the cluster's secret or, if no secret
+ * is configured, those from this machine.
  *
  * @param text empty if no secret is configured
  */
 public record ClusterSecret(String text) {
-    /** True if this HELLO comes from a node, a coordinator, or anything else but a client. It must show the secret. */
+    /** True if this HELLO declares any role other than client. Such a connection must present the secret. */
     public static boolean isOfServer(Request hello) {
         String role = hello.option(Option.ROLE);
         return role != null && !role.equals("client");
     }
 
-    /** Takes as long for a wrong token as for a right one. */
+    /** Checks the token in constant time. */
     public boolean admits(@Nullable String token, boolean fromLoopback) {
         if (text.isEmpty()) {
             return fromLoopback;
@@ -34,7 +34,7 @@ public record ClusterSecret(String text) {
                         token.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the answer to a connection that is not admitted. */
+    /** Returns the error reply for a connection that is not admitted. */
     public Reply refusal() {
         return Reply.error(
                 ErrorCode.NOT_AUTHORIZED,

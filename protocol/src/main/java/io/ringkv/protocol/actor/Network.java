@@ -6,9 +6,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 
 /**
- * What an {@link Actor} may ask of the network. No call blocks, and none fails: a connection that cannot be opened or
- * used ends in {@link Actor#disconnected}. Messages on an ended connection are dropped. Everything sent during a turn
- * leaves together at its end.
+ * The network operations available to an {@link Actor}. No call blocks, and none fails: a connection that cannot be
+ * opened or used is reported through {@link Actor#disconnected}. Messages on a closed connection are dropped.
+ * Everything sent during an event loop turn is flushed together at its end.
  */
 public interface Network {
     /** The reason for a connection that timed out, as opposed to one that was refused. */
@@ -20,28 +20,28 @@ public interface Network {
     /** Sends a request on a connection that the actor opened. */
     void request(long connection, Request request);
 
-    /** Answers the request of this connection and sequence, exactly once. The reply gets the request's tag. */
+    /** Sends the reply to the request of this connection and sequence, exactly once, with the request's tag. */
     void answer(long connection, long sequence, Reply reply);
 
     /**
-     * Lets the tagged replies of this accepted connection overtake each other from now on. Each leaves when it is
-     * given, and does not wait for the replies to earlier requests.
+     * Allows out-of-order replies on this accepted connection from now on. Each tagged reply is sent as soon as it is
+     * ready, without waiting for the replies to earlier requests.
      */
     void allowOvertaking(long connection);
 
     /** Sends a push on a connection that subscribed to it. */
     void push(long connection, Push push);
 
-    /** Returns about how many bytes the other side of an accepted connection has not taken yet. */
+    /** Returns the approximate number of bytes that are buffered for sending on an accepted connection. */
     default long unsentBytes(long connection) {
         return 0;
     }
 
-    /** From now on, clients are admitted and judged by these users. */
+    /** From now on, clients are authenticated and authorized against these users. */
     default void admit(Users users) {
-        // A process that accepts no connections has no use for them.
+        // A process that accepts no connections does not need the users.
     }
 
-    /** Closes a connection after everything sent on it has left. */
+    /** Closes a connection once its buffered output has been written. */
     void close(long connection);
 }

@@ -4,7 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 
-/** Refuses verbs that only nodes may send, and says how a node introduces itself. */
+/** The error for verbs that only nodes may send. It explains how a node identifies itself. */
 public final class NodesOnly {
     private NodesOnly() {}
 

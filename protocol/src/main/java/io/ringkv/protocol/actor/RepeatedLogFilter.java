@@ -5,17 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides whether to log a text again. A state that lasts is logged once, and again only after it had ceased. The same
- * holds for a few states that take turns. Few texts are remembered, so texts that never repeat take no memory.
+ * Suppresses repeated log messages. A persistent condition is logged once, and again only if it clears and recurs. The
+ * same holds for a few conditions that alternate. Only a few messages are remembered, so memory stays bounded.
  */
 public final class RepeatedLogFilter {
     static final int TEXTS_MAX = 16;
     static final long CEASED_NANOS = 10_000_000_000L;
 
-    /** When each text last came up, the oldest first. */
+    /** When each message last occurred, oldest first. */
     private final Map<String, Long> last = new LinkedHashMap<>();
 
-    /** True if the text has not come up within the last ten seconds. Notes that it came up now. */
+    /** Records an occurrence of the message. Returns true if it had not occurred within the last ten seconds. */
     public boolean noteIfNew(long now, String text) {
         Long before = last.remove(text);
         last.put(text, now);
@@ -27,7 +27,7 @@ public final class RepeatedLogFilter {
         return before == null || now - before >= CEASED_NANOS;
     }
 
-    /** Forgets all texts, so that each is news again. */
+    /** Forgets all messages, so that each is logged again. */
     public void forget() {
         last.clear();
     }

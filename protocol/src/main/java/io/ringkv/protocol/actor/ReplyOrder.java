@@ -5,20 +5,21 @@ import io.ringkv.protocol.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the replies of one accepted connection in the order of its requests, and gives each its request's tag. After
- * {@link #allowOvertaking}, tagged replies leave as they come. The transport and the simulator both use this class.
+ * Keeps the replies of one accepted connection in the order of its requests, and gives each reply its request's tag.
+ * After {@link #allowOvertaking}, tagged replies are sent as soon as they are ready. The transport and the simulator
+ * both use this class.
  */
 public final class ReplyOrder {
-    /** Receives the replies that leave. */
+    /** Receives the replies that are ready to be sent. */
     @FunctionalInterface
     public interface Out {
         void leaves(long sequence, Reply reply);
     }
 
-    /** Stands in the place of a reply that has overtaken others. */
+    /** Placeholder for a reply that was already sent out of order. */
     private static final Reply LEFT = Reply.ok().withText("left");
 
-    // A ring with a place for each request from the oldest open one on.
+    // A ring buffer with an entry for each request, starting at the oldest pending one.
     private @Nullable String[] tags = new String[4];
     private @Nullable Reply[] replies = new Reply[4];
     private long first;
@@ -26,7 +27,7 @@ public final class ReplyOrder {
     private int open;
     private boolean overtaking;
 
-    /** Registers a request, and returns the sequence to answer it with. */
+    /** Registers a request, and returns the sequence number for its reply. */
     public long arrived(@Nullable String tag) {
         if (next - first == tags.length) {
             grow();
@@ -52,7 +53,7 @@ public final class ReplyOrder {
         return (int) sequence & tags.length - 1;
     }
 
-    /** From the next reply on, each tagged reply leaves when it is given. */
+    /** From now on, each tagged reply is sent as soon as it is ready. */
     public void allowOvertaking() {
         overtaking = true;
     }
@@ -66,7 +67,7 @@ public final class ReplyOrder {
         return open;
     }
 
-    /** Takes the reply of one request, and passes to {@code out} all replies that may leave now. */
+    /** Accepts the reply to one request, and passes all replies that may now be sent to {@code out}. */
     public void answer(long sequence, Reply reply, Out out) {
         if (sequence < first || sequence >= next || replies[at(sequence)] != null) {
             throw new IllegalStateException("request " + sequence + " was answered already");
@@ -82,7 +83,7 @@ public final class ReplyOrder {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // The mark is this very object.
+    @SuppressWarnings("ReferenceEquality") // The placeholder is compared by identity.
     private void releaseWaiting(Out out) {
         for (Reply reply = replies[at(first)]; reply != null; reply = replies[at(first)]) {
             long sequence = first++;

@@ -1,4 +1,4 @@
-/** The interface between a deterministic process and the world: inputs and effects, nothing else. */
+/** The interface between a deterministic process and its environment: input events and network output. */
 @NullMarked
 package io.ringkv.protocol.actor;
 

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The blocks that one line announces, in the order in which they follow. First comes the key's, then the value's, then
- * those of options that this build does not know, as written. If the end of a block is in doubt, the line is answered
- * and the connection closes. Otherwise the block's bytes could be read as requests.
+ * The lengths of the blocks that one request line announces, in the order in which the blocks follow: the key, then the
+ * value, then the blocks of options that this build does not know, as written. If the end of a block is ambiguous, the
+ * server replies with an error and closes the connection. Otherwise the block's bytes could be read as requests.
  */
 final class BlockLengths {
     private static final int NONE = -1;
@@ -60,7 +60,7 @@ final class BlockLengths {
     }
 
     /**
-     * Notes an announcement. Returns null, or the error to answer before the connection closes.
+     * Records an announced length. Returns null, or the error to send before the connection closes.
      *
      * @param known the option of this name, or null if this build has none
      * @param bytes the announced number, negative if it is malformed
@@ -142,8 +142,8 @@ final class BlockLengths {
     }
 
     /**
-     * Returns a number of bytes written in plain digits, or -1. Signs, spaces and leading zeros are refused, because
-     * two readers could take them for two numbers.
+     * Returns a number of bytes written in plain digits, or -1. Signs, spaces and leading zeros are rejected, because
+     * two parsers could interpret them differently.
      */
     static long parse(byte[] line, int from, int to) {
         if (from == to || to - from > DIGITS_MAX || line[from] == '0' && to - from > 1) {

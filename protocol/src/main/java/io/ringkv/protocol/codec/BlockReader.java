@@ -8,15 +8,15 @@ import java.util.Arrays;
 import java.util.function.LongPredicate;
 
 /**
- * Reads one announced block and the line end after it, or skips both. A block that has arrived whole is copied once,
- * into an array of its exact size. A block that arrives in pieces takes memory only for the bytes that are here. So
- * announcing a large block costs its sender more than its receiver.
+ * Reads one length-prefixed block and the line end after it, or skips both. A block that has arrived completely is
+ * copied once, into an array of its exact size. A block that arrives in fragments takes memory only for the bytes
+ * received so far. So announcing a large block costs the sender more than the receiver.
  */
 public final class BlockReader {
     public enum Progress {
         MORE,
         DONE,
-        /** The block needs more memory than it may take. */
+        /** The block needs more memory than its budget allows. */
         NO_ROOM,
         /** No line end follows the block, so both sides disagree about where it ends. */
         BROKEN
@@ -32,7 +32,7 @@ public final class BlockReader {
     private boolean keep;
     private byte[] block = NOTHING;
 
-    /** @param mayHold whether a block that comes in pieces may take so many bytes; asked before it takes them */
+    /** @param mayHold whether a fragmented block may use this many bytes; called before they are allocated */
     public BlockReader(LongPredicate mayHold) {
         this(mayHold, false);
     }
@@ -65,7 +65,7 @@ public final class BlockReader {
         return keep ? done : null;
     }
 
-    /** Returns the memory that an incomplete block takes so far. */
+    /** Returns the memory that an incomplete block uses so far. */
     public int heldBytes() {
         return block.length;
     }
@@ -95,7 +95,8 @@ public final class BlockReader {
         int grown = Math.max(
                 needed, Math.max(FIRST_PIECE_BYTES, (int) Math.min(length, 2L * block.length)));
         int size = needed == length ? length : Math.min(length, grown);
-        // A block that has arrived whole is passed on at once, so it needs no permission.
+        // A block that has arrived completely is handed on at once, so it is not charged to the
+        // budget.
         boolean atOnce = read == 0 && needed == length;
         if (!atOnce && !mayHold.test(size)) {
             return false;

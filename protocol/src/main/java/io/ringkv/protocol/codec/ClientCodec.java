@@ -7,7 +7,7 @@ import io.ringkv.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
-/** A server's side of one connection: finds requests in its bytes, and writes their replies in the same protocol. */
+/** The server's side of one client connection: decodes requests, and encodes their replies in the same protocol. */
 public interface ClientCodec {
     /**
      * Returns the next request or refusal, or null if more bytes are needed. Call this method until it returns null.
@@ -16,26 +16,30 @@ public interface ClientCodec {
     @Nullable
     Inbound next(ByteBuf in);
 
-    /** Whether the next request depends on replies that are not written yet, on the memory that those free, or on users
-     * that are not known yet. */
+    /**
+     * Whether decoding is paused: the next request depends on replies that are not written yet, on the memory that
+     * those replies free, or on users that are not loaded yet.
+     */
     default boolean waits() {
         return false;
     }
 
-    /** Whether {@link #next} has returned the last of the requests that a client's command became. */
+    /** Whether {@link #next} has returned the last of the requests that a client's command was translated into. */
     default boolean isBetweenCommands() {
         return true;
     }
 
-    /** Writes the reply to the oldest request or refusal that has none. */
+    /** Writes the reply to the oldest request or refusal that has no reply yet. */
     void write(Reply reply, ByteBuf out);
 
-    /** Returns the answer to a request that the end of the connection cut off, or null if there is none. */
+    /** Returns the reply to a request that was truncated by the end of input, or null if there is none. */
     @Nullable
     Refusal ended(ByteBuf in);
 
-    /** Returns the memory of an incomplete request, an open transaction and large unanswered commands, without the bytes
-     * that are still in the buffer. */
+    /**
+     * Returns the memory used by an incomplete request, an open transaction and large pending commands, excluding the
+     * bytes that are still in the buffer.
+     */
     long heldBytes();
 
     /** Stops reading, because the process has no memory left for this request. */

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Recognises other protocols by how a connection begins: TLS, HTTP, and telnet negotiation. Each gets an answer
- * that its own user can read, and none of its bytes is taken for a request. The HTTP check keeps a web page from
- * driving a node, because GET, PUT and DELETE are methods as well as verbs.
+ * Recognises other protocols by the first bytes of a connection: TLS, HTTP, and telnet negotiation. Each gets a reply
+ * that its user can read, and none of its bytes is treated as a request. The HTTP check keeps a web page from sending
+ * commands to a node, because GET, PUT and DELETE are HTTP methods as well as verbs.
  */
 final class Greetings {
     private static final int TLS_HANDSHAKE = 0x16;
@@ -31,10 +31,10 @@ final class Greetings {
     private Greetings() {}
 
     /**
-     * Returns the answer to a line's first byte, before the line is complete; null if a request may start with the
-     * byte.
+     * Checks a line's first byte before the line is complete. Returns the refusal, or null if a request may start with
+     * this byte.
      *
-     * @param later whether the connection has had bytes before; TLS shows itself in the very first
+     * @param later whether the connection has received bytes before; TLS is detected only by the very first byte
      */
     static @Nullable Refusal firstByte(byte first, boolean later) {
         return switch (first & 0xFF) {
@@ -54,7 +54,7 @@ final class Greetings {
         };
     }
 
-    /** Returns the answer to the first line that is not empty, or null if it is to be read as a request. */
+    /** Checks the first non-empty line. Returns the refusal, or null if the line is to be read as a request. */
     static @Nullable Refusal firstLine(byte[] bytes, int from, int to) {
         int version = to - 1 - HTTP_VERSION.length;
         if (version >= from && startsWith(HTTP_VERSION, bytes, version) && isDigit(bytes[to - 1])) {

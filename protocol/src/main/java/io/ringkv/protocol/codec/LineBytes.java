@@ -3,8 +3,8 @@ package io.ringkv.protocol.codec;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The bytes of a line as an array with an offset. A buffer on the heap is read in place. A buffer outside the heap is
- * copied into a scratch array that the connection keeps, because one copy costs less than checking every access.
+ * The bytes of a line as an array with an offset. A heap buffer is read in place. A direct buffer is copied into a
+ * scratch array that the connection keeps, because one copy costs less than a bounds check on every access.
  */
 final class LineBytes {
     private static final int SCRATCH_BYTES_MIN = 256;

@@ -3,8 +3,8 @@ package io.ringkv.protocol.codec;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Finds the end of the next line in a buffer that grows. The finder remembers how far it has looked, so it looks once
- * at each byte of a line that arrives slowly. It gives up as soon as the line cannot fit any more.
+ * Finds the end of the next line in a growing buffer. The finder remembers how far it has scanned, so it reads each
+ * byte of a slowly arriving line only once. It fails as soon as the line exceeds the limit.
  */
 public final class LineFinder {
     public static final int INCOMPLETE = -1;
@@ -42,7 +42,7 @@ public final class LineFinder {
         return length <= bytesMax ? length : TOO_LONG;
     }
 
-    /** Whether the last search has ended in the middle of a line, where the next one goes on. */
+    /** Whether the last search stopped in the middle of a line, where the next search resumes. */
     public boolean isWithinLine() {
         return looked > 0;
     }

@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads the common part of status lines, items and pushes. A word is a field if a name and a '=' stand before any
- * quote. {@code len} announces the block, and so does the number after VALUE. A lone ':' starts the text. Reused from
- * line to line.
+ * Parses the common part of status lines, items and pushes. A word is a field if it starts with a name and a '=' before
+ * any quote. {@code len} gives the length of the block, and so does the number after VALUE. A lone ':' starts the text.
+ * Reused from line to line.
  */
 final class LineReader {
     private static final int NO_BLOCK = -1;
@@ -26,7 +26,7 @@ final class LineReader {
     private long blockLength;
     private boolean status;
 
-    /** Reads from this place of a line to its end. Only a status line has the short form of VALUE. */
+    /** Parses the given range of a line. Only a status line has the short form {@code VALUE length}. */
     void read(byte[] bytes, int from, int to, boolean isStatus) throws ProtocolException {
         words.start(bytes, from, to);
         status = isStatus;
@@ -85,7 +85,7 @@ final class LineReader {
         }
     }
 
-    /** Returns the place of a field's '=', or -1 if this word is no field. */
+    /** Returns the index of a field's '=', or -1 if this word is not a field. */
     private int endOfName() {
         byte[] bytes = words.bytes();
         for (int i = words.at(); i < words.end(); i++) {
@@ -121,7 +121,7 @@ final class LineReader {
         pairs[pairsLength++] = value;
     }
 
-    /** Takes the last word read as the length of the block. */
+    /** Uses the last word read as the length of the block. */
     private void announce(String length) throws ProtocolException {
         long bytes = words.wasQuoted()
                 ? -1

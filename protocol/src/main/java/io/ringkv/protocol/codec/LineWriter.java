@@ -13,7 +13,7 @@ import java.util.List;
 final class LineWriter {
     private LineWriter() {}
 
-    /** @param isStatus whether the line is a status line, which alone has the short form of VALUE */
+    /** @param isStatus whether the line is a status line; only those have the short form {@code VALUE length} */
     static void write(Line line, ByteBuf out, boolean isStatus) {
         List<String> words = line.words();
         Line.Block block = line.block();

@@ -3,7 +3,7 @@ package io.ringkv.protocol.codec;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Push;
 
-/** Writes a push, which may stand between replies but never inside one. */
+/** Writes a push, which may appear between replies but never inside one. */
 public final class PushEncoder {
     private PushEncoder() {}
 

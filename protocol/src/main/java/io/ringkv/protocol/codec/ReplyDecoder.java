@@ -16,15 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds replies and pushes in the bytes of one connection, in any fragments and without knowing the requests. The
- * decoder keeps unknown words, and holds no more than one reply within the limits. It refuses bytes that are no reply,
- * because a client must not guess where the next reply starts.
+ * Decodes replies and pushes from the bytes of one connection, however they are fragmented and without knowing the
+ * requests. The decoder keeps unknown words, and buffers at most one reply, within the limits. It rejects malformed
+ * input, because a client must not guess where the next reply starts.
  */
 public final class ReplyDecoder {
-    /**
-     * The approximate memory of a line or a word beyond its bytes. Without it, many small ones would slip under the
-     * limit.
-     */
+    /** The approximate memory overhead of a line or a word. Without it, many small ones would evade the limit. */
     private static final int OBJECT_BYTES = 64;
 
     private final Limits limits;
@@ -48,12 +45,12 @@ public final class ReplyDecoder {
      * Returns the next reply or push, or null if more bytes are needed. Call this method until it returns null. The
      * next call must get the bytes left in the buffer, followed by those that arrived since.
      *
-     * @throws ProtocolException if the bytes are no reply; from then on for every call
+     * @throws ProtocolException if the bytes are not a valid reply; every later call throws too
      */
     public @Nullable Incoming next(ByteBuf in) throws ProtocolException {
         if (broken) {
             throw new ProtocolException(
-                    "the connection has already carried something that is no reply");
+                    "the connection has already received a malformed reply");
         }
         broken = true;
         Incoming found = null;
@@ -96,7 +93,7 @@ public final class ReplyDecoder {
 
     private void read(byte[] bytes, int from, int to) throws ProtocolException {
         if (from == to) {
-            throw new ProtocolException("an empty line stands where a reply should");
+            throw new ProtocolException("expected a reply, but got an empty line");
         }
         kind = bytes[from];
         tag = null;
@@ -105,7 +102,7 @@ public final class ReplyDecoder {
             start = from + 1;
             if (start < to && bytes[start] != ' ') {
                 throw new ProtocolException(
-                        "a line starts with " + Shown.of(bytes, from, to) + ", which is no reply");
+                        "a line starts with " + Shown.of(bytes, from, to) + ", which is not a reply");
             }
         } else if (kind == '@') {
             start = readTag(bytes, from + 1, to);
@@ -152,13 +149,13 @@ public final class ReplyDecoder {
     private Push push(Line complete) throws ProtocolException {
         if (!items.isEmpty()) {
             throw new ProtocolException(
-                    "a push stands inside a reply: " + Shown.of(complete.toString()));
+                    "a push arrived inside a reply: " + Shown.of(complete.toString()));
         }
         replyBytes = 0;
         try {
             return new Push(complete);
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("this is no push: " + Shown.of(complete.toString()));
+            throw new ProtocolException("not a valid push: " + Shown.of(complete.toString()));
         }
     }
 
@@ -166,7 +163,7 @@ public final class ReplyDecoder {
         boolean error = !complete.words().isEmpty() && complete.words().get(0).equals("ERR");
         if (error && complete.words().size() < 3) {
             throw new ProtocolException(
-                    "an error comes without class or code: " + Shown.of(complete.toString()));
+                    "an error reply lacks its class or code: " + Shown.of(complete.toString()));
         }
         List<Item> own = items;
         items = new ArrayList<>(0);
@@ -174,7 +171,7 @@ public final class ReplyDecoder {
         try {
             return new Reply(tag, own, complete);
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("this is no reply: " + Shown.of(complete.toString()));
+            throw new ProtocolException("not a valid reply: " + Shown.of(complete.toString()));
         }
     }
 

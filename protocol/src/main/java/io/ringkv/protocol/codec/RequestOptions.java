@@ -11,8 +11,8 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the options between the verb and the first argument, one at a time. Each is checked against the verb and
- * against its own kind. Options that announce a block are noted even if the verb is not known.
+ * Reads the options between the verb and the first argument, one at a time. Each is validated against the verb and
+ * against its own kind. Options that announce a block are recorded even if the verb is unknown.
  */
 final class RequestOptions {
     private final Words words;
@@ -40,17 +40,17 @@ final class RequestOptions {
         request = null;
     }
 
-    /** Whether {@code --} stood alone, so that all following words are arguments. */
+    /** Whether a lone {@code --} was read, so that all following words are arguments. */
     boolean ended() {
         return ended;
     }
 
-    /** Whether the last problem leaves no way to find the next line. */
+    /** Whether the last error makes it impossible to find the next line, so that the connection must close. */
     boolean closes() {
         return closes;
     }
 
-    /** Returns where an option's name ends: at its '=', at a space, or with the line. */
+    /** Returns where an option's name ends: at its '=', at a space, or at the end of the line. */
     static int endOfName(byte[] line, int from, int end) {
         int to = from;
         while (to < end && line[to] != ' ' && line[to] != '=') {

@@ -3,7 +3,7 @@ package io.ringkv.protocol.codec;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Makes bytes of a line fit to be quoted in an error or a list: short, printable, and without line ends. */
+/** Formats the bytes of a line for quoting in an error or a listing: short, printable, and without line ends. */
 public final class Shown {
     private static final int BYTES_MAX = 40;
 
@@ -29,7 +29,7 @@ public final class Shown {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the name by which people may know a control byte. */
+    /** Returns a human-readable name for a control byte. */
     static String control(byte b) {
         return switch (b) {
             case 0 -> "NUL (\\x00)";

@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** The words of a line that a person types into another program, divided and quoted like those of a request. */
+/** Splits a line that a user types into another program into words, with the quoting rules of a request. */
 public final class TypedWords {
     /**
      * One word without its quotes.
      *
-     * @param from where the word begins in the line
-     * @param quoted whether the word stood in double quotes
+     * @param from where the word starts in the line
+     * @param quoted whether the word was in double quotes
      */
     public record TypedWord(String text, int from, boolean quoted) {
         /** True for an option, and for the {@code --} that ends the options. */
@@ -30,7 +30,7 @@ public final class TypedWords {
         return words.more();
     }
 
-    /** @throws IllegalArgumentException if the quotes of the word are wrong, or the word is no text */
+    /** @throws IllegalArgumentException if the word's quotes are malformed, or the word is not valid UTF-8 */
     public TypedWord next() {
         words.more();
         int from = words.at();
@@ -40,14 +40,14 @@ public final class TypedWords {
             if (!words.next()) {
                 throw new IllegalArgumentException(
                         "a quoted word needs its closing quote and then a space or the end of the"
-                                + " line, and knows only \\n \\r \\t \\0 \\\" \\\\ \\xHH");
+                                + " line, and supports only the escapes \\n \\r \\t \\0 \\\" \\\\ \\xHH");
             }
             return new TypedWord(name + text(words.copy()), from, quoted);
         }
         return new TypedWord(name, from, false);
     }
 
-    /** Returns the next word as it stands, including its quotes. */
+    /** Returns the next word verbatim, including its quotes. */
     public TypedWord nextBare() {
         words.more();
         int from = words.at();
@@ -65,7 +65,7 @@ public final class TypedWords {
         words.moveTo(position);
     }
 
-    /** Returns everything from this place on, as typed. */
+    /** Returns everything from this position on, as typed. */
     public String rest(int from) {
         byte[] bytes = new byte[words.end() - from];
         System.arraycopy(words.bytes(), from, bytes, 0, bytes.length);
@@ -88,7 +88,7 @@ public final class TypedWords {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("it holds bytes that are no text in UTF-8", e);
+            throw new IllegalArgumentException("it contains bytes that are not valid UTF-8", e);
         }
     }
 }

@@ -6,8 +6,9 @@ import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes words so that {@link Words} reads the same bytes back: bare where that is certain, quoted with escapes
- * otherwise. The caller decides what is certain, because a word means different things in different places.
+ * Writes words so that {@link Words} reads the same bytes back: unquoted where that is unambiguous, otherwise quoted
+ * with escapes. The caller chooses the method, because the same word is parsed differently in different parts of a
+ * line.
  */
 final class WordWriter {
     private static final byte[] HEX = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
@@ -19,7 +20,7 @@ final class WordWriter {
         ByteBufUtil.writeAscii(out, text);
     }
 
-    /** Writes a number from 0 without creating a string. */
+    /** Writes a non-negative number without creating a string. */
     static void number(ByteBuf out, long number) {
         if (number >= 10) {
             number(out, number / 10);
@@ -37,9 +38,9 @@ final class WordWriter {
     }
 
     /**
-     * True if the bytes can stand as a bare argument anywhere on a line. Such a word is not empty, and has no space and
-     * no byte that a line cannot hold. Nor does it look like a quote, an option, or the HTTP version that ends a
-     * browser's line.
+     * True if the bytes can be an unquoted argument anywhere on a line. Such a word is not empty, and has no space and
+     * no byte that needs escaping. Nor does it look like a quote, an option, or the version that ends an HTTP request
+     * line.
      */
     static boolean isBare(byte[] word) {
         if (word.length == 0 || word[0] == '"' || word[0] == '-' || startsLikeHttp(word)) {
@@ -53,7 +54,7 @@ final class WordWriter {
         return true;
     }
 
-    /** Whether a byte stands for itself on a line. A space does, but a word with a space needs quotes. */
+    /** Whether a byte needs no escape. A space needs none, but a word with a space needs quotes. */
     static boolean isPlain(byte b) {
         return b >= ' ' && b != 0x7F || b < 0 || b == '\t';
     }
@@ -75,10 +76,7 @@ final class WordWriter {
         }
     }
 
-    /**
-     * Writes the value of an option or a field. It stands bare if it is not empty, has no space, and starts with no
-     * quote.
-     */
+    /** Writes the value of an option or a field; unquoted unless it is empty, has a space, or starts with a quote. */
     static void value(ByteBuf out, String text) {
         byte[] word = text.getBytes(StandardCharsets.UTF_8);
         boolean bare = word.length > 0 && word[0] != '"';

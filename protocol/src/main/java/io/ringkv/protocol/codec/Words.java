@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A cursor over the words of one line, bare or quoted, for requests and replies alike. Reused from line to line. After
- * {@link #next}, a word is a range of the line, or an array if its quotes had to be undone.
+ * A cursor over the words of one line, bare or quoted, for both requests and replies. Reused from line to line. After
+ * {@link #next}, the word is a range of the line, or a separate array if it had to be unquoted.
  */
 final class Words {
     private byte[] bytes = new byte[0];
@@ -57,7 +57,7 @@ final class Words {
         return at + 1 < end && bytes[at] == '-' && bytes[at + 1] == '-';
     }
 
-    /** Reads a word, which is quoted if it starts with a quote. Returns false if its quotes are wrong. */
+    /** Reads a word, which is quoted if it starts with a quote. Returns false if its quotes are malformed. */
     boolean next() {
         if (startsWith('"')) {
             return quoted();
@@ -66,7 +66,7 @@ final class Words {
         return true;
     }
 
-    /** Reads up to the next space, and treats quotes as plain letters. */
+    /** Reads up to the next space, and treats quotes as ordinary characters. */
     void bare() {
         unquoted = null;
         wordFrom = at;
@@ -76,7 +76,7 @@ final class Words {
         wordTo = at;
     }
 
-    /** Returns the word as an array of its own. */
+    /** Returns the word in a separate array. */
     byte[] copy() {
         byte[] own = unquoted;
         return own != null ? own : Arrays.copyOfRange(bytes, wordFrom, wordTo);

@@ -1,6 +1,6 @@
 /**
- * Turns requests, replies and pushes into bytes and back. The decoders take any fragment and hold no more than the
- * limits allow. They read back exactly what the encoders write.
+ * Encodes and decodes requests, replies and pushes. The decoders accept arbitrarily fragmented input and buffer no more
+ * than the limits allow. They read back exactly what the encoders write.
  */
 @NullMarked
 package io.ringkv.protocol.codec;

@@ -3,12 +3,12 @@ package io.ringkv.protocol.keys;
 import java.util.Arrays;
 
 /**
- * A pattern for keys, as Redis reads it: {@code *}, {@code ?}, {@code [ab]}, {@code [^a-c]}, and a backslash before a
- * letter that stands for itself. A match takes at most the length of the pattern times that of the key.
+ * A glob pattern for keys, with the syntax of Redis: {@code *}, {@code ?}, {@code [ab]}, {@code [^a-c]}, and a
+ * backslash that escapes the next character. Matching takes at most O(pattern length * key length) steps.
  */
 public final class Glob {
     private final byte[] pattern;
-    /** Where the pattern goes on after the element that {@link #takes} has read. */
+    /** The index in the pattern after the element that {@link #takes} has read. */
     private int next;
 
     private long steps;
@@ -45,7 +45,7 @@ public final class Glob {
         return p == pattern.length;
     }
 
-    /** Returns about how many bytes of the pattern all matches have read, so that callers can bound their work. */
+    /** Returns roughly how many pattern bytes all matches so far have read, so that callers can bound their work. */
     public long steps() {
         return steps;
     }
@@ -59,7 +59,7 @@ public final class Glob {
         return at == p && pattern[p] == '?' || (pattern[at] & 0xff) == letter;
     }
 
-    /** Reads the letters between brackets. The end of the pattern closes them too. */
+    /** Matches a character class. The end of the pattern also closes the brackets. */
     private boolean takesOneOf(int from, int letter) {
         int p = from;
         boolean others = p < pattern.length && pattern[p] == '^';
@@ -83,7 +83,7 @@ public final class Glob {
         return found != others;
     }
 
-    /** Returns how every matching key begins. */
+    /** Returns the literal prefix of every matching key. */
     public byte[] prefix() {
         byte[] prefix = new byte[pattern.length];
         int length = 0;

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * The keys between two others, in the order of unsigned bytes.
+ * A half-open range of keys, in unsigned byte order.
  *
- * @param from the first key
- * @param to the key after the last one; null for no end
+ * @param from the inclusive lower bound
+ * @param to the exclusive upper bound; null if unbounded
  */
 public record KeyRange(byte[] from, byte @Nullable [] to) {
     private static final byte[] FIRST = {};
@@ -29,8 +29,8 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
     }
 
     /**
-     * Returns the part of the range that lies behind a key, or before it if the keys are read backwards. The key may be any that a
-     * client names, and never widens the range, which the client's rights were judged by.
+     * Returns the part of the range after a key, or before it if the keys are read backwards. The key may come from a
+     * client, and never widens the range, against which the client's permissions were checked.
      */
     public KeyRange beyond(byte[] key, boolean backwards) {
         if (backwards) {
@@ -54,7 +54,7 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
         return to != null && Arrays.compareUnsigned(from, to) >= 0;
     }
 
-    /** Returns the key at which reading begins; null for the end of all keys. */
+    /** Returns the key at which a scan starts; null for the end of the keyspace. */
     public byte @Nullable [] begin(boolean backwards) {
         return backwards ? to : from;
     }

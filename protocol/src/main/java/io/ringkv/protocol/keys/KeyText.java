@@ -5,13 +5,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Keys as the text of an option or a field. Printable ASCII stands for itself, and any other byte is a percent sign
- * with two hex digits.
+ * Percent-encodes keys for use in an option or a field. Printable ASCII is unchanged, and any other byte is a percent
+ * sign with two hex digits.
  */
 public final class KeyText {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-    /** The first letter of a cursor that is a number, for clients of Redis. No key begins with it in this form. */
+    /** The first character of a numeric cursor, as Redis clients use. No encoded key starts with it. */
     public static final char NUMBER = '#';
 
     private KeyText() {}
@@ -28,7 +28,7 @@ public final class KeyText {
         return text.toString();
     }
 
-    /** Returns the key. A percent sign without two hex digits stands for itself, as people may type it. */
+    /** Decodes a key. A percent sign without two hex digits is taken literally, since users may type it. */
     public static byte[] parse(String text) {
         byte[] typed = text.getBytes(StandardCharsets.UTF_8);
         byte[] key = new byte[typed.length];

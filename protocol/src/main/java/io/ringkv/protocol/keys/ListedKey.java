@@ -20,7 +20,7 @@ public record ListedKey(byte[] key, Version version, long expiryMs, byte @Nullab
         return new ListedKey(key, row.version(), row.expiryMs(), row.value());
     }
 
-    /** Returns the bytes that the key and its value take. */
+    /** Returns the combined length of the key and its value. */
     public int bytes() {
         return key.length + (value == null ? 0 : value.length);
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Many keys in one block, for programs: nodes, the Java library and {@code kv}.
+ * The binary encoding of a batch of keys, used by nodes, the Java library and {@code kv}.
  *
  * <pre>
  *   length of the key 2 | key | 0 1
@@ -44,7 +44,7 @@ public final class ListedKeys {
         return to.array();
     }
 
-    /** Throws an IllegalArgumentException if the block is not whole. */
+    /** Throws an IllegalArgumentException if the block is truncated. */
     public static List<ListedKey> decode(byte[] block) {
         ByteBuffer from = ByteBuffer.wrap(block);
         List<ListedKey> keys = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class ListedKeys {
                                         take(from, from.getInt())));
             }
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a list of keys ends in the middle of one", e);
+            throw new IllegalArgumentException("a list of keys is truncated", e);
         }
         return keys;
     }

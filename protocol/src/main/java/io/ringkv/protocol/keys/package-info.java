@@ -1,4 +1,4 @@
-/** Lists of keys: ranges, patterns, and how many keys travel together. */
+/** Key listings: ranges, patterns, and the encoding of a batch of keys. */
 @NullMarked
 package io.ringkv.protocol.keys;
 

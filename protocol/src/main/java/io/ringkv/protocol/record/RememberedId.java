@@ -6,12 +6,13 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A request id in a row of its own, with the result that a repetition is answered with (rule I1). Such a row exists if
- * the record with the id was overwritten, or if the request changed nothing and so had no record. Without the second
- * kind, a delayed repetition could take effect after its client was told that there was nothing to do.
+ * A request id stored in a row of its own, with the result that a retry of the request gets (rule I1). Such a row
+ * exists if the record with the id was overwritten, or if the request changed nothing and so had no record. Without the
+ * second kind, a delayed duplicate could take effect after its client was told that there was nothing to do.
  *
- * @param version the version of the record that carried the id, or of the note that took its place in the slot's order
- * @param reply the whole reply of an operation on several keys; null for the other results, which need none
+ * @param version the version of the record that carried the id, or of the no-op record that took its position in the
+ *     slot's log
+ * @param reply the complete reply of a multi-key operation; null for the other results, which need none
  */
 public record RememberedId(
         RequestId id, Version version, RequestResult result, byte @Nullable [] reply) {
@@ -28,9 +29,9 @@ public record RememberedId(
     private static final int END_BYTES = 2;
 
     /**
-     * Returns the key of the row within its slot: the user's key, escaped, and then the id. So the rows are in the
-     * order of the users' keys, and all those of one key stand together. The escape adds a one after each zero byte;
-     * two zeros end the key.
+     * Returns the key of the row within its slot: the user's key, escaped, and then the id. So the rows sort in the
+     * order of the users' keys, and all rows of one key are adjacent. Escaping adds 0x01 after each zero byte; two zero
+     * bytes terminate the key.
      */
     public static byte[] rowKey(byte[] key, RequestId id) {
         byte[] rowKey = withEscaped(key, RequestId.BYTES);
@@ -41,7 +42,7 @@ public record RememberedId(
     /** Returns a key that sorts after the rows of all ids of this key, and before those of the next key. */
     public static byte[] behindRowsOf(byte[] key) {
         byte[] behind = withEscaped(key, 1);
-        // No id begins with this byte, because no session was created before 1970.
+        // No id starts with this byte, because no session was created before 1970.
         behind[behind.length - 1] = (byte) 0xff;
         return behind;
     }
@@ -79,7 +80,7 @@ public record RememberedId(
         return key;
     }
 
-    /** Whether these bytes can be such a row under this key. An undamaged row always can. */
+    /** Whether these bytes are a valid request-id row for this row key. An undamaged row always is. */
     public static boolean isRow(byte[] rowKey, byte[] row) {
         return row.length >= FIXED
                 && RequestResult.isKnown(row[FIXED - 1])
@@ -89,7 +90,7 @@ public record RememberedId(
                 && Arrays.equals(rowKey, rowKey(userKey(rowKey), decode(row).id));
     }
 
-    /** Returns the length of the row that begins here, which its own first bytes tell. */
+    /** Returns the length of the row that starts at this offset, as given by its header. */
     public static int length(byte[] from, int at) {
         if (at > from.length - FIXED) {
             throw new IllegalArgumentException("a request-id row is cut short");

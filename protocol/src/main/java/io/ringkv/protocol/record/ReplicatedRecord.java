@@ -9,18 +9,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One entry of the ordered stream from a primary to a replica. The record names the version that it replaces, so that
- * the replica updates its digest without reading. It also carries the request id, if any, that goes into a row of its
- * own.
+ * One entry of the replication stream from a primary to a replica. The record names the version that it replaces, so
+ * that the replica can update its digest without a read. It also carries the request id, if any, that goes into a row
+ * of its own.
  *
  * @param slot below {@link Slots#ALL}
- * @param term the slot's term at the sender; only in a copy may the row's own version be older
+ * @param term the slot's term at the sender; the row's own version may be older only in a slot transfer
  * @param previous the version that the primary replaced, {@link Version#NONE} if the key was new
  * @param replacesLive whether the previous version was a value, not a tombstone
  * @param joined whether the next record belongs to the same operation; a replica stores both or none (rule G1)
- * @param forgotten the rows of this key's request ids that are dropped, because their requests are settled
- * @param replacedBytes the length of the replaced row, so that the replica knows how much it stores; {@link #UNTOLD}
- *     while a member of the cluster does not know format 2
+ * @param forgotten the request-id rows of this key that are deleted, because their clients have acknowledged the
+ *     replies
+ * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNTOLD}
+ *     while a member of the cluster does not support format 2
  */
 public record ReplicatedRecord(
         int slot,
@@ -34,7 +35,7 @@ public record ReplicatedRecord(
         boolean joined,
         List<RememberedId> forgotten) {
 
-    /** The length of a replaced row that the record does not tell. */
+    /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
     public static final int UNTOLD = -1;
 
     private static final int FIXED = 2 + 8 + 16 + 2 + 1 + 4;
@@ -47,7 +48,7 @@ public record ReplicatedRecord(
     /** The most request ids that a record can drop. */
     public static final int FORGOTTEN_MAX = 8;
 
-    /** A record that does not tell the length of the replaced row, or replaces none. */
+    /** A record that does not carry the length of the replaced row, or replaces none. */
     public ReplicatedRecord(
             int slot,
             long term,
@@ -59,7 +60,7 @@ public record ReplicatedRecord(
         this(slot, term, previous, replacesLive, key, row, remembered, UNTOLD);
     }
 
-    /** A record that is an operation of its own. */
+    /** A record that is a complete operation by itself. */
     public ReplicatedRecord(
             int slot,
             long term,
@@ -82,7 +83,7 @@ public record ReplicatedRecord(
                 List.of());
     }
 
-    /** Returns this record as one that is followed by another of the same operation. */
+    /** Returns a copy that is marked as followed by another record of the same operation. */
     public ReplicatedRecord joinedToNext() {
         return new ReplicatedRecord(
                 slot,
@@ -97,7 +98,7 @@ public record ReplicatedRecord(
                 forgotten);
     }
 
-    /** Returns this record as one that drops these request ids of its key. */
+    /** Returns a copy that also deletes these request ids of its key. */
     public ReplicatedRecord forgetting(List<RememberedId> ids) {
         return new ReplicatedRecord(
                 slot,
@@ -170,7 +171,7 @@ public record ReplicatedRecord(
         return p;
     }
 
-    /** Returns the records of a block. Throws IllegalArgumentException unless it has whole operations. */
+    /** Decodes the records of a block. Throws IllegalArgumentException if an operation is incomplete. */
     public static List<ReplicatedRecord> decodeAll(byte[] block) {
         List<ReplicatedRecord> all = new ArrayList<>();
         Reader reader = new Reader(block);
@@ -182,7 +183,7 @@ public record ReplicatedRecord(
         return all;
     }
 
-    /** Reads the records of a block one after the other. Throws IllegalArgumentException if the block is not whole. */
+    /** Reads the records of a block sequentially. Throws IllegalArgumentException if the block is truncated. */
     public static final class Reader {
         private final byte[] block;
         private int at;
@@ -254,7 +255,7 @@ public record ReplicatedRecord(
 
         private void need(int length) {
             if (length < 0 || length > block.length - at) {
-                throw new IllegalArgumentException("a block of records ends in the middle of one");
+                throw new IllegalArgumentException("a block of records is truncated");
             }
         }
     }

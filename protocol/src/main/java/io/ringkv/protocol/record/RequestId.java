@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 
 /**
- * The identity of one write of one client, by which a retry is recognised (rules I1 to I3). {@code HELLO} issues the
- * session: its creation time in milliseconds, and a random part. The time is compared only with a slot's floor. Text
- * form: {@code <created>-<random hex>-<number>}.
+ * Identifies one write of one client, so that a retry is recognised (rules I1 to I3). {@code HELLO} issues the session:
+ * its creation time in milliseconds, and a random part. The time is compared only with a slot's session floor, the
+ * creation time below which ids are no longer kept. Text form: {@code <created>-<random hex>-<number>}.
  */
 public record RequestId(long sessionCreatedMs, long sessionRandom, long number) {
     public static final int BYTES = 24;
@@ -29,8 +29,8 @@ public record RequestId(long sessionCreatedMs, long sessionRandom, long number) 
     }
 
     /**
-     * Returns a companion id, under which the version that refused this request is kept. No client has this id, because
-     * clients' numbers are not negative. It is forgotten with its session like any other.
+     * Returns a companion id, under which the version that made this request's condition fail is stored. No client has
+     * this id, because clients' numbers are not negative. It expires with its session like any other id.
      */
     public RequestId ofRefusal() {
         return new RequestId(sessionCreatedMs, sessionRandom, ~number);

@@ -2,7 +2,7 @@ package io.ringkv.protocol.record;
 
 import java.util.Arrays;
 
-/** The result of a request with an id, as remembered for its repetitions (rule I3). */
+/** The result of a request with an id, as stored for retries of the request (rule I3). */
 public enum RequestResult {
     /** A value was written. */
     WRITTEN(0),
@@ -12,7 +12,7 @@ public enum RequestResult {
     NOTHING_TO_DELETE(2),
     /** The condition did not hold. */
     CONFLICT(3),
-    /** An operation on several keys has ended; the row keeps its reply. */
+    /** A multi-key operation has finished; the row stores its reply. */
     REPLIED(4);
 
     private final int code;

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * One version of one key as it is stored and shipped. The primary encodes it once, and the same bytes go to the
+ * One version of one key, as stored and replicated. The primary encodes it once, and the same bytes go to the
  * replicas and to every disk. The checksum covers slot, key and row, so it also reveals a row under a wrong key.
  *
  * <pre>
  *   term 8 | sequence 8 | kind 1 | flags 1 | [expiry ms 8] | [request id 24] | value | crc32c 4
  * </pre>
  *
- * A key with an expiry is gone from that time on. The primary of its slot decides when that is, and deletes the key.
+ * The primary of the slot decides when a key with an expiry has expired, and then deletes the key.
  */
 public final class Row {
     private static final int FIXED = 18;
@@ -64,14 +64,16 @@ public final class Row {
         return build(slot, key, version, TOMBSTONE, id, NEVER, EMPTY);
     }
 
-    /** A place in the slot's order that changes no key. It carries only a request id and its result. */
+    /**
+     * A no-op record: a position in the slot's log that changes no key. It carries only a request id and its result.
+     */
     public static Row note(int slot, byte[] key, Version version) {
         return build(slot, key, version, NOTE, null, NEVER, EMPTY);
     }
 
     /**
-     * A place in the slot's order that changes no key, but raises the slot's floor. Request ids of sessions that began
-     * before the floor are no longer recognised (rule I2).
+     * A record in the slot's log that changes no key, but raises the slot's session floor. Request ids of sessions that
+     * were created before the floor are no longer recognised (rule I2).
      */
     public static Row floor(int slot, byte[] key, Version version, long floorMs) {
         byte[] value = new byte[Long.BYTES];
@@ -80,7 +82,7 @@ public final class Row {
     }
 
     /**
-     * A place in the slot's order that changes no key, but raises the slot's purge mark. All replicas have the
+     * A record in the slot's log that changes no key, but raises the slot's purge mark. All replicas have the
      * tombstones at or below the mark, so these are no longer needed (rule D1).
      */
     public static Row purge(int slot, byte[] key, Version version, Version mark) {
@@ -90,7 +92,7 @@ public final class Row {
         return build(slot, key, version, PURGE, null, NEVER, value);
     }
 
-    /** Wraps the bytes of a row as read; {@link #intactFor} tells whether they can be trusted. */
+    /** Wraps the bytes of a row without validation; {@link #intactFor} verifies them. */
     public static Row of(byte[] bytes) {
         return new Row(bytes);
     }
@@ -143,7 +145,7 @@ public final class Row {
         return (int) crc.getValue();
     }
 
-    /** Whether these bytes are a whole row that was written for this slot and key. */
+    /** Whether these bytes are a complete, undamaged row that was written for this slot and key. */
     public boolean intactFor(int slot, byte[] key) {
         return bytes.length >= FIXED + CHECKSUM
                 && bytes[16] >= PUT
@@ -164,7 +166,7 @@ public final class Row {
         return Bytes.getLong(bytes, 8);
     }
 
-    /** Whether the row holds a value. No other row takes space for long. */
+    /** Whether the row holds a value. All other kinds of row are short-lived. */
     public boolean isPut() {
         return bytes[16] == PUT;
     }
@@ -213,12 +215,12 @@ public final class Row {
         return expiryMs != NEVER && expiryMs <= nowMs;
     }
 
-    /** Returns the row without its value, for whoever keeps many rows and replaces them. */
+    /** Returns the row without its value, to save memory where many rows that are about to be replaced are held. */
     public Row withoutValue() {
         return new Row(Arrays.copyOf(bytes, valueOffset()), length);
     }
 
-    /** Returns the length of the whole row, also of one that is without its value. */
+    /** Returns the length of the complete row, even after {@link #withoutValue}. */
     public int length() {
         return length;
     }

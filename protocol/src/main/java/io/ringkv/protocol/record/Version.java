@@ -3,7 +3,7 @@ package io.ringkv.protocol.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of a record: the term of the primary that issued it, and its place in the slot's order within that term.
+ * The version of a record: the term of the primary that issued it, and its position in the slot's log within that term.
  * Printed as {@code 17.812}. {@link #NONE} stands for "no record", and is below every issued version.
  */
 public record Version(long term, long sequence) implements Comparable<Version> {

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * A decimal number as a value has it. Sums are rounded to 64 binary digits and written with at most 17 decimals, as by
- * Redis on x86 processors, so that programs find the same digits here.
+ * Decimal numbers stored as values. Sums are rounded to a 64-bit significand and written with at most 17 decimals, like
+ * the {@code long double} of Redis on x86, so that clients get the same digits as from Redis.
  */
 public final class DecimalNumber {
     private static final Pattern FINITE =
@@ -20,16 +20,16 @@ public final class DecimalNumber {
     private static final int TEXT_MAX = 5_000;
     private static final int DIGITS = 64;
     private static final int DECIMALS = 17;
-    /** The decimal exponents between which 80-bit numbers lie. */
+    /** The range of decimal exponents of 80-bit floating-point numbers. */
     private static final int LARGEST = 4_932;
 
     private static final int SMALLEST = -4_951;
-    /** The most binary digits before the point. */
+    /** The maximum number of binary digits before the point. */
     private static final int BITS_MAX = 1 << 14;
 
     private DecimalNumber() {}
 
-    /** Whether the text is a number, an infinite one included, but none that is too large or too small to be kept. */
+    /** Whether the text is a number, including infinity, that neither overflows nor underflows. */
     public static boolean isNumber(byte[] text) {
         if (text.length == 0 || text.length > TEXT_MAX) {
             return false;
@@ -43,7 +43,7 @@ public final class DecimalNumber {
         return kept != null && kept.signum() == exact.signum();
     }
 
-    /** Returns the sum of two texts that are numbers, or null if it is infinite. */
+    /** Returns the sum of two valid numbers, or null if it is infinite. */
     public static byte @Nullable [] sum(byte[] one, byte[] other) {
         BigDecimal first = parse(one);
         BigDecimal second = parse(other);
@@ -66,7 +66,7 @@ public final class DecimalNumber {
         return FINITE.matcher(number).matches() ? rounded(new BigDecimal(number)) : null;
     }
 
-    /** Returns the nearest number of 64 binary digits, or null for one that is too large. */
+    /** Returns the nearest number with a 64-bit significand, or null on overflow. */
     private static @Nullable BigDecimal rounded(BigDecimal exact) {
         long exponent = (long) exact.precision() - exact.scale();
         if (exact.signum() == 0 || exponent < SMALLEST) {
@@ -97,7 +97,7 @@ public final class DecimalNumber {
         return exact.signum() < 0 ? number.negate() : number;
     }
 
-    /** Returns the quotient times a power of two, rounded to the nearest whole number, and half ones to an even one. */
+    /** Returns the quotient times a power of two, rounded to the nearest integer, with ties to even. */
     private static BigInteger divided(BigInteger numerator, BigInteger denominator, int shift) {
         BigInteger dividend = shift > 0 ? numerator.shiftLeft(shift) : numerator;
         BigInteger divisor = shift < 0 ? denominator.shiftLeft(-shift) : denominator;

@@ -1,4 +1,4 @@
-/** Numbers as values have them. */
+/** Parsing and arithmetic for values that hold numbers. */
 @NullMarked
 package io.ringkv.protocol.value;
 

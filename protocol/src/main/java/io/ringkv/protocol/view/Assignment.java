@@ -5,17 +5,18 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * How a slot is served in one term: its primary and its lists. All slots that are served alike share one assignment.
+ * How a slot is served in one term: its primary and its replica sets. All slots that are served alike share one
+ * assignment.
  *
- * @param term the epoch in which primary, its incarnation, or list last changed
+ * @param term the epoch in which the primary, its incarnation, or the replica set last changed
  * @param primary node id
  * @param primaryIncarnation the one incarnation that the term belongs to (rule E2)
- * @param voters the list, in ring order: the first is the preferred primary
- * @param next the list that is to follow, or empty; its disks that are no voters yet are learners
- * @param forced whether too few voters were left whose stores are beyond doubt; the doubtful ones then count as well in
- *     this term, and the possible loss is reported
- * @param priorLists every other list since the last term that was reported active; a take-over asks a majority of each,
- *     except for lists that prove to be settled (rule T1)
+ * @param voters the replica set, in ring order: the first is the preferred primary
+ * @param next the pending replica set, or empty; those of its disks that are not yet voters are learners
+ * @param forced whether too few voters with a trusted store were left; suspect stores, which may have lost recent
+ *     writes, then count as well in this term, and the possible loss is reported
+ * @param priorLists every other replica set since the last term that was reported active; term recovery queries a
+ *     majority of each, except for sets that prove to be superseded (rule T1)
  */
 public record Assignment(
         long term,
@@ -33,7 +34,7 @@ public record Assignment(
     }
 
     /**
-     * Computed for very many slots, so it covers few fields. Assignments that agree in these rarely differ in others.
+     * Computed for very many slots, so it covers few fields. Assignments that agree in these rarely differ otherwise.
      */
     @Override
     public int hashCode() {
@@ -58,19 +59,19 @@ public record Assignment(
                         && priorLists.equals(that.priorLists);
     }
 
-    /** Returns the same term with another list to follow. */
+    /** Returns the same term with another pending replica set. */
     public Assignment withNext(List<Disk> list) {
         return new Assignment(term, primary, primaryIncarnation, voters, list, forced, priorLists);
     }
 
-    /** Returns the pending replicas. They get the copy and every write, but count for nothing (rule T4). */
+    /** Returns the pending replicas. They get a slot transfer and every write, but are in no quorum (rule T4). */
     public List<Disk> learners() {
         return next.isEmpty()
                 ? List.of()
                 : next.stream().filter(voter -> !voters.contains(voter)).toList();
     }
 
-    /** Returns the same term, in which doubtful stores now count, or no longer do. */
+    /** Returns the same term, with suspect stores counted or not. */
     public Assignment withForced(boolean accepted) {
         return new Assignment(
                 term, primary, primaryIncarnation, voters, next, accepted, priorLists);
@@ -80,7 +81,7 @@ public record Assignment(
         return find(voters, node);
     }
 
-    /** Whether a take-over may ask this disk: the list has it, or an earlier list that may still count. */
+    /** Whether term recovery may query this disk: it is in the replica set, or in a prior one that may still count. */
     public boolean counts(Disk voter) {
         boolean counts = voters.contains(voter);
         for (int i = 0; !counts && i < priorLists.size(); i++) {

@@ -11,26 +11,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The assignment of each slot; immutable. Slots are many and different assignments few, so each assignment has a
- * number, and a slot has the number of its assignment. Comparing or changing all slots takes one look at each
- * assignment.
+ * The assignment of each slot; immutable. There are many slots and few distinct assignments, so each assignment has a
+ * number, and each slot stores the number of its assignment. Comparing or changing all slots examines each assignment
+ * only once.
  */
 final class Assignments {
     /** The number of a slot without an assignment. */
     private static final short NOBODY = -1;
 
-    /** Equal to no other number. */
+    /** Differs from every valid number and from the number of an unassigned slot. */
     private static final short UNKNOWN = -2;
 
     private static final Assignments NONE = none();
 
-    /** Each assignment once, in the order of their first slots. */
+    /** Each assignment once, with its slots, ordered by first slot. */
     private final List<View.Share> shares;
 
-    /** For each slot, the place of its assignment in the shares. */
+    /** For each slot, the index of its assignment in {@code shares}. */
     private final short[] numbers;
 
-    /** For each assignment, its place in the shares. */
+    /** For each assignment, its index in {@code shares}. */
     private final Map<Assignment, Short> numberOf;
 
     private Assignments(List<View.Share> shares, short[] numbers, Map<Assignment, Short> numberOf) {
@@ -55,8 +55,8 @@ final class Assignments {
     }
 
     /**
-     * Returns a copy in which some slots have another assignment, and others have none any more. Throws
-     * IllegalArgumentException if a slot is in two shares.
+     * Returns a copy in which some slots are reassigned, and others are unassigned. Throws IllegalArgumentException if
+     * a slot is in two shares.
      */
     Assignments after(List<View.Share> changed, SlotSet unassigned) {
         BitSet others = gathered(changed);
@@ -139,12 +139,12 @@ final class Assignments {
         return number == NOBODY ? null : shares.get(number).assignment();
     }
 
-    /** Returns each assignment once, with its slots, at least one, in the order of their first slots. */
+    /** Returns each assignment once, with its non-empty set of slots, ordered by first slot. */
     List<View.Share> shares() {
         return shares;
     }
 
-    /** Returns the slots whose assignment is another than before, or gone. */
+    /** Returns the slots whose assignment has changed or was removed. */
     SlotSet changedSince(Assignments before) {
         if (this == before) {
             return SlotSet.NONE;
@@ -153,7 +153,7 @@ final class Assignments {
         return SlotSet.of(unequal(asNumberedThere, before.numbers));
     }
 
-    /** Returns, for each number here, the number that the same assignment has elsewhere. */
+    /** Maps each assignment number of this object to the number of the same assignment in another numbering. */
     private short[] numbersIn(Map<Assignment, Short> numbersThere, short otherwise) {
         short[] there = new short[shares.size()];
         for (int i = 0; i < there.length; i++) {
@@ -170,7 +170,7 @@ final class Assignments {
         return translated;
     }
 
-    /** Compares the slots of a whole word at a time, without a branch that the processor could mispredict. */
+    /** Compares 64 slots per word of the result, without a branch that the processor could mispredict. */
     private static BitSet unequal(short[] one, short[] other) {
         long[] words = new long[(one.length + Long.SIZE - 1) / Long.SIZE];
         for (int i = 0; i < words.length; i++) {

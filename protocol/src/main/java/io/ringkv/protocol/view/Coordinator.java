@@ -1,14 +1,14 @@
 package io.ringkv.protocol.view;
 
 /**
- * A member of the coordinators' group, and the address at which clients and nodes reach it.
+ * A member of the coordinators' Raft group, and the address at which clients and nodes reach it.
  *
  * @param id its name in the metadata log, stable over restarts
  */
 public record Coordinator(String id, String host, int port) {
     /**
-     * How to move a coordinator to another address. The other coordinators look for an id at the address where they
-     * knew it first.
+     * Instructions for moving a coordinator to another address. The other coordinators keep using the address under
+     * which they first saw its id.
      */
     public static final String MOVING =
             "start another one there, with an --id of its own and an empty --data-dir; then:"

@@ -2,7 +2,9 @@ package io.ringkv.protocol.view;
 
 import java.util.List;
 
-/** A node's disk during one life: an empty disk that takes its place is another. Text form {@code n1/d41c}. */
+/**
+ * A node's data directory, identified by its data id; an empty replacement is another disk. Text form {@code n1/d41c}.
+ */
 public record Disk(String node, String dataId) {
     public static Disk parse(String text) {
         int slash = text.indexOf('/');
@@ -12,12 +14,12 @@ public record Disk(String node, String dataId) {
         return new Disk(text.substring(0, slash), text.substring(slash + 1));
     }
 
-    /** Returns the nodes of a list, in its order. */
+    /** Returns the node ids of a replica set, in order. */
     public static List<String> nodes(List<Disk> list) {
         return list.stream().map(Disk::node).toList();
     }
 
-    /** Called a few times for each of very many slots, most of which name the same object. */
+    /** Called a few times for each of very many slots, most of which refer to the same object. */
     @Override
     public boolean equals(Object other) {
         return this == other

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Epochs that no change of this metadata log ever had, because a coordinator skipped them when it started. A process
- * that has seen one of them has seen another log, whose end is missing from an older copy of a coordinator's disk. The
- * number of gaps is bounded: the oldest is forgotten first.
+ * Epochs that never occurred in this metadata log, because a coordinator skipped them when it started. A process that
+ * has seen such an epoch has seen a different history: log entries that were lost when a coordinator's disk was
+ * restored from an older copy. The number of gaps is bounded: the oldest is dropped first.
  */
 public record EpochGaps(List<Gap> gaps) {
     /** A range of epochs that includes both ends. */

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * A pod has two names: {@code POD.SERVICE} in its own namespace, and {@code POD.SERVICE.NAMESPACE.svc} everywhere. A
- * cluster that saved the short one goes on when its servers are given the long one.
+ * cluster that saved the short name keeps working when its servers are configured with the long one.
  */
 public final class KubernetesNames {
     private static final Pattern QUALIFIED =

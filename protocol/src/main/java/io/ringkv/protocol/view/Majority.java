@@ -3,7 +3,7 @@ package io.ringkv.protocol.view;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** More than half of a list of voters. Any two majorities of one list have a voter in common. */
+/** More than half of the voters of a replica set. Any two majorities of one set have a voter in common. */
 public final class Majority {
     private Majority() {}
 

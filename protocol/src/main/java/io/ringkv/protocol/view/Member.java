@@ -4,12 +4,13 @@ package io.ringkv.protocol.view;
  * One storage node in a view.
  *
  * @param id the node id, stable over restarts
- * @param dataId one life of its disk; lists name this, not the id
- * @param incarnation one start of the process
- * @param lostEpoch the newest epoch in which this incarnation lost the primary role of a slot, or 0; with it, a peer
- *     judges a confirmation for slots that it was not told of (rule Q1)
- * @param doubtful whether its store may lack its newest writes; the node then counts for nothing until it is in sync
- * @param clusterPort where clients in the cluster mode of Redis reach it; 0 if that is not known
+ * @param dataId identifies the node's data directory, and changes when that is replaced; replica sets refer to it, not
+ *     just to the node id
+ * @param incarnation identifies one start of the process
+ * @param lostEpoch the newest epoch in which this incarnation lost the primary role of a slot, or 0; it lets a peer
+ *     decide on a read confirmation that does not list the slots (rule Q1)
+ * @param doubtful whether its store may have lost its newest writes; the node is then in no quorum until it is in sync
+ * @param clusterPort the port for Redis Cluster clients; 0 if unknown
  */
 public record Member(
         String id,
@@ -68,7 +69,8 @@ public record Member(
     }
 
     /**
-     * Marks the disk as lost for good, on an operator's word. No list may have the disk, and it is not admitted again.
+     * Marks the disk as permanently lost, as declared by an operator. No replica set may contain the disk, and it
+     * cannot rejoin.
      */
     public Member withDiskGivenUp() {
         return dataId.startsWith(GIVEN_UP) ? this : withDataId(GIVEN_UP + dataId);

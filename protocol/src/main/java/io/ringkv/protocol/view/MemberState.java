@@ -1,22 +1,22 @@
 package io.ringkv.protocol.view;
 
 /**
- * What the coordinators know of a node. JOINING becomes UP with the first heartbeat. UP becomes DOWN after silence, and
- * DOWN becomes UP when the node registers again. An operator causes DRAINING and REMOVED.
+ * The state of a node as the coordinators see it. JOINING becomes UP with the first heartbeat. UP becomes DOWN when
+ * heartbeats stop, and DOWN becomes UP when the node registers again. An operator causes DRAINING and REMOVED.
  */
 public enum MemberState {
-    /** The node has registered, but has not been heard from at its advertised address. */
+    /** The node has registered, but has not yet responded at its advertised address. */
     JOINING,
-    /** The node was heard from within the node timeout. */
+    /** A heartbeat of the node was received within the node timeout. */
     UP,
-    /** The node is unreachable, but still counts in its slots. */
+    /** The node is unreachable, but is still in the replica sets of its slots. */
     DOWN,
-    /** The node is UP, and gives its data to others so that it can leave. */
+    /** The node is UP, and its slots are moving to other nodes so that it can leave. */
     DRAINING,
-    /** The node is in no list. If it comes back, it comes back empty. */
+    /** The node is in no replica set. If it rejoins, it starts empty. */
     REMOVED;
 
-    /** Whether the node is heard from and serves its slots. */
+    /** Whether the node is alive and serves its slots. */
     public boolean isUp() {
         return this == UP || this == DRAINING;
     }

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A value for each slot; some slots have none. As a rule, slots are many and different values few, so a change is
- * worked out once for all slots with the same value. No call costs more than a walk over the slots, even if each has a
- * value of its own.
+ * A map from slot to value; some slots have no value. Usually there are many slots and few distinct values, so a change
+ * is computed once for all slots with the same value. No call costs more than one pass over the slots, even if each has
+ * a value of its own.
  */
 public final class SlotMap<V> {
     private final Map<V, BitSet> slotsOf = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ public final class SlotMap<V> {
         return SlotSet.of(all);
     }
 
-    /** Returns the slots whose value matches. The predicate is asked once for each value. */
+    /** Returns the slots whose value matches. The predicate is called once for each distinct value. */
     public SlotSet where(Predicate<V> like) {
         BitSet found = new BitSet(SlotSet.SLOTS);
         slotsOf.forEach((value, slots) -> {
@@ -70,7 +70,8 @@ public final class SlotMap<V> {
     }
 
     /**
-     * Changes the values of these slots. The function is asked once for each value, and slots without a value stay so.
+     * Changes the values of these slots. The function is called once for each distinct value; slots without a value are
+     * skipped.
      */
     public void replace(SlotSet slots, UnaryOperator<V> change) {
         alike(slots).forEach((value, theirs) -> {
@@ -81,12 +82,12 @@ public final class SlotMap<V> {
         });
     }
 
-    /** Visits each value with all of its slots, at least one. */
+    /** Visits each value with its non-empty set of slots. */
     public void forEach(BiConsumer<V, SlotSet> action) {
         slotsOf.forEach((value, slots) -> action.accept(value, SlotSet.of(slots)));
     }
 
-    /** Groups the slots by what the function makes of their values. */
+    /** Groups the slots by the result of applying the function to their values. */
     public <W> Map<W, SlotSet> groups(Function<V, W> made) {
         Map<W, BitSet> gathered = new LinkedHashMap<>();
         slotsOf.forEach((value, slots) -> gathered.computeIfAbsent(
@@ -103,7 +104,7 @@ public final class SlotMap<V> {
         return alike.found;
     }
 
-    /** Groups slots by value. Neighbours usually have the same value, so the next slot rarely needs a look-up. */
+    /** Groups slots by value. Adjacent slots usually have the same value, so the next slot rarely needs a look-up. */
     private final class Alike implements IntConsumer {
         final Map<V, BitSet> found = new LinkedHashMap<>();
         private @Nullable V last;

@@ -18,12 +18,12 @@ public final class SlotSet {
 
     public static final SlotSet ALL = parse("0-" + (SLOTS - 1));
 
-    /** The slots of database 0, which clients of a Redis Cluster know. */
+    /** The 16,384 hash slots of database 0, which are the slots that Redis Cluster clients know. */
     public static final SlotSet HASHED = parse("0-" + (Slots.COUNT - 1));
 
     private final BitSet bits;
 
-    /** The lowest slot, found on first use and kept, because sets are sorted by it. */
+    /** The lowest slot, computed lazily and cached, because sets are sorted by it. */
     private int first = UNKNOWN;
 
     private SlotSet(BitSet bits) {
@@ -72,7 +72,7 @@ public final class SlotSet {
         return new SlotSet(rest);
     }
 
-    /** Adds these slots to a bit set. A caller that combines many sets thereby creates no set for each step. */
+    /** Adds these slots to a bit set, so that combining many sets allocates no intermediate ones. */
     public void addTo(BitSet gathered) {
         gathered.or(bits);
     }
@@ -124,8 +124,8 @@ public final class SlotSet {
     }
 
     /**
-     * Visits the slots in ascending order, one word of the bit set at a time. Neighbours are usually in different sets,
-     * so there are no long runs to make use of.
+     * Visits the slots in ascending order, one word of the bit set at a time. Adjacent slots are usually in different
+     * sets, so there are no long runs to exploit.
      */
     public void forEach(IntConsumer action) {
         long[] words = bits.toLongArray();

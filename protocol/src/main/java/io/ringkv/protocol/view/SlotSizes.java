@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.IntPredicate;
 
 /**
- * The approximate size in bytes of single slots: the block of {@code SLOT_SIZES}. It has one line for each slot, such
- * as {@code 4489 120000}, and none for an empty slot.
+ * The approximate size in bytes of individual slots: the payload of {@code SLOT_SIZES}. It has one line for each slot,
+ * such as {@code 4489 120000}, and none for an empty slot.
  */
 public final class SlotSizes {
     public static final SlotSizes NONE = new SlotSizes(new int[0], new long[0]);
@@ -18,7 +18,7 @@ public final class SlotSizes {
         this.bytes = bytes;
     }
 
-    /** Copies the size of each accepted slot to its place in the array. */
+    /** Copies the size of each slot that passes the filter into an array indexed by slot. */
     public void copyTo(long[] bySlot, IntPredicate ofThese) {
         for (int i = 0; i < slots.length; i++) {
             if (ofThese.test(slots[i])) {
@@ -42,7 +42,7 @@ public final class SlotSizes {
         String[] lines = new String(block, StandardCharsets.US_ASCII).split("\n", -1);
         int count = lines.length - 1;
         if (count > SlotSet.SLOTS || !lines[count].isEmpty()) {
-            throw new IllegalArgumentException("not one whole line for each slot");
+            throw new IllegalArgumentException("expected one complete line for each slot");
         }
         int[] slots = new int[count];
         long[] bytes = new long[count];

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Sets of slots by term: the block of {@code TAKE_OVER}, {@code DIGEST}, {@code ACTIVE} and of a raise in
- * {@code SYNC_SLOT}. It has one line for each term, such as {@code 17 0-12,15}. So one message speaks for all slots
- * (rule M1).
+ * Sets of slots by term: the payload of {@code TAKE_OVER}, {@code DIGEST}, {@code ACTIVE} and of a term bump in {@code
+ * SYNC_SLOT}. It has one line for each term, such as {@code 17 0-12,15}, so that one message covers all slots (rule
+ * M1).
  */
 public final class SlotTerms {
     /** The slots of one term. */

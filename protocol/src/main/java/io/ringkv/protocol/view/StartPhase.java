@@ -1,10 +1,10 @@
 package io.ringkv.protocol.view;
 
-/** How far a node has come since its start; the field {@code phase} of {@code STATS}. */
+/** A node's startup progress; the field {@code phase} of {@code STATS}. */
 public enum StartPhase {
-    /** The view does not list this process as UP. A saved view is of an earlier process. */
+    /** The view does not list this process as UP. A view loaded from disk describes an earlier incarnation. */
     JOINING,
-    /** Slots that count on this replica are not in sync here. */
+    /** Some slots for which this node is a voter are not in sync here. */
     SYNCING,
     SERVING;
 
@@ -14,7 +14,8 @@ public enum StartPhase {
         if (member == null || member.incarnation() != incarnation || !member.isUp()) {
             return JOINING;
         }
-        // A slot without a majority stays behind until other nodes return. The rest is served.
+        // A slot without a majority cannot catch up until other nodes return. The other slots are
+        // served.
         boolean canSync =
                 view.members().stream().noneMatch(other -> other.state() == MemberState.DOWN);
         boolean isBehind = view.shares().stream()

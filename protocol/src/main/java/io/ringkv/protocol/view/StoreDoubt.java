@@ -2,11 +2,15 @@ package io.ringkv.protocol.view;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a node reports about its store. Where a store may lack acknowledged writes, it counts for nothing. */
+/**
+ * Whether a node reports its store as suspect. A store is in no quorum for slots in which it may have lost acknowledged
+ * writes.
+ */
 public enum StoreDoubt {
     NONE("whole"),
     /**
-     * Only slots whose earlier lists name the node are in doubt. The coordinator knows whether those lists still count.
+     * Only slots whose earlier replica sets include the node are suspect. The coordinator knows whether those sets
+     * still count.
      */
     IN_EARLIER_LISTS("doubtful-before"),
     IN_PRESENT_LISTS("doubtful");
@@ -23,7 +27,7 @@ public enum StoreDoubt {
     }
 
     /**
-     * Returns NONE for any other word. A store that reports nothing, or that it is empty, lacks nothing that it ever
+     * Returns NONE for any other word. A store that reports nothing, or that it is empty, has lost no write that it
      * acknowledged.
      */
     public static StoreDoubt of(@Nullable String word) {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The list that a slot had in a term. Text form {@code 17=n1/d41c,n2/d8e0}.
+ * The replica set that a slot had in a term. Text form {@code 17=n1/d41c,n2/d8e0}.
  *
- * @param term the newest term, if the same list stands for several
+ * @param term the newest term, if several terms had the same replica set
  */
 public record TermList(long term, List<Disk> voters) {
     public TermList {

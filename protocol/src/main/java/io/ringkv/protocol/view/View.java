@@ -12,7 +12,7 @@ import java.util.List;
  * replace older ones, never the reverse (rule M4).
  */
 public final class View {
-    /** An assignment with the slots that have it, at least one. */
+    /** An assignment with the non-empty set of slots that have it. */
     public record Share(Assignment assignment, SlotSet slots) {}
 
     private final String clusterId;
@@ -26,7 +26,7 @@ public final class View {
     private final List<Coordinator> coordinators;
     private final int format;
 
-    /** The text form, created on first use and kept. Many clients may ask for it, and it is not cheap. */
+    /** The text form, created lazily and cached, because many clients may request it and encoding is not cheap. */
     private volatile byte @Nullable [] encoded;
 
     /** Creates a view without coordinators. */
@@ -54,8 +54,8 @@ public final class View {
     /**
      * @param members sorted by id
      * @param shares in any order, no slot in two of them; slots in none are unassigned
-     * @param gaps epochs below this one that its history does not have
-     * @param coordinators sorted by id; older views name none
+     * @param gaps earlier epochs that never occurred in this view's history
+     * @param coordinators sorted by id; empty in older views
      */
     public View(
             String clusterId,
@@ -103,12 +103,12 @@ public final class View {
         this.format = format;
     }
 
-    /** Returns the view before any other: epoch 0, without members. */
+    /** Returns the initial view: epoch 0, without members. */
     public static View none() {
         return new View("", "", 0, 0, 0, List.of(), List.of(), EpochGaps.NONE);
     }
 
-    /** Returns the format that every member knows; see {@link Formats}. */
+    /** Returns the format that every member supports; see {@link Formats}. */
     public int format() {
         return format;
     }
@@ -156,7 +156,7 @@ public final class View {
         return coordinators;
     }
 
-    /** Whether a process that has seen that epoch has seen another history than this view's, or more of it. */
+    /** Whether the given epoch is not part of this view's history: it is newer, or lies in a gap. */
     public boolean lacks(long seen) {
         return seen > epoch || gaps.contains(seen);
     }
@@ -182,7 +182,7 @@ public final class View {
         return null;
     }
 
-    /** Returns the member that runs with this very disk, or null. The disk's node may be a member with another disk. */
+    /** Returns the member that has exactly this disk, or null. The disk's node may be a member with another disk. */
     public @Nullable Member holder(Disk voter) {
         Member member = member(voter.node());
         return member != null && member.dataId().equals(voter.dataId()) ? member : null;
@@ -202,7 +202,7 @@ public final class View {
         return assignments.get(slot);
     }
 
-    /** Returns each assignment with its slots, in the order of their first slots. Slots are many, assignments few. */
+    /** Returns each assignment with its slots, ordered by first slot. There are far fewer assignments than slots. */
     public List<Share> shares() {
         return assignments.shares();
     }
@@ -219,7 +219,7 @@ public final class View {
         return assignments.changedSince(before.assignments);
     }
 
-    /** Whether this is {@link #none}, because no coordinator has been heard from yet. */
+    /** Whether this is {@link #none}, because no view has been received from a coordinator yet. */
     public boolean isNone() {
         return epoch == 0;
     }
@@ -229,7 +229,7 @@ public final class View {
         return assignments.get(0) != null;
     }
 
-    /** Returns the node that orders this slot's writes, or null if there is none. */
+    /** Returns the slot's primary, or null if there is none. */
     public @Nullable Member primaryOf(int slot) {
         Assignment assignment = assignment(slot);
         return assignment == null ? null : member(assignment.primary());

@@ -3,11 +3,11 @@ package io.ringkv.protocol.view;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The text form of a view, and of a change to a view. {@code GET_VIEW} sends a view and nodes keep it on disk;
- * subscribers get changes. The text has one line each for the cluster, the gaps of its history, a coordinator, a
- * member, and a set of slots with the same assignment. It is readable in telnet, and takes a few kilobytes for a small
- * cluster. A change begins with {@code change EPOCH}, the epoch of the view that it changes. Then follow the cluster,
- * its gaps, all coordinators, and the lines that are new.
+ * The text form of a view, and of a change (delta) to a view. {@code GET_VIEW} sends a view and nodes keep it on disk;
+ * subscribers get changes. The text has one line each for the cluster, its epoch gaps, a coordinator, a member, and a
+ * set of slots with the same assignment. It is readable in telnet, and takes a few kilobytes for a small cluster. A
+ * change starts with {@code change EPOCH}, the epoch of its base view. Then follow the cluster, its gaps, all
+ * coordinators, and the lines that are new.
  */
 public final class ViewCodec {
     private ViewCodec() {}
@@ -33,7 +33,7 @@ public final class ViewCodec {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Throws IllegalArgumentException if the bytes are not a whole view. */
+    /** Throws IllegalArgumentException if the bytes are not a complete view. */
     public static View decode(byte[] bytes) {
         return new ViewText(bytes).whole();
     }
@@ -71,7 +71,7 @@ public final class ViewCodec {
         }
     }
 
-    /** Throws IllegalArgumentException if the bytes are not a change of that very view. */
+    /** Throws IllegalArgumentException if the bytes are not a change to exactly this view. */
     public static View decodeChange(View before, byte[] change) {
         return new ViewText(change).after(before);
     }

@@ -5,11 +5,11 @@ import io.ringkv.protocol.Formats;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes and reads the single lines in the text form of a view, or of a change to one. */
+/** Writes and reads the individual lines in the text form of a view, or of a change to a view. */
 final class ViewLines {
     /**
-     * Begins the line of slots of further databases. Readers of the first format take it for a line without any slots;
-     * they refuse slots that they do not know.
+     * The prefix of a line with the slots of databases 1–15. Readers of format 1 would reject these slots; with the
+     * prefix they parse the line as an empty set of unassigned slots.
      */
     static final String OF_DATABASES = "unassigned - slots ";
 
@@ -24,7 +24,7 @@ final class ViewLines {
                 .append(word(view.clusterName()));
         text.append(' ').append(view.epoch()).append(' ').append(view.replicas());
         text.append(' ').append(view.virtualNodes());
-        // Readers of the first format pass over the word, and get it only once none is left.
+        // Readers of format 1 ignore this word, and it is only sent once all of them are upgraded.
         text.append(view.format() == Formats.FIRST ? "" : " " + view.format()).append('\n');
         if (!view.gaps().isEmpty()) {
             text.append("gaps ").append(view.gaps()).append('\n');
@@ -114,7 +114,7 @@ final class ViewLines {
                 prior);
     }
 
-    /** Whether the word is the first of the two. Throws for any other word, such as one that was cut short. */
+    /** Whether the word is the first of the two choices. Throws for any other word, such as a truncated one. */
     private static boolean isFirst(String first, String second, String word) {
         if (!word.equals(first) && !word.equals(second)) {
             throw new IllegalArgumentException(

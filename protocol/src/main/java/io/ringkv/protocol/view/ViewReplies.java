@@ -7,17 +7,17 @@ import io.ringkv.protocol.Verb;
 
 import java.util.stream.Collectors;
 
-/** The answers that any process gives from the view it holds, in the same words everywhere. */
+/** The replies that any process builds from its view, so that they are worded the same everywhere. */
 public final class ViewReplies {
     private ViewReplies() {}
 
-    /** {@code GET_VIEW}: only the epoch, if the client's view is as new. */
+    /** {@code GET_VIEW}: returns only the epoch if the client's view is up to date. */
     public static Reply view(View view, long ifNewer) {
         Reply reply = Reply.ok().with("epoch", view.epoch());
         return view.epoch() > ifNewer ? reply.withBlock(ViewCodec.encode(view)) : reply;
     }
 
-    /** A node's answer to a verb that only coordinators serve. It names the known coordinators. */
+    /** A node's reply to a verb that only coordinators serve. It lists the known coordinators. */
     public static Reply ofCoordinators(View view, Verb verb) {
         String known = view.coordinators().stream()
                 .map(Coordinator::address)
@@ -46,7 +46,7 @@ public final class ViewReplies {
         return reply.with("epoch", view.epoch()).with("nodes", view.members().size());
     }
 
-    /** The number of slots whose list has the node, whose next list adds it or drops it, and whose primary it is. */
+    /** A node's slot counts: as a voter, incoming and outgoing by pending replica sets, and as the primary. */
     private record Load(int slots, int comes, int goes, int primaries) {
         static Load of(View view, String node) {
             int slots = 0;
@@ -74,7 +74,7 @@ public final class ViewReplies {
         if (assignment == null && view.formed()) {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    "databases from 1 on begin once every member runs this version or a later one");
+                    "databases 1-15 become available once every member runs this version or a later one");
         }
         if (assignment == null) {
             return Reply.error(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The health of the whole cluster, with reasons, worked out from a view. Every process can give this answer. */
+/** The health of the whole cluster, with reasons, computed from a view. Every process can give this reply. */
 public final class ViewStatus {
     private static final String DOUBTFUL =
             "its store may lack its newest writes, after a power cut or as an older copy of the disk;"
@@ -16,9 +16,9 @@ public final class ViewStatus {
 
     private ViewStatus() {}
 
-    /** What the answering process knows beyond the view. */
+    /** What the replying process knows beyond the view. */
     public interface LocalKnowledge {
-        /** False for a node that is UP in the view, but that the answering process does not reach. */
+        /** False for a node that is UP in the view, but that the replying process cannot reach. */
         boolean reaches(Member member);
 
         /** Returns the slots of this share in which the member's store may lack its newest writes. */
@@ -29,14 +29,14 @@ public final class ViewStatus {
         /** False for a running primary that, as far as is known, reaches too few of the voters. */
         boolean canServe(Assignment assignment);
 
-        /** Returns what else is wrong with a node, or null. */
+        /** Returns any other problem of a node, or null. */
         @Nullable
         String about(Member member);
 
-        /** Returns the number of slots that are not served, though their list has a majority and a primary. */
+        /** Returns the number of slots that are not served, though their replica set has a majority and a primary. */
         int blockedSlots();
 
-        /** Returns what is wrong besides nodes and slots. */
+        /** Returns the problems that concern neither nodes nor slots. */
         List<Item> otherReasons();
     }
 
@@ -78,7 +78,7 @@ public final class ViewStatus {
                 .with("unavailable", unavailable);
     }
 
-    /** Whether the incarnation that the term belongs to is running, and can serve. */
+    /** Whether the primary's incarnation that the term belongs to is running, and can serve. */
     private static boolean isLed(View view, Assignment assignment, LocalKnowledge local) {
         Member primary = view.member(assignment.primary());
         return primary != null
@@ -88,7 +88,7 @@ public final class ViewStatus {
                 && local.canServe(assignment);
     }
 
-    /** Returns how many of these slots have fewer replicas than needed that are alive and count. */
+    /** Returns how many of these slots have fewer than the needed number of live voters whose store is not suspect. */
     private static int fewerThan(long needed, View view, View.Share share, LocalKnowledge local) {
         List<SlotSet> doubted = new ArrayList<>();
         for (Disk voter : share.assignment().voters()) {
@@ -163,7 +163,7 @@ public final class ViewStatus {
                         .allMatch(share -> share.assignment().voter(member.id()) == null);
     }
 
-    /** Notes about a state that is no fault, but may not be intended. */
+    /** Returns notes about a state that is not a fault, but may be unintended. */
     private static List<Item> notes(View view) {
         long nodes = nodes(view);
         if (view.formed() && view.replicas() == 1 && nodes > 1) {

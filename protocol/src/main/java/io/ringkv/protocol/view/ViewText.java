@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the lines of a view, or of a change to one. */
+/** Parses the lines of a view, or of a change to a view. */
 final class ViewText {
     private final List<Coordinator> coordinators = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
@@ -20,7 +20,7 @@ final class ViewText {
     private boolean isChange;
     private long base;
 
-    /** Throws IllegalArgumentException if the bytes are neither. */
+    /** Throws IllegalArgumentException if the bytes are neither a view nor a change. */
     ViewText(byte[] bytes) {
         for (String line : new String(bytes, StandardCharsets.UTF_8).split("\n", -1)) {
             if (!line.isEmpty()) {
@@ -60,7 +60,7 @@ final class ViewText {
     View whole() {
         if (isChange) {
             throw new IllegalArgumentException(
-                    "a change of the view of epoch " + base + ", where a whole one is needed");
+                    "a change of the view of epoch " + base + ", where a full view is needed");
         }
         return view(members, Assignments.of(shares));
     }

@@ -9,7 +9,7 @@ import io.ringkv.node.core.takeover.TakeOver;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 
-/** Hands replies of other nodes on by their tags: acknowledgements, confirmations, and answers to single requests. */
+/** Dispatches the replies of other nodes by tag: stream acknowledgements, read confirmations, and other replies. */
 final class PeerReplies {
     private final Peers peers;
     private final RoleKeeper roleKeeper;
@@ -45,7 +45,7 @@ final class PeerReplies {
         }
     }
 
-    /** Takes refusals first: the acknowledgement does not cover the records that they name (rule W0). */
+    /** Handles refusals first: the acknowledgement does not cover the records of the refused slots (rule W0). */
     private void acknowledged(long now, Peer peer, Reply reply) {
         if (!reply.isOk()) {
             peers.drop(now, peer);

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * This node's connection to one other node. It carries tagged requests and one ordered stream of records and copies.
- * Positions in the stream start at 0 with every connection. {@link Peers} reconnects.
+ * This node's connection to one other node. It carries tagged requests and one ordered replication stream of records
+ * and slot transfers. Positions in the stream start at 0 with every connection. {@link Peers} reconnects.
  */
 public final class Peer {
     private static final int MESSAGE_BYTES_MAX = 16 << 20;
@@ -38,22 +38,22 @@ public final class Peer {
     public interface StreamEntry {
         void acknowledged(long streamPosition);
 
-        /** Brings what the acknowledgement will need into the processor's cache. The result means nothing. */
+        /** Prefetches the data that the acknowledgement will need into the CPU cache. The result is meaningless. */
         default long touch() {
             return 0;
         }
 
-        /** Whether this is a piece of a copy. Copies have a limit of their own. */
+        /** Whether this is a chunk of a slot transfer. Transfers have their own in-flight limit. */
         default boolean isCopy() {
             return false;
         }
     }
 
     /**
-     * A confirmation that lasts for a while.
+     * A read confirmation that stays valid for a fixed time.
      *
      * @param round the round of the confirmation, which is the time at which the request was sent
-     * @param epoch the epoch in which the peer was asked; the lease does not cover terms that began later
+     * @param epoch the epoch in which the lease was requested; the lease does not cover terms that started later
      */
     public record Lease(long round, long epoch) {
         static final Lease NONE = new Lease(0, 0);
@@ -87,7 +87,7 @@ public final class Peer {
     private final PeerExcess excess = new PeerExcess();
     private final RoundTrip roundTrip = new RoundTrip();
 
-    /** The compiler would drop reads whose results go nowhere. */
+    /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
@@ -109,7 +109,7 @@ public final class Peer {
         ready = false;
     }
 
-    /** Completes the handshake. The stream begins at position 0. */
+    /** Completes the handshake. The stream starts at position 0. */
     void opened(long now, String peerDataId, long peerIncarnation) {
         ready = true;
         dataId = peerDataId;
@@ -117,7 +117,7 @@ public final class Peer {
         lastHeard = now;
     }
 
-    /** Forgets the connection and reports an unknown outcome to all waiting requests. */
+    /** Resets the connection state and reports an unknown outcome to all pending requests. */
     void closed() {
         connection = -1;
         ready = false;
@@ -158,7 +158,7 @@ public final class Peer {
         lastHeard = now;
     }
 
-    /** Returns the newest round of read confirmations that this peer has answered on any connection. */
+    /** Returns the newest round of read confirmations that this peer has confirmed on any connection. */
     public long confirmedRound() {
         return confirmedRound;
     }
@@ -172,12 +172,12 @@ public final class Peer {
         lease = granted.round > lease.round ? granted : lease;
     }
 
-    /** Returns the newest lease. The caller checks whether it still lasts. */
+    /** Returns the newest lease. The caller checks whether it has expired. */
     public Lease lease() {
         return lease;
     }
 
-    /** Notes that the peer knows a later view in which this node has lost a slot. */
+    /** Records that the peer refused a confirmation: it has a later view in which this node has lost a slot. */
     public void refused() {
         confirms = false;
     }
@@ -199,22 +199,19 @@ public final class Peer {
         return excess;
     }
 
-    /** Sends a request that has one reply. */
+    /** Sends a request and registers a handler for its reply. */
     public void ask(Request request, ReplyHandler handler) {
         String tag = "q" + nextTag++;
         awaited.put(tag, handler);
         network.request(connection, request.withTag(tag));
     }
 
-    /** Sends a request without waiting for its own reply. */
+    /** Sends a request without registering a reply handler. */
     public void tell(Request request) {
         network.request(connection, request);
     }
 
-    /**
-     * Passes a reply to the request that waits for it. Returns false if the reply belongs to the stream or to a
-     * confirmation.
-     */
+    /** Passes a reply to its handler. Returns false if the reply belongs to the stream or to a confirmation. */
     public boolean passToHandler(Reply reply) {
         ReplyHandler handler = awaited.remove(reply.tag());
         if (handler == null) {
@@ -224,7 +221,7 @@ public final class Peer {
         return true;
     }
 
-    // The stream
+    // The replication stream
 
     /** Returns the position of the next entry. */
     public long nextPosition() {
@@ -235,19 +232,19 @@ public final class Peer {
         return inFlightBytes;
     }
 
-    /** Returns the unacknowledged bytes of copies. */
+    /** Returns the unacknowledged bytes of slot transfers. */
     public long copyBytes() {
         return copyBytes;
     }
 
-    /** Returns the number of unacknowledged pieces of copies. */
+    /** Returns the number of unacknowledged chunks of slot transfers. */
     public int copyPieces() {
         return copyPieces;
     }
 
     /**
-     * Begins another message if the records of one operation would make this turn's too long. They stay in one message,
-     * so that the peer gets all of them or none (rule G1).
+     * Flushes the current message if the records of one operation would make it too long. The records stay in one
+     * message, so that the peer gets all of them or none (rule G1).
      */
     public void makeRoomFor(int bytes) {
         if (recordsLength + bytes > MESSAGE_BYTES_MAX) {
@@ -255,7 +252,7 @@ public final class Peer {
         }
     }
 
-    /** Adds a record to this turn's message. */
+    /** Adds a record to the message that is sent at the end of this event loop turn. */
     public void stream(ReplicatedRecord record, StreamEntry entry) {
         int bytes = record.wireBytes();
         if (recordsLength + bytes > records.length) {
@@ -267,7 +264,7 @@ public final class Peer {
         inFlightBytes += bytes;
     }
 
-    /** Sends a message that takes one position of the stream, such as a piece of a copy. */
+    /** Sends a message that takes one position of the stream, such as a chunk of a slot transfer. */
     public void streamMessage(Request.Builder request, int bytes, StreamEntry entry) {
         flush();
         tell(request.tag(STREAM_TAG).option(Option.POS, nextPosition()).build());
@@ -277,7 +274,7 @@ public final class Peer {
         copyPieces += entry.isCopy() ? 1 : 0;
     }
 
-    /** Returns the gathered records. A buffer that grew for one large value is not kept. */
+    /** Returns the buffered records. A buffer that grew for one large value is not kept. */
     private byte[] takeRecords() {
         byte[] taken = records;
         if (recordsLength < taken.length) {
@@ -311,7 +308,7 @@ public final class Peer {
     }
 
     /**
-     * Completes all entries below this position. The peer has them, except for the slots that it has refused by name.
+     * Completes all entries below this position. The peer has them, except for the slots that it explicitly refused.
      */
     public void acknowledge(long position) {
         InvariantViolation.require(

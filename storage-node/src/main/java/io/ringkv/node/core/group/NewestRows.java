@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where an operation finds the rows that it has not read yet. */
+/** The source from which an operation reads the rows that it has not read yet. */
 @FunctionalInterface
 public interface NewestRows {
     /** Returns the newest row of a key, which may be a tombstone; null if the key has none. */

@@ -6,7 +6,7 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a read tells of a row. */
+/** Builds the reply to a read from the key's row. */
 public final class ReadReply {
     private ReadReply() {}
 

@@ -5,10 +5,10 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.protocol.record.Version;
 
 /**
- * The place in a slot's order behind which an operation is decided. The decision counts only while nothing else is
- * written there.
+ * The position in a slot's log against which an operation is evaluated. The result is valid only as long as nothing
+ * else is appended to the log.
  *
- * @param purged the slot's purge mark
+ * @param purged the slot's purge mark: tombstones up to this version are purged
  */
 public record SlotPlace(int slot, long term, long lastSequence, Version purged, Rules rules) {
     public static SlotPlace of(PrimaryRole role) {
@@ -20,7 +20,7 @@ public record SlotPlace(int slot, long term, long lastSequence, Version purged, 
                 role.rules());
     }
 
-    /** Whether this is still the newest place of the slot, and the role still serves it. */
+    /** Whether this is still the end of the slot's log, and the role still serves the slot. */
     public boolean isNewestOf(PrimaryRole role) {
         return !role.isOver() && role.lastSequence() == lastSequence;
     }

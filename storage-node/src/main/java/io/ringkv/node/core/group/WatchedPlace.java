@@ -8,19 +8,21 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
-/** The place of a slot's order after which a watched key must not have changed (rule G7). */
+/** The position in a slot's log after which a watched key must not have changed (rule G7). */
 public final class WatchedPlace {
     private WatchedPlace() {}
 
-    /** Returns the place that a WATCH names; null for another request, or one that asks for the present place. */
+    /**
+     * Returns the position that a WATCH specifies; null for other requests, and for a query of the current position.
+     */
     public static @Nullable Version of(Request request) {
         String since = request.verb() == Verb.WATCH ? request.option(Option.SINCE) : null;
         return since == null ? null : Version.parse(since);
     }
 
     /**
-     * @param purged the slot's purge mark
-     * @param newest the key's newest row; a key without one may have had one that was purged since
+     * @param purged the slot's purge mark: tombstones up to this version are purged
+     * @param newest the key's newest row; a key without a row may have had a tombstone that was purged since
      */
     public static boolean isUnchanged(Version purged, @Nullable Row newest, Version since) {
         Version last = newest == null ? purged : newest.version();

@@ -1,4 +1,4 @@
-/** What an operation makes of its keys, before any of it is written. */
+/** Evaluates a multi-key operation against the rows of its keys, before any of its changes is written. */
 @NullMarked
 package io.ringkv.node.core.group;
 

@@ -11,9 +11,9 @@ import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.record.RememberedId;
 
-/** The reply of an operation on several keys, kept under its request id, since no row could tell it (rule G5). */
+/** The reply of a multi-key operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
 public final class RememberedReply {
-    /** A slot keeps such replies until their sessions end. */
+    /** Limited, because a slot keeps such replies until their sessions expire. */
     public static final int BYTES_MAX = 64 << 10;
 
     private RememberedReply() {}
@@ -35,6 +35,6 @@ public final class RememberedReply {
         } catch (ProtocolException e) {
             throw new InvariantViolation("a remembered reply cannot be read: " + e.getMessage());
         }
-        throw new InvariantViolation("a remembered reply is not whole");
+        throw new InvariantViolation("a remembered reply is truncated");
     }
 }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Recognises repeated requests (rules I1 to I3). The id travels in the record that the request wrote. When that record
- * is overwritten, the id moves to a row of its own, unless its client has settled it. Both are part of the slot's
- * content, so every later primary recognises the request too.
+ * Deduplicates retried requests (rules I1 to I3). The id is stored in the record that the request wrote. When that
+ * record is overwritten, the id moves to a row of its own, unless its client has acknowledged the reply with {@code
+ * --settled}. Both are part of the slot's content, so every later primary recognises the request too.
  */
 public final class RequestIds {
     private static final String NO_REQUEST_ID =
@@ -30,7 +30,7 @@ public final class RequestIds {
                     + " such as 1700000000000-9f3c-1; nothing was written";
 
     private static final String NOT_BEGUN =
-            "the session of this request id begins more than a day from now; nothing was written."
+            "the session of this request id was created more than a day in the future; nothing was written."
                     + " Use the session that HELLO returns";
 
     private static final String TOO_OLD =
@@ -57,7 +57,7 @@ public final class RequestIds {
         return text == null ? null : RequestId.parse(text);
     }
 
-    /** Returns the refusal of a request with this id; null if the request is valid. */
+    /** Validates a request's id and {@code --settled}. Returns the error, or null if the request is valid. */
     public @Nullable Reply refusal(Request request, @Nullable RequestId id, long floorMs) {
         if (id == null && request.has(Option.REQUEST_ID)) {
             return refused(NO_REQUEST_ID);
@@ -79,8 +79,8 @@ public final class RequestIds {
     }
 
     /**
-     * Returns the refusal of a new id; null if it is valid. The id of a session in the far future would never fall
-     * below a floor.
+     * Validates an id that is not stored yet. Returns the error, or null if the id is valid. The id of a session in the
+     * far future would never fall below the session floor, and so would never expire.
      */
     public @Nullable Reply refusalOfNew(long now, RequestId id) {
         return clock.isFarAhead(now, id.sessionCreatedMs()) ? refused(NOT_BEGUN) : null;
@@ -90,7 +90,7 @@ public final class RequestIds {
         return Reply.error(ErrorCode.BAD_ARGUMENT, why);
     }
 
-    /** Returns the first result of this id on this key; null for a new id. */
+    /** Returns the original result of this id on this key; null for a new id. */
     public @Nullable RememberedId find(Slot slot, Key key, @Nullable Row newest, RequestId id) {
         if (newest != null && id.equals(newest.requestId())) {
             return new RememberedId(id, newest.version(), resultOf(newest));
@@ -98,17 +98,15 @@ public final class RequestIds {
         return slot.sessions().mayHave(id) ? rows.findRemembered(slot.number(), key, id) : null;
     }
 
-    /**
-     * Returns the row that keeps the id of a record about to be overwritten; null if the request will not be repeated.
-     */
+    /** Returns the row that preserves the id of a record about to be overwritten; null if no retry can arrive. */
     public @Nullable RememberedId displaced(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
         return id == null || settled.has(id) ? null : kept(overwritten, floorMs);
     }
 
     /**
-     * Returns the same row for a replica, which does not know the settled requests; null if the record has no id that
-     * is still recognised.
+     * Returns the same row on a replica, which does not know which requests clients have acknowledged; null if the
+     * record has no id, or its session has expired.
      */
     public static @Nullable RememberedId kept(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
@@ -117,7 +115,7 @@ public final class RequestIds {
                 : new RememberedId(id, overwritten.version(), resultOf(overwritten));
     }
 
-    /** Whether the request will not be repeated, so that its id need not be kept. */
+    /** Whether the client has acknowledged the request, so that no retry can arrive and its id need not be kept. */
     public boolean isSettled(RememberedId remembered) {
         RequestId id = remembered.id();
         return settled.has(id.number() < 0 ? id.ofRefusal() : id);
@@ -127,12 +125,12 @@ public final class RequestIds {
         return written.isTombstone() ? RequestResult.DELETED : RequestResult.WRITTEN;
     }
 
-    /** Returns the row with the version that refused the request; null if none did. */
+    /** Returns the row with the version that made the request's condition fail; null if there is none. */
     public @Nullable RememberedId refusalOf(int slot, Key key, RequestId id) {
         return rows.findRemembered(slot, key, id.ofRefusal());
     }
 
-    /** Repeats the first result. */
+    /** Builds the reply to a retry from the original result. */
     public Reply answer(Operation operation, RememberedId first, @Nullable Row newest) {
         Reply ok = Reply.ok();
         String version = first.version().toString();
@@ -145,7 +143,7 @@ public final class RequestIds {
         };
     }
 
-    /** Repeats the answer of a request that changed nothing. */
+    /** Builds the reply to a retry of a request that changed nothing. */
     private static Reply refused(Operation operation, @Nullable Version by) {
         boolean persists = operation.verb() == Verb.PERSIST;
         boolean unconditional = !operation.request().has(Option.IF);
@@ -155,7 +153,7 @@ public final class RequestIds {
         return persists && unconditional ? Reply.ok().with("changed", "0") : Condition.conflict(by);
     }
 
-    /** Adds what INCR and APPEND answer, which only the row that they wrote can tell. */
+    /** Adds the result of INCR or APPEND, which is known only while the row that the request wrote is the newest. */
     private static Reply withResult(
             Operation operation, RememberedId first, @Nullable Row newest, Reply reply) {
         if (newest == null || !newest.version().equals(first.version())) {
@@ -169,8 +167,8 @@ public final class RequestIds {
     }
 
     /**
-     * Returns the version that refused the request. Format 1 kept no version. There the newest row is known to be the
-     * reason if it is older than the refusal.
+     * Returns the version that made the request's condition fail. Format 1 did not store it; there, the newest row must
+     * be the cause if it is older than the record of the failure.
      */
     private @Nullable Version refusedBy(
             Operation operation, RememberedId first, @Nullable Row newest) {

@@ -6,9 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The number up to which each session's requests are settled. The client of a settled request has had an answer from
- * every server that it asked, so no copy of the request can still arrive. Settled ids are not kept once their records
- * are overwritten. After a restart, or if there is no room, the ids are simply kept.
+ * For each session, the request number up to which the client has acknowledged its requests with {@code --settled}. The
+ * client has then received a reply from every server that it sent the request to, so no duplicate can still arrive.
+ * Acknowledged ids are not kept once their records are overwritten. After a restart, or if this cache has evicted the
+ * session, the ids are simply kept.
  */
 final class SettledRequests {
     static final int SESSIONS_MAX = 10_000;
@@ -19,7 +20,7 @@ final class SettledRequests {
         }
     }
 
-    /** The sessions, with the most recently used last. */
+    /** An LRU cache of sessions, with the most recently used last. */
     private final Map<Session, Long> numbers = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
@@ -29,7 +30,7 @@ final class SettledRequests {
         }
     };
 
-    /** @param number the number that a request of this session named */
+    /** @param number the value of {@code --settled} in a request of this session */
     void heard(RequestId id, long number) {
         numbers.merge(Session.of(id), number, Math::max);
     }

@@ -8,7 +8,7 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs the path of requests that carry a trace. A search for {@code trace=ID} in the logs of all processes shows the
+ * Logs the path of requests that carry a trace id. A search for {@code trace=ID} in the logs of all processes shows the
  * whole path. Other requests are ignored, and no decision depends on this class.
  */
 public final class Traces {
@@ -39,7 +39,7 @@ public final class Traces {
         }
     }
 
-    /** @param holders the voters that had the write when it was answered */
+    /** @param holders the voters that had the write when the reply was sent */
     public void acknowledged(Operation operation, Iterable<String> holders) {
         String trace = traceOf(operation);
         if (trace != null) {

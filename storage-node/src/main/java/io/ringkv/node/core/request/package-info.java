@@ -1,4 +1,4 @@
-/** Client requests from arrival to answer, and the ids of repeated requests. */
+/** Client requests from arrival to reply, and the deduplication of retries by request id. */
 @NullMarked
 package io.ringkv.node.core.request;
 

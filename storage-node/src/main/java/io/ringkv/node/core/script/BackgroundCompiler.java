@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Compiles the scripts that are too long for a turn, one after the other. */
+/** Compiles scripts that are too long for one event loop turn in the background, one after the other. */
 final class BackgroundCompiler {
     private static final int WAITING_MAX = 16;
 
@@ -22,7 +22,7 @@ final class BackgroundCompiler {
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE, "the script is too long to be compiled in time; shorten it");
 
-    /** Receives a script that no other thread uses any more, or why there is none. */
+    /** Receives the compiled script, which no other thread uses any more, or the error. */
     interface Receiver {
         void compiled(Script script);
 

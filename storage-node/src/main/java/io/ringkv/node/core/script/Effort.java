@@ -1,10 +1,10 @@
 package io.ringkv.node.core.script;
 
-/** How long a script may go on. */
+/** Limits how long a script may run. */
 public interface Effort {
-    /** Whether the script has to end. The engine asks after some thousand instructions. */
+    /** Whether the script has to stop. The interpreter checks this every few thousand instructions. */
     boolean isOver();
 
-    /** Notes a command that the script gave, with the size of its arguments and its reply. */
+    /** Accounts for a command that the script called, with the size of its arguments and its reply. */
     default void gave(long bytes) {}
 }

@@ -1,4 +1,4 @@
-/** Scripts: kept on all nodes, and run as one operation on a slot's rows. */
+/** Lua scripts: cached on all nodes, and executed atomically on a slot's rows. */
 @NullMarked
 package io.ringkv.node.core.script;
 

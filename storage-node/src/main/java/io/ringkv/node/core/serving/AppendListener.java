@@ -4,9 +4,9 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;
 
-/** Is told of each record that this node puts into the order of a slot. The record is not committed yet. */
+/** Notified of each record that this node appends to a slot's log. The record is not committed yet. */
 @FunctionalInterface
 public interface AppendListener {
-    /** @param row may change no key, but only the marks and request ids of the slot */
+    /** @param row may be a record that changes only the slot's watermarks or request ids, and no key */
     void appended(PrimaryRole role, Key key, Row row);
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Gathers requests of one turn, to bring what they need into the processor's cache together. Served one by one, each waits for the
- * memory several times, which is half of what a GET costs. In the short loops here no read depends on the one before, so the
- * processor waits for many at once. To the rest of the node, the requests have merely arrived later in the turn.
+ * Batches the requests of one event loop turn, to prefetch their data into the CPU cache together. Served one by one,
+ * each request has several cache misses, which are half the cost of a GET. In the short loops here no read depends on
+ * the one before, so the misses overlap. To the rest of the node, the requests have merely arrived later in the turn.
  */
 final class Arrivals {
     private static final int GATHERED_MAX = 32;
@@ -21,7 +21,7 @@ final class Arrivals {
     private final Rows rows;
     private final List<Operation> gathered = new ArrayList<>(GATHERED_MAX);
 
-    /** The compiler would drop reads whose results go nowhere. */
+    /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
     private long sum;
 
@@ -30,7 +30,7 @@ final class Arrivals {
         this.rows = rows;
     }
 
-    /** Returns whether there is room for another one. */
+    /** Adds an operation. Returns whether the batch has space for another one. */
     boolean add(Operation operation) {
         gathered.add(operation);
         return gathered.size() < GATHERED_MAX;
@@ -40,7 +40,7 @@ final class Arrivals {
         return gathered.isEmpty();
     }
 
-    /** Passes all on, in their order. */
+    /** Passes all batched operations to the consumer, in order. */
     void release(Consumer<Operation> next) {
         if (gathered.size() > 1) {
             prefetch();

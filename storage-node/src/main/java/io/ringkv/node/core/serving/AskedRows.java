@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows of a slot for an operation that is decided outside of the core's turns. The core itself reads them, each in
- * one of its turns. While the operation has its slot for itself, they are as they were when it began.
+ * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
+ * loop. The operation has locked the slot, so the rows are as they were when it started.
  */
 record AskedRows(Rows rows, int slot, Background.Core core) implements NewestRows {
-    /** So many rows are read in one turn. */
+    /** The number of rows that are read in one event loop turn. */
     private static final int ROWS_OF_A_TURN = 200;
 
     private static final class Answer {

@@ -19,18 +19,19 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The values that leave first, of those that were read lately. A few rows of a slot are read at a time. What is
- * kept of one sample competes with the next, so that the order comes close to that of all values.
+ * The eviction pool: the best candidates among the recently sampled values. A few rows of a slot are sampled at a time.
+ * As in Redis, candidates from one sample compete with those of the next, so that the eviction order approximates the
+ * exact order over all values.
  */
 final class EvictionCandidates {
     private static final int KEPT = 64;
     private static final int ROWS_OF_A_SLOT = 32;
     private static final int BYTES_OF_A_SLOT = 64 << 10;
 
-    /** @param rank the lowest leaves first */
+    /** @param rank the lowest rank is evicted first */
     private record Candidate(PrimaryRole role, Key key, Version version, long rank) {}
 
-    /** A value that leaves, with its present row. */
+    /** A value to evict, with its current row. */
     record Leaving(PrimaryRole role, Key key, Row row) {}
 
     private final Eviction policy;
@@ -38,7 +39,7 @@ final class EvictionCandidates {
     private final Rows rows;
     private final LastUses uses;
     private final Writes writes;
-    /** The first to leave comes last. */
+    /** Sorted so that the best candidate is last. */
     private final List<Candidate> kept = new ArrayList<>(KEPT + 1);
 
     private final byte[] @Nullable [] readThrough = new byte[SlotSet.SLOTS][];
@@ -53,7 +54,7 @@ final class EvictionCandidates {
     }
 
     /**
-     * Reads a sample. Returns the number of rows read; 0 if no slot has a value that may leave.
+     * Reads a sample. Returns the number of rows read; 0 if no slot has an evictable value.
      *
      * @param helps whether a node that is over its limit stores the slot
      */
@@ -75,7 +76,7 @@ final class EvictionCandidates {
         return read;
     }
 
-    /** A value that leaves may leave its request id behind, so a slot with too many of these keeps its values. */
+    /** An evicted value may leave its request id behind, so a slot with too many request ids is not evicted from. */
     private boolean mayHaveSome(PrimaryRole role) {
         boolean any = policy == Eviction.ALLKEYS_LRU
                 ? role.slot().counts().keys() > 0
@@ -108,7 +109,7 @@ final class EvictionCandidates {
         return Math.max(1, read);
     }
 
-    /** Values that have expired leave before all others. */
+    /** Expired values are evicted before all others. */
     private long rank(long now, long nowMs, int slot, Key key, Row row) {
         if (row.expiryMs() != Row.NEVER && row.expiryMs() <= nowMs) {
             return Long.MIN_VALUE;
@@ -128,7 +129,7 @@ final class EvictionCandidates {
         }
     }
 
-    /** Takes the next value to leave that was neither written nor used since it was read; null if there is none. */
+    /** Removes and returns the best candidate that was not written or accessed since it was sampled; null if none. */
     @Nullable
     Leaving take(long now, long nowMs) {
         while (!kept.isEmpty()) {

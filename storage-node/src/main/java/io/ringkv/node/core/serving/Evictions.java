@@ -18,18 +18,18 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Row;
 
 /**
- * Deletes values of this node's own slots while a node that stores them is over its limit. Each primary frees the same
- * part of what it leads, so that values stay equally long wherever they are. This happens at the end of each turn, and
- * a burst of writes cannot get far ahead of it.
+ * Evicts values from the slots that this node leads while a node that stores them is over its limit. Each primary frees
+ * the same fraction of the bytes that it leads, so that values live equally long on every node. Eviction runs at the
+ * end of each event loop turn, so a burst of writes cannot get far ahead of it.
  */
 public final class Evictions implements Counted {
     private static final int ROWS_OF_A_TURN = 4_000;
     private static final int ROWS_OF_A_SAMPLE = 128;
-    /** Of the rows read, this part may leave. */
+    /** One in this many sampled rows may be evicted. */
     private static final int LEAVING_PART = 8;
 
     private static final long MILLION = 1_000_000;
-    /** The time for which a sum over all slots, or that none has a value that may leave, is not asked for again. */
+    /** How long the sum over all slots, and the finding that no value is evictable, are cached. */
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final StoreLimit limit;
@@ -77,7 +77,9 @@ public final class Evictions implements Counted {
                 .withItem(Item.of("eviction", limit.eviction().optionName()));
     }
 
-    /** Frees what the writes of this turn and the answers of other nodes ask for. */
+    /**
+     * Frees the space required by this turn's writes and by the excess that other nodes report, in parts per million.
+     */
     public void endTurn(long now) {
         room.look();
         if (!room.evicts()) {
@@ -92,7 +94,7 @@ public final class Evictions implements Counted {
         }
     }
 
-    /** Returns the bytes of the slots that this node leads, as they were a moment ago. */
+    /** Returns the bytes of the slots that this node leads, from a briefly cached sum. */
     private long ledBytes(long now) {
         if (now >= ledBytesUntil) {
             ledBytesUntil = now + PAUSE_NANOS;
@@ -107,7 +109,8 @@ public final class Evictions implements Counted {
     private void free(long now, long bytes) {
         long nowMs = clock.millis(now);
         long enough = slots.bytes().sum() - bytes;
-        // Reading stores this turn's writes, and the room is estimated differently then.
+        // Checked before sampling, which flushes this turn's writes and so changes the estimate of
+        // the used space.
         boolean isOver = room.excess() > 0;
         int left = ROWS_OF_A_TURN;
         while (left > 0 && slots.bytes().sum() > enough) {

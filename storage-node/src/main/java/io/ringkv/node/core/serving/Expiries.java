@@ -19,13 +19,16 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Deletes expired values that no client asks for, so that they leave the disks. Slots take turns, and each turn of the
- * event loop reads a few rows, so that requests do not wait however many values expire at the same time.
+ * Active expiry: deletes expired values that no client accesses, to free their disk space. Slots are scanned one after
+ * the other, a few rows per event loop turn, so that requests are not delayed however many values expire at the same
+ * time.
  */
 public final class Expiries implements Counted {
     private static final int ROWS_IN_A_TURN = 100;
 
-    /** Finding the expired values of a slot reads all its rows. Quick passes may read this many per tick, on average. */
+    /**
+     * Finding a slot's expired values scans all its rows. Quick passes may read this many rows per tick, on average.
+     */
     private static final int QUICK_ROWS_IN_A_TICK = 100;
 
     private static final int QUICK_ROWS_MAX = 20_000;
@@ -40,7 +43,7 @@ public final class Expiries implements Counted {
     private final Set<PrimaryRole> due = new LinkedHashSet<>();
     private byte @Nullable [] readThrough;
     private long firstLeft = Long.MAX_VALUE;
-    /** Replicas have too much to store, so the next tick goes on. */
+    /** Set when the replication backlog is too large; the scan resumes at the next tick. */
     private boolean waits;
 
     public Expiries(
@@ -95,7 +98,8 @@ public final class Expiries implements Counted {
                     role.active() && !role.giving() && !role.isOver() && !writes.isTaken(role);
             left -= serves ? read(clock.millis(now), role, left) : 0;
             if (!serves && readThrough != null) {
-                // The next role of this slot reads it from the beginning.
+                // The scan is incomplete, so make the slot's next primary role scan it from the
+                // start.
                 role.slot().counts().firstExpiryMs(0);
             }
             if (!serves || readThrough == null) {
@@ -106,12 +110,13 @@ public final class Expiries implements Counted {
         }
     }
 
-    /** Reads on in the slot. Returns the number of rows read, at least one. */
+    /** Continues the scan of the slot. Returns the number of rows read, at least one. */
     private int read(long nowMs, PrimaryRole role, int rowsMax) {
         int slot = role.slot().number();
         SlotCounts counts = role.slot().counts();
         if (readThrough == null) {
-            // From here on the counts gather what is written while the slot is read.
+            // From here on, the counts track the earliest expiry among the writes made during the
+            // scan.
             counts.firstExpiryMs(Long.MAX_VALUE);
         }
         int count = 0;
@@ -134,7 +139,7 @@ public final class Expiries implements Counted {
         return Math.max(1, count);
     }
 
-    /** Expires the row that was read, unless this turn has replaced it. */
+    /** Expires the row that was scanned, unless a write in this turn has replaced it. */
     private void expire(PrimaryRole role, Key key, long expiryMs) {
         Row newest = rows.find(role.slot().number(), key);
         if (newest != null && newest.expiryMs() == expiryMs) {

@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * The requests that wait until their slot is served, in the order of their arrival. The class also measures how long
- * slots made clients wait: in take-overs, in moves, while the primary was away, or while a long script ran.
+ * The requests that wait until their slot is served, in order of arrival. The class also measures how long slots made
+ * clients wait: during term recovery, during moves, while the primary was unreachable, or while a long script ran.
  */
 final class HeldSlots implements Counted {
     private static final class Queue {
@@ -41,13 +41,13 @@ final class HeldSlots implements Counted {
         queue.keepsOne = true;
     }
 
-    /** Whether an operation that is tried now came after one that goes on waiting. */
+    /** Whether an earlier operation of the same slot is still waiting, so that this one must queue after it. */
     boolean isBehindAnother(Operation operation) {
         Queue queue = queues[operation.slot()];
         return queue != null && queue.keepsOne;
     }
 
-    /** Adds operations before all waiting ones, in their order, because they arrived earlier. */
+    /** Adds operations at the front of their queues, keeping their order, because they arrived earlier. */
     void addFirst(long now, Deque<Operation> operations) {
         while (!operations.isEmpty()) {
             Operation last = operations.removeLast();
@@ -72,7 +72,7 @@ final class HeldSlots implements Counted {
         return held.get(slot);
     }
 
-    /** Takes each waiting operation from the queue once, in order. The consumer may {@link #add} it again. */
+    /** Dequeues each waiting operation once, in order. The consumer may {@link #add} it again. */
     void retry(long now, Consumer<Operation> again) {
         for (int number = held.nextSetBit(0); number >= 0; number = held.nextSetBit(number + 1)) {
             Queue queue = Objects.requireNonNull(queues[number]);
@@ -87,7 +87,7 @@ final class HeldSlots implements Counted {
         }
     }
 
-    /** Takes the operations of a connection from the queues. */
+    /** Removes and returns the waiting operations of a connection. */
     List<Operation> remove(long connection) {
         List<Operation> removed = new ArrayList<>();
         for (int number = held.nextSetBit(0); number >= 0; number = held.nextSetBit(number + 1)) {
@@ -98,7 +98,7 @@ final class HeldSlots implements Counted {
         return removed;
     }
 
-    /** Records the wait of requests that were open when their slot's term ended, from the arrival of the first one. */
+    /** Records the wait of requests that were in flight when their slot's term ended, from the first one's arrival. */
     void waited(long nanos) {
         times.took(nanos);
     }

@@ -6,9 +6,9 @@ import io.ringkv.node.core.config.NodeConfig;
 import java.util.function.BooleanSupplier;
 
 /**
- * This node's leases as a primary (rule E6). A lease is a confirmation that lasts, so that reads need none of their
- * own. Each CONFIRM message asks for a new lease. A message without that request gives up all earlier leases, so that
- * another primary need not wait for them.
+ * This node's read leases as a primary (rule E6). A lease is a read confirmation that stays valid for a fixed time, so
+ * that reads need no confirmation of their own. Each CONFIRM message requests a new lease. A message that does not
+ * request one releases all earlier leases, so that another primary need not wait for them to expire.
  */
 public final class Leases {
     private final long nanos;
@@ -17,7 +17,7 @@ public final class Leases {
     private long now;
     private boolean asked;
     private boolean used;
-    /** Leases of this round and of earlier ones have been given up. */
+    /** Leases of this round and of earlier ones have been released. */
     private long givenUp;
 
     Leases(NodeConfig config) {
@@ -25,22 +25,22 @@ public final class Leases {
         wanted = config.leases();
     }
 
-    /** Sets the condition under which no lease is held: slots are about to go to another node. */
+    /** Sets the condition under which no lease is held: slots are about to be handed off to another node. */
     public void noneWhile(BooleanSupplier slotsAreGivenAway) {
         givesAway = slotsAreGivenAway;
     }
 
-    /** Begins the end of a turn, before any answers. All reads of the turn arrived before this time. */
+    /** Called at the end of an event loop turn, before any replies. All reads of the turn arrived before this time. */
     void endTurn(long time) {
         now = time;
     }
 
-    /** Whether a CONFIRM is due. It renews leases that are in use and half over, or gives them up at once. */
+    /** Whether a CONFIRM is due: to renew leases that are in use and half expired, or to release them at once. */
     boolean areDue(long lastAskedAt) {
         return asked && (givesAway.getAsBoolean() || used && now - lastAskedAt > nanos / 2);
     }
 
-    /** Notes that a CONFIRM leaves. Returns whether it asks for a lease. */
+    /** Records that a CONFIRM is sent. Returns whether it requests a lease. */
     boolean ask(long round) {
         asked = wanted && !givesAway.getAsBoolean();
         used = false;
@@ -50,7 +50,7 @@ public final class Leases {
         return asked;
     }
 
-    /** Whether a peer's lease confirms a term now. */
+    /** Whether a peer's lease confirms a term now. If so, the leases count as in use. */
     boolean useIfLasting(Peer peer, long term) {
         Peer.Lease lease = peer.lease();
         boolean lasts = wanted

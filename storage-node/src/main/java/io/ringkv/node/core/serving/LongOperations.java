@@ -26,20 +26,20 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The operations that take longer than their part of a turn. Each is decided in the background, and has its slot for
- * itself until it is written or given up. It begins anew if its term ends, or if something was written in the slot all
- * the same: nothing of it was written before.
+ * The operations that exceed their time slice of an event loop turn. Each is evaluated on a background thread, and
+ * locks its slot until it is written or aborted. It restarts if its term ends, or if the slot was written to despite
+ * the lock; that is safe because none of its changes has been written yet.
  */
 final class LongOperations {
-    /** What becomes of an operation, and of those that wait for its slot. */
+    /** Notified of the outcome of an operation, and when the operations that wait for its slot can continue. */
     interface Listener {
-        /** The operation can be written now. */
+        /** The operation has been evaluated and can be written now. */
         void decided(long now, Operation operation, PrimaryRole role, Groups.Decision decision);
 
-        /** The operation begins anew, before all that wait for its slot. */
+        /** The operation restarts, ahead of all operations that wait for its slot. */
         void again(long now, Operation operation);
 
-        /** Operations that waited for a slot can go on. */
+        /** A slot was unlocked, so the operations that waited for it can continue. */
         void freed(long now);
     }
 
@@ -47,7 +47,7 @@ final class LongOperations {
 
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
-            "the script did not come to its end in time; nothing was written. Do less at a time");
+            "the script did not finish in time; nothing was written. Do less work per script");
 
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
@@ -58,13 +58,13 @@ final class LongOperations {
     private final ViewKeeper views;
     private final Answers answers;
     private final Listener listener;
-    /** The slots that are taken, the first one first. */
+    /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, Taken> taken = new LinkedHashMap<>();
 
-    /** Scripts that no thread uses. */
+    /** Script engines that no thread is using. */
     private final Deque<Scripts> idle = new ArrayDeque<>();
 
-    /** Attempts that have not ended, also those that were given up. */
+    /** The number of attempts that have not finished, including cancelled ones. */
     private int running;
 
     private boolean leaving;
@@ -84,7 +84,7 @@ final class LongOperations {
         this.listener = listener;
     }
 
-    /** An operation that has its slot for itself. It waits for its attempt while too many others run. */
+    /** An operation that has locked its slot. Its attempt is delayed while too many others are running. */
     private static final class Taken {
         final Operation operation;
         final PrimaryRole role;
@@ -141,7 +141,7 @@ final class LongOperations {
             try {
                 decision = Groups.decide(of.operation.request(), group, scripts, core::isOver);
             } catch (StoppedException | Background.EndedException e) {
-                // It has no decision, and its client is told why.
+                // There is no result; the client gets an error that says why.
                 decision = null;
             }
         }
@@ -159,15 +159,15 @@ final class LongOperations {
         }
     }
 
-    /** Whether an operation has the slot for itself. */
+    /** Whether an operation has locked the slot. */
     boolean have(int slot) {
         return !taken.isEmpty() && taken.containsKey(slot);
     }
 
     /**
-     * Takes the slot for an operation. Returns false if too many have one already.
+     * Locks the slot for an operation. Returns false if too many slots are locked already.
      *
-     * @param nowMs the one time at which the operation happens (rule G6)
+     * @param nowMs the single timestamp at which the whole operation happens (rule G6)
      */
     boolean take(Operation operation, PrimaryRole role, long nowMs) {
         if (taken.size() >= SLOTS_MAX) {
@@ -186,7 +186,8 @@ final class LongOperations {
             if (each.attempt == null) {
                 Attempt attempt = new Attempt(each);
                 each.attempt = attempt;
-                // The slot is not handed over now, unless it cannot wait.
+                // Counts as a pending read, which delays a handoff of the slot unless that is
+                // urgent.
                 each.role.readBegun();
                 attempt.begin();
             }
@@ -212,7 +213,7 @@ final class LongOperations {
         return one.place.isNewestOf(one.role) && views.accepting();
     }
 
-    /** Gives up what has no time left, and what has to begin anew. */
+    /** Fails the operations that have timed out, and restarts those whose slot has changed. */
     void look(long now) {
         for (Taken one : releaseIf(each -> each.operation.deadline() <= now || !stands(each))) {
             if (one.operation.deadline() <= now) {
@@ -223,7 +224,7 @@ final class LongOperations {
         }
     }
 
-    /** Ends all scripts that run in the background. Returns their number. */
+    /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
         List<Taken> killed = releaseIf(each -> each.attempt != null);
         killed.forEach(one -> answers.answer(one.operation, KILLED));
@@ -231,13 +232,16 @@ final class LongOperations {
         return killed.size();
     }
 
-    /** Ends all scripts, because this node stops. Their operations wait, and go to the next primaries of their slots. */
+    /**
+     * Cancels all scripts, because this node is stopping. Their operations wait, and are forwarded to the next
+     * primaries of their slots.
+     */
     void leave() {
         leaving = true;
         taken.values().forEach(Taken::giveUpAttempt);
     }
 
-    /** Returns the operations that no other node has taken over. */
+    /** Unlocks all slots, and returns the operations that no other node has taken over. */
     List<Operation> giveUp() {
         return releaseIf(each -> true).stream().map(one -> one.operation).toList();
     }

@@ -18,19 +18,19 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Decides when the tombstones of this node's own slots are purged. In this term, every voter and learner must first
- * have reported that it has them (rule D1). Each interval covers all slots, a few at a time; a full
- * node takes seconds for that, since deleted keys free its index only with their purge. A purge is a record in the
- * slot's order, so it waits for many tombstones unless the slot is small. It takes the oldest ones, and others follow in
- * the next ticks, so that it delays no request. A slot from which values were evicted does not wait for the
- * interval, nor for replicas that are away: their absence would fill the store with tombstones.
+ * Decides when the tombstones of the slots that this node leads are purged. Every voter and learner must first have
+ * acknowledged them in this term (rule D1). Each interval covers all slots, a few at a time; a full node covers them
+ * within seconds, since deleted keys free their index space only when they are purged. A purge is a record in the
+ * slot's log, so it waits until there are many tombstones, unless the slot is small. It removes the oldest tombstones,
+ * and the rest follow in the next ticks, so that no request is delayed. A slot from which values were evicted waits
+ * neither for the interval nor for unreachable replicas: during their absence the store would fill up with tombstones.
  */
 public final class Purges implements Counted {
     private static final int SMALL_KEYS = 64;
     /** A slot is purged when it has one tombstone for this many keys. A higher share would waste space. */
     private static final int KEYS_FOR_A_TOMBSTONE = 8;
 
-    /** Where room is short, a slot is purged soon when it has one tombstone for this many bytes. */
+    /** When space is short, a slot is purged early once it has one tombstone for this many bytes. */
     private static final int BYTES_FOR_A_TOMBSTONE = 1_024;
 
     private static final int TOMBSTONES_IN_A_TICK = 1_000;
@@ -40,7 +40,7 @@ public final class Purges implements Counted {
     private final RolePasses passes;
     private final RolePasses quickPasses;
     private final Set<PrimaryRole> soon = new LinkedHashSet<>();
-    /** Slots of which only the oldest tombstones are purged so far. */
+    /** Slots whose purge is in progress: only their oldest tombstones are purged so far. */
     private final Set<PrimaryRole> begun = new LinkedHashSet<>();
 
     private final Rows rows;
@@ -62,7 +62,7 @@ public final class Purges implements Counted {
         return stats.withItem(Counted.count("purges", purges));
     }
 
-    /** Purges the slot soon if it has many tombstones, because a store needs the room. */
+    /** Schedules an early purge of the slot if it has many tombstones, because a store needs the space. */
     void soon(PrimaryRole role) {
         long tombstones = role.slot().counts().tombstones();
         if (hasMany(role.slot().counts())
@@ -105,8 +105,8 @@ public final class Purges implements Counted {
     }
 
     /**
-     * Raises the slot's purge mark to the sequence that was held, or above the oldest tombstones if there are many.
-     * Returns how many tombstones that covers.
+     * Raises the slot's purge mark to the given replicated sequence, or just above the oldest tombstones if there are
+     * many. Returns the number of tombstones purged.
      */
     private int purge(PrimaryRole role, long held) {
         Version mark = new Version(role.term(), Math.max(0, held));

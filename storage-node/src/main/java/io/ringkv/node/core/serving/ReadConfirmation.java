@@ -22,10 +22,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Holds back answers until they are known to be correct (rules Q1 and I4). The state behind an answer must be
- * committed. A majority of the list must have confirmed the term in reply to a message sent after the read began, or
- * must have granted a lease that still lasts ({@link Leases}). One small CONFIRM serves all reads of a turn
- * ({@link Rounds}).
+ * Holds back the replies to reads until they are known to be linearizable (rules Q1 and I4), like ReadIndex in Raft.
+ * The state that a reply shows must be committed. A majority of the replica set must have confirmed the term in reply
+ * to a message sent after the read started, or must have granted a lease that is still valid ({@link Leases}). One
+ * small CONFIRM serves all reads of an event loop turn ({@link Rounds}).
  */
 public final class ReadConfirmation {
     private static final class Read {
@@ -48,14 +48,14 @@ public final class ReadConfirmation {
         }
 
         /**
-         * Whether a later write has changed the slot. The read cannot start over then, because it would take effect
-         * after that write.
+         * Whether a later write has changed the slot. The read cannot restart then, because it would take effect after
+         * that write.
          */
         boolean overtaken() {
             return wasOvertaken || role.lastSequence() > lastWrite;
         }
 
-        /** Moves the read to this node's next term if that term continues the state behind the answer. */
+        /** Moves the read to this node's next term if that term inherits the state that the reply shows. */
         void followTerm() {
             PrimaryRole next = role.current();
             boolean stands = !continued || role.continues();
@@ -70,7 +70,7 @@ public final class ReadConfirmation {
             }
         }
 
-        /** Whether the read's term has ended without another one that continues it. */
+        /** Whether the read's term has ended without a successor that inherits its state. */
         boolean termIsOver() {
             return role.isOver() || continued && !role.continues();
         }
@@ -94,7 +94,7 @@ public final class ReadConfirmation {
 
     private long heldBytes;
 
-    /** @param again takes reads whose term ended before their confirmation; no answer was sent, so they start over */
+    /** @param again receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     ReadConfirmation(
             Peers peers,
             Answers answers,
@@ -113,7 +113,7 @@ public final class ReadConfirmation {
     }
 
     /**
-     * @param sequence the sequence of the role's term that must be committed first; 0 if the answer shows the recovered
+     * @param sequence the sequence in the role's term that must be committed first; 0 if the reply shows the recovered
      *     state
      */
     void add(Operation operation, PrimaryRole role, long sequence, Reply reply) {
@@ -127,7 +127,7 @@ public final class ReadConfirmation {
         }
     }
 
-    /** Returns why this level cannot be reached now, as far as this node knows; null if it can. */
+    /** Returns why this consistency level cannot be reached now, as far as this node knows; null if it can. */
     @Nullable
     String unreachable(long now, Operation.Level level, PrimaryRole role) {
         int up = role.inOwnList() ? 1 : 0;
@@ -154,7 +154,7 @@ public final class ReadConfirmation {
                         + " are needed; nothing was written. Bring its nodes back, then try again";
     }
 
-    /** Returns the bytes of the values in unconfirmed answers. */
+    /** Returns the bytes of the values in unconfirmed replies. */
     public long heldBytes() {
         return heldBytes;
     }
@@ -169,12 +169,12 @@ public final class ReadConfirmation {
         }
     }
 
-    /** Makes the end of the turn send a CONFIRM without a pause, because a peer or the view has changed. */
+    /** Sends a CONFIRM to all peers at the end of this turn, because a peer or the view has changed. */
     public void askSoon() {
         rounds.askAll();
     }
 
-    /** Has the end of the turn send a CONFIRM. Returns its round, which confirms what was read before. */
+    /** Sends a CONFIRM at the end of this turn. Returns its round, which confirms everything read before. */
     public long askForRound(long now) {
         askSoon();
         return rounds.next(now);
@@ -185,7 +185,7 @@ public final class ReadConfirmation {
         return !enforced || confirmed(round, role, false);
     }
 
-    /** Notes that a peer has confirmed or a write was committed. */
+    /** Records that a peer has confirmed or a write was committed, so that pending reads are checked again. */
     public void changed() {
         dirty = true;
     }
@@ -194,7 +194,7 @@ public final class ReadConfirmation {
         return leases;
     }
 
-    /** Answers all reads that are confirmed, and sends one CONFIRM for this turn's reads unless leases cover them. */
+    /** Replies to all confirmed reads, and sends one CONFIRM for this turn's reads unless leases cover them. */
     void endTurn(long now) {
         leases.endTurn(now);
         if (!gathering.isEmpty()) {
@@ -224,11 +224,11 @@ public final class ReadConfirmation {
     }
 
     /**
-     * Handles a new view. A read whose term has ended continues in the next one if this node leads that too and it
-     * begins with this node's rows. Other reads start over at once, so that no later request overtakes them. A read
-     * that a write of its slot has already overtaken is refused, because that write may be a later request of the same
-     * connection. For the remaining reads a new CONFIRM is sent, because peers that already had this view have refused
-     * the last one.
+     * Handles a new view. A read whose term has ended continues in the next term if this node is still the primary and
+     * that term starts from this node's rows. Other reads restart at once, so that no later request overtakes them. A
+     * read that a write to its slot has already overtaken is refused, because that write may be a later request of the
+     * same connection. For the remaining reads a new CONFIRM is sent, because peers that already had this view have
+     * refused the last one.
      */
     void viewAdopted() {
         askSoon();
@@ -316,7 +316,7 @@ public final class ReadConfirmation {
         return confirmed >= role.majority();
     }
 
-    /** Answers the reads whose time is over or whose term has ended. A read never ends UNKNOWN (rule Q2). */
+    /** Fails the reads that have timed out or whose term has ended. A read never fails as UNKNOWN (rule Q2). */
     void expire(long now) {
         for (Round round : open) {
             round.reads.removeIf(read -> releaseIf(read, answerIfExpired(read, now)));

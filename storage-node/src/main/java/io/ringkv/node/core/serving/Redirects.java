@@ -9,7 +9,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 
-/** Tells clients and nodes which other node serves a key. */
+/** Redirects clients and nodes to the node that serves a key. */
 final class Redirects {
     private final NodeConfig config;
     private final ViewKeeper views;
@@ -22,8 +22,8 @@ final class Redirects {
     }
 
     /**
-     * Refuses a request while this node stops. A node that forwarded it tries the next primary; a client is told to ask
-     * another node.
+     * Refuses a request while this node is stopping. A node that forwarded the request tries the next primary; a client
+     * is told to try another node.
      */
     void refuseAtTheEnd(Operation operation) {
         Assignment assignment = views.view().assignment(operation.slot());
@@ -31,11 +31,11 @@ final class Redirects {
             redirect(operation, assignment);
         } else {
             answers.unavailable(
-                    operation, "this node is stopping; nothing was applied. Ask another node");
+                    operation, "this node is stopping; nothing was applied. Try another node");
         }
     }
 
-    /** Whether the client can ask the primary itself, which is another node and has a port for such clients. */
+    /** Whether the client follows redirects, and the primary is another node with a port for Redis Cluster clients. */
     boolean canFollow(Operation operation, Assignment assignment) {
         Member primary = views.view().member(assignment.primary());
         return operation.followsRedirection()

@@ -5,7 +5,7 @@ import io.ringkv.node.core.takeover.RoleKeeper;
 
 import java.util.List;
 
-/** Passes over all slots that this node leads, repeatedly and a few at a time. */
+/** Iterates repeatedly over all slots that this node leads, a few at a time, for periodic maintenance. */
 final class RolePasses {
     private static final int STEPS = 64;
 
@@ -20,12 +20,12 @@ final class RolePasses {
         this.stepNanos = passNanos / STEPS;
     }
 
-    /** Takes a step in each tick, and so a few seconds for a pass. */
+    /** Returns an iteration that advances on every tick, so that a pass takes a few seconds. */
     static RolePasses quick(RoleKeeper roleKeeper) {
         return new RolePasses(roleKeeper, 0);
     }
 
-    /** Returns the roles whose turn has come; usually none. */
+    /** Returns the primary roles that are due now; usually none. */
     List<PrimaryRole> due(long now) {
         if (now < nextAt) {
             return List.of();

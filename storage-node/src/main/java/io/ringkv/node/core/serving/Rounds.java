@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when a CONFIRM is sent, and to whom. The reads of a turn ask only as many replicas as their majorities need, the quickest
- * ones. All peers are asked when these are late, for leases, and as a heartbeat. The choice concerns speed alone: {@link
- * ReadConfirmation} counts the answers.
+ * Decides when a CONFIRM is sent, and to which peers. The reads of an event loop turn query only as many replicas as
+ * their majorities need, choosing the fastest. The message goes to all peers when those are late, for leases, and as a
+ * heartbeat. The choice affects only latency: {@link ReadConfirmation} counts the replies.
  */
 final class Rounds {
-    /** A replica that takes longer is late. */
+    /** A replica that takes longer than this to confirm is late. */
     private static final long PATIENCE_NANOS = 5_000_000L;
 
     private final Peers peers;
@@ -46,18 +46,18 @@ final class Rounds {
 
     /**
      * Returns the next round number, which is also the time of sending. It stays valid if the process pauses before it
-     * reads the answer.
+     * reads the reply.
      */
     long next(long now) {
         return Math.max(last + 1, now);
     }
 
-    /** Has this turn ask all peers. */
+    /** Makes this turn send a CONFIRM to all peers. */
     void askAll() {
         allAreDue = true;
     }
 
-    /** Has this turn ask enough peers for a majority of the role's list. */
+    /** Makes this turn send a CONFIRM to enough peers for a majority of the role's replica set. */
     void askMajority(long now, PrimaryRole role) {
         allAreDue |= byLease;
         List<Follower> followers = role.followers();
@@ -72,7 +72,7 @@ final class Rounds {
         }
     }
 
-    /** Counts the followers that go before one of them. Of two equally quick ones, the first does. */
+    /** Counts the followers that are faster than the one at the given index. The lower index wins a tie. */
     private static int quickerThan(long now, List<Follower> followers, int one) {
         long own = followers.get(one).peer().roundTrip().nanos(now);
         int quicker = 0;
@@ -89,7 +89,7 @@ final class Rounds {
         return follower.isVoter() && follower.reachable();
     }
 
-    /** Notes that reads wait for this round. */
+    /** Records that reads still wait for this round, and schedules a broadcast if it is late. */
     void awaited(long now, long round) {
         allAreDue |= round > lastToAll && now - round > PATIENCE_NANOS
                 || now - allAskedAt > timing.resendNanos();

@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Whose turn it is to be read when values have to leave. Each of the databases 1 to 15 is one slot, however many keys it
- * has. So each gets the part of the rows read that it has of the keys, and so do the slots of database 0 together, which
- * take turns.
+ * Chooses the slot to sample next for eviction. Each of the databases 1–15 is one slot, however many keys it has. So
+ * each database is sampled in proportion to its number of keys, and the slots of database 0 share its proportion
+ * round-robin.
  */
 final class SampledSlots {
-    /** The time for which the keys of all slots are not summed up again. */
+    /** How long the key counts of all slots are cached. */
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private static final class Part {
         final List<PrimaryRole> roles = new ArrayList<>();
         long keys;
-        /** The rows that it should have had by now, minus those that it had. */
+        /** The rows that should have been sampled from this database by now, minus those that were. */
         double owed;
 
         int next;
-        /** How many rows a sample can still get without reading one twice. */
+        /** How many more rows the current sample can read without reading one twice. */
         long left;
 
         /** Returns the next slot that qualifies; null if none does. */
@@ -47,7 +47,7 @@ final class SampledSlots {
     private long countedUntil;
     private @Nullable Part last;
 
-    /** @param mayHaveSome whether a slot may have a value that can leave */
+    /** @param mayHaveSome whether a slot may have an evictable value */
     SampledSlots(Predicate<PrimaryRole> mayHaveSome) {
         this.mayHaveSome = mayHaveSome;
         for (int database = 0; database < Slots.DATABASES; database++) {
@@ -55,13 +55,13 @@ final class SampledSlots {
         }
     }
 
-    /** Begins a sample of the slots that this node leads. */
+    /** Starts a sample of the slots that this node leads. */
     void begin(long now, List<PrimaryRole> roles) {
         if (now >= countedUntil) {
             countedUntil = now + PAUSE_NANOS;
             count(roles);
         }
-        // One more, for keys that came after the count.
+        // One extra, for keys that were added after the count.
         parts.forEach(part -> part.left = part.keys + 1);
     }
 
@@ -80,7 +80,7 @@ final class SampledSlots {
     }
 
     /**
-     * Returns the slot to read next; null if the sample has come through all of them.
+     * Returns the slot to sample next; null if the sample has exhausted all slots.
      *
      * @param helps whether a node that is over its limit stores the slot
      */
@@ -106,7 +106,7 @@ final class SampledSlots {
         }
     }
 
-    /** Notes how many rows of the last slot were read. */
+    /** Records how many rows were read from the slot that was returned last. */
     void read(int rows) {
         for (Part part : parts) {
             part.owed += (double) rows * part.keys / Math.max(1, keys);

@@ -9,13 +9,13 @@ import io.ringkv.protocol.actor.Network;
 
 import java.util.List;
 
-/** Ends the scripts that run in the background, on whichever nodes that is. */
+/** SCRIPT KILL: kills the scripts that run in the background, on all nodes. */
 public final class ScriptKill {
     private static final String KILL = "KILL";
-    /** Asks one node about its own scripts. */
+    /** The argument that limits the command to the scripts of the receiving node. */
     private static final String HERE = "HERE";
 
-    /** The answer's field with the number of scripts that were ended. */
+    /** The reply field with the number of scripts that were killed. */
     private static final String ENDED = "ended";
 
     private static final Request TO_NODE =
@@ -47,7 +47,7 @@ public final class ScriptKill {
         others.forEach(peer -> peer.ask(TO_NODE, asked));
     }
 
-    /** One request and the nodes that it waits for. The first one that has ended a script is enough. */
+    /** One client request and the nodes that it waits for. It completes as soon as one node has killed a script. */
     private final class Asked implements Peer.ReplyHandler {
         private final long connection;
         private final long sequence;

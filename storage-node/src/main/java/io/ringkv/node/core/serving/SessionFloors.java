@@ -6,8 +6,9 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.takeover.RoleKeeper;
 
 /**
- * Raises the session floors of this node's own slots (rule I2), which limits the age of kept request ids. It checks all
- * slots four times in the life of a session, a few at a time. Only a slot with outdated ids gets a new floor.
+ * Raises the session floors of the slots that this node leads (rule I2). Request ids of sessions created before the
+ * floor are dropped, which limits their age. All slots are checked four times per session lifetime, a few at a time.
+ * Only a slot with outdated ids gets a new floor.
  */
 public final class SessionFloors {
     private static final int PASSES_IN_A_LIFE = 4;
@@ -29,8 +30,8 @@ public final class SessionFloors {
     public void tick(long now) {
         long floor = clock.floorMillis(now) - lifeMs;
         for (PrimaryRole role : passes.due(now)) {
-            // The check is needed because ids below the floor may still seem to be kept, and the
-            // coordinators' clock may go back a little.
+            // The check is needed because the slot may still count ids below the floor as kept, and
+            // the coordinators' clock may go back a little.
             boolean isHigher = floor > role.slot().marks().floorMs();
             if (role.active()
                     && isHigher

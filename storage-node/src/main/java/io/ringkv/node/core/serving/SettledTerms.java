@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The terms that the other nodes have had time to learn of. A client is only sent to a primary of such a term. In a newer
- * one, a node that has the view and one that does not have it yet would send the client to each other.
+ * Tracks which terms are old enough to have propagated to the other nodes. A client is only redirected to the primary
+ * of such a term. In a newer term, a node that has the view and one that does not have it yet would redirect the client
+ * to each other.
  */
 final class SettledTerms {
     private static final long TIME_TO_LEARN_NANOS = 1_000_000_000L;

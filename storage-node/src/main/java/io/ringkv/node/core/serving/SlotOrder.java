@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Puts records into the order of their slot: into this node's rows, and on their way to the followers. */
+/** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
 final class SlotOrder {
-    /** From this format on, records tell the length of the row that they replace, and drop settled request ids. */
+    /**
+     * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
+     */
     private static final int FORMAT_OF_BOTH = 2;
 
-    /** A record that counts only together with the next one. */
+    /** The stream entry of each record of an operation but the last; its acknowledgement alone commits nothing. */
     private static final Peer.StreamEntry PART = streamPosition -> {};
 
     private record OwnWrite(PrimaryRole role, long sequence) {
@@ -33,7 +35,7 @@ final class SlotOrder {
         }
     }
 
-    /** An operation on its way to one follower. */
+    /** An operation in flight to one follower. */
     private record WriteEntry(Follower follower, long sequence) implements Peer.StreamEntry {
         @Override
         public void acknowledged(long streamPosition) {
@@ -58,7 +60,7 @@ final class SlotOrder {
         this.isSettled = requestIds::isSettled;
     }
 
-    /** @param told null for nobody */
+    /** @param told null to remove the listener */
     void tell(@Nullable AppendListener told) {
         listener = told;
     }
@@ -84,8 +86,8 @@ final class SlotOrder {
     }
 
     /**
-     * Appends the records of one operation. Only the last place counts, so that no majority ever has a part of them
-     * (rule G1).
+     * Appends the records of one operation. Only the last log position is counted as acknowledged, so that a majority
+     * never commits a part of the operation (rule G1).
      */
     void append(PrimaryRole role, List<ReplicatedRecord> given) {
         List<ReplicatedRecord> records = new ArrayList<>(given.size());
@@ -118,7 +120,7 @@ final class SlotOrder {
         }
     }
 
-    /** Returns the record as one that drops the settled request ids of its key. */
+    /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
     private ReplicatedRecord withoutSettled(PrimaryRole role, Key key, ReplicatedRecord record) {
         List<RememberedId> settled = !role.hasKeptIds() || views.view().format() < FORMAT_OF_BOTH
                 ? List.of()
@@ -129,7 +131,7 @@ final class SlotOrder {
         return settled.isEmpty() ? record : record.forgetting(settled);
     }
 
-    /** Returns the length that a record tells of the row that it replaces. Members of format 1 cannot read it. */
+    /** Returns the length of the replaced row for a record to carry, unless a member of format 1 could not read it. */
     int bytesToTell(@Nullable Row replaced) {
         return replaced == null || views.view().format() < FORMAT_OF_BOTH
                 ? ReplicatedRecord.UNTOLD

@@ -7,7 +7,7 @@ import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.view.Assignment;
 
-/** Tells clients why their requests have waited for a slot in vain. */
+/** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */
 final class VainWaits {
     private final ViewKeeper views;
     private final RoleTable roles;
@@ -26,7 +26,7 @@ final class VainWaits {
             answers.overloaded(
                     operation,
                     "a script runs in this key's slot; nothing was applied."
-                            + " Wait for its end, or end it with SCRIPT KILL",
+                            + " Wait for it to finish, or stop it with SCRIPT KILL",
                     "1s");
         } else if (isServedHere(operation.slot())) {
             answers.overloaded(

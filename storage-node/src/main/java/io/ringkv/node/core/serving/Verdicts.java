@@ -5,8 +5,8 @@ import io.ringkv.protocol.view.Assignment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether assignments are confirmed, for one look at many reads. Slots are many and assignments few, and those with the
- * same assignment have the same followers.
+ * Caches whether assignments are confirmed, during one pass over many reads. There are many slots and few assignments,
+ * and slots with the same assignment have the same followers.
  */
 final class Verdicts {
     private static final int KEPT = 8;
@@ -15,7 +15,7 @@ final class Verdicts {
     private final boolean[] confirmed = new boolean[KEPT];
     private int next;
 
-    /** Forgets everything before the next look. */
+    /** Clears the cache before the next pass. */
     void clear() {
         for (int i = 0; i < KEPT && assignments[i] != null; i++) {
             assignments[i] = null;
@@ -23,7 +23,7 @@ final class Verdicts {
         next = 0;
     }
 
-    /** Returns the verdict; null if there is none yet. */
+    /** Returns the cached result; null if there is none yet. */
     @SuppressWarnings("ReferenceEquality") // All slots of an assignment share the object.
     @Nullable
     Boolean of(Assignment assignment) {
