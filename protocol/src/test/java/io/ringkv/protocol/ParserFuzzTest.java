@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Valid input with a few changes is parsed, or refused with an IllegalArgumentException. */
+/** Slightly mutated valid input is either parsed, or rejected with an IllegalArgumentException. */
 class ParserFuzzTest {
     private static final int ROUNDS = 1_500;
     private static final List<String> PIECES = List.of(
@@ -117,7 +117,7 @@ class ParserFuzzTest {
                 new Parser("request id", new RequestId(1, 2, 3).toString(), RequestId::parse));
     }
 
-    /** Nodes get users as text, and one that they could not read would stop every later change. */
+    /** Nodes get users as text, and a user that they could not parse would block every later change. */
     private static void rulesComeBack(String rules) {
         Users users;
         try {

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** The closed tables are whole and agree with each other. */
+/** The verb and option tables are complete and consistent with each other. */
 class VerbTableTest {
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class VerbTableTest {
     @EnumSource(Verb.class)
     void whatAVerbDoesAgreesWithItsShapeAndOptions(Verb verb) {
         boolean hasLevel = verb.supports(Option.LEVEL) && verb.supports(Option.TIMEOUT);
-        // A watched place is always that of a majority.
+        // WATCH has no level option, because its log position is always confirmed by a majority.
         assertThat(verb.isData())
                 .as("answered by a key's primary")
                 .isEqualTo(hasLevel || verb == Verb.WATCH);

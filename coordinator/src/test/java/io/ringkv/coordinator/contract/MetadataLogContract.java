@@ -13,30 +13,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a core may rely on, whichever log it runs on. */
+/** The guarantees that a coordinator core may rely on, for every implementation of the metadata log. */
 @Timeout(60)
 public abstract class MetadataLogContract {
-    /** After so many entries at the latest the log is cut behind a snapshot. */
+    /** The log is compacted with a snapshot after at most this many entries. */
     protected static final int SNAPSHOT_ENTRIES = 20;
 
     private static final int STEPS_MAX = 4_000;
 
-    /** One start of a process on the log. */
+    /** One run of a process on the log. */
     public interface Process {
         MetadataLog log();
 
         RecordingCore core();
 
-        /** Ends it without a word to the log. */
+        /** Kills the process without shutting the log down. */
         void kill() throws Exception;
     }
 
     private final List<Process> started = new ArrayList<>();
 
-    /** Starts a process on the log that the one before it left. */
+    /** Starts a process on the log that the previous process left. */
     protected abstract Process start() throws Exception;
 
-    /** Some milliseconds, on the clock that the log runs on. */
+    /** Advances the log's clock by some milliseconds. */
     protected abstract void letTimePass();
 
     private Process startOnly() throws Exception {

@@ -10,17 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Stands where the core does: its state is the list of all entries, and it keeps what the log told it, in order. */
+/** A fake coordinator core: its state is the list of all entries, and it records the log's events in order. */
 public final class RecordingCore implements Actor, LogEvents {
     private final List<String> state = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
 
-    /** Every entry, whether it came in a snapshot or by itself. */
+    /** Returns all entries, whether restored from a snapshot or committed individually. */
     public synchronized List<String> state() {
         return List.copyOf(state);
     }
 
-    /** The names of the events: restored, leading, lost, failed; an entry is its own. */
+    /** Returns the names of the events: restored, leading, lost, failed; a committed entry appears as its text. */
     public synchronized List<String> told() {
         return List.copyOf(told);
     }

@@ -1,4 +1,4 @@
-/** What every metadata log keeps, for the tests of each: here and in the simulator. */
+/** The contract that every metadata log must satisfy, shared by the tests here and in the simulator. */
 @NullMarked
 package io.ringkv.coordinator.contract;
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** A cluster's metadata that a test builds up record by record, each through its encoded form, as replay does. */
+/** Cluster metadata that a test builds record by record. Each record is encoded and decoded, as in a replay. */
 public final class Cluster {
     public static final String ID = "c1";
 
@@ -35,7 +35,7 @@ public final class Cluster {
     public final NodeStates nodeStates = new NodeStates();
     public final Membership membership = new Membership(metadata, nodeStates);
 
-    /** All slots may move at once, whatever is on its way. */
+    /** Has no effective limit on concurrent moves. */
     public final Moves moves =
             new Moves(metadata, nodeStates, new MoveRoom(3 * SlotSet.SLOTS, 3 * SlotSet.SLOTS));
 
@@ -46,7 +46,7 @@ public final class Cluster {
         return cluster;
     }
 
-    /** Nodes n1, n2, ... that are UP, on disks d1, d2, ..., in incarnations 1, 2, ..., with all slots handed out. */
+    /** Nodes n1, n2, ... that are UP, on disks d1, d2, ..., in incarnations 1, 2, ..., with all slots assigned. */
     public static Cluster formed(int replicas, int nodes) {
         Cluster cluster = created(replicas);
         for (int i = 1; i <= nodes; i++) {
@@ -56,7 +56,7 @@ public final class Cluster {
         return cluster;
     }
 
-    /** The node registers for the first time and is welcomed. */
+    /** Registers the node for the first time and marks it UP. */
     public void join(String id) {
         String number = id.substring(1);
         register(registration(id, Long.parseLong(number), "d" + number).build(), false);
@@ -64,7 +64,7 @@ public final class Cluster {
         apply(membership.up(id));
     }
 
-    /** As this coordinator sees it, whatever is on record. */
+    /** Marks the node as connected in this coordinator's volatile state, regardless of the metadata. */
     public void connect(String id) {
         NodeStates.Node node = nodeStates.of(id);
         node.connection = Long.parseLong(id.substring(1));
@@ -88,7 +88,7 @@ public final class Cluster {
                 .argument("5000");
     }
 
-    /** Its disk knows of its last start, unless the request says otherwise. */
+    /** Registers a node. Unless the request says otherwise, its disk remembers its previous incarnation. */
     public Reply register(Request request, boolean anotherIsAlive) {
         Member known = view().member(request.argument(0));
         Request.Builder full = request.toBuilder();
@@ -107,7 +107,7 @@ public final class Cluster {
         assertThat(metadata.apply(LogEntry.decode(entry.encode()))).isTrue();
     }
 
-    /** Every primary has recovered everything. */
+    /** Reports the current term of every slot as active. */
     public void allActive() {
         SlotTerms terms = new SlotTerms();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
@@ -156,7 +156,7 @@ public final class Cluster {
         return Integer.parseInt(slots.toString().split("[-,]", -1)[0]);
     }
 
-    /** Whoever is a member now belongs to the target. */
+    /** Puts all current members into the target ring. */
     public void countMembers() {
         Target target = metadata.target();
         apply(List.of(new MetadataRecord.TargetSet(
@@ -168,12 +168,12 @@ public final class Cluster {
         apply(List.of(new MetadataRecord.TargetSet(metadata.target().withReplicas(2))));
     }
 
-    /** Slots that are to get a new copy. */
+    /** Returns the slots that have a learner. */
     public SlotSet moving() {
         return slotsWhere(a -> !a.learners().isEmpty());
     }
 
-    /** What the slot's primary is told when everybody has what is to follow. */
+    /** Requests a promotion as the slot's primary does once all learners are in sync. */
     public Decision promote(int slot) {
         Assignment now = assignment(slot);
         return moves.promote(

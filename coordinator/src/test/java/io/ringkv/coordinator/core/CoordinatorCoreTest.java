@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The whole core: three nodes that are UP, on connections 1, 2 and 3. */
+/** Tests the whole core with three nodes that are UP, on connections 1, 2 and 3. */
 class CoordinatorCoreTest {
     private final ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
     private int lost;
@@ -150,7 +150,7 @@ class CoordinatorCoreTest {
         assertThat(coordinator.register(4, "n4", 4).field("clock")).isNotNull();
     }
 
-    // ---- moves wait until the last change has been taken in
+    // ---- moves wait until the last membership change has settled
 
     private void allActive() {
         SlotTerms terms = new SlotTerms();
@@ -193,7 +193,7 @@ class CoordinatorCoreTest {
         assertThat(moves()).isTrue();
     }
 
-    // ---- one epoch for a death
+    // ---- one epoch per node failure
 
     @Test
     void a_nodes_death_is_one_epoch_one_entry_and_at_most_ten_records() {
@@ -223,7 +223,7 @@ class CoordinatorCoreTest {
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.UP);
     }
 
-    // ---- who leads
+    // ---- leadership
 
     @Test
     void nobody_is_let_in_before_the_cluster_has_begun() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Coordinator c1 of three has led three nodes, and does not lead any more: c2 does, until a test says otherwise. */
+/** Coordinator c1 of three was the leader for three nodes and is now a follower. The leader is c2 by default. */
 class FollowerTest {
     private static final long CLIENT = 50;
     private static final Request DRAIN =

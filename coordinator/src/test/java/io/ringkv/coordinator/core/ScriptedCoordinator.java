@@ -26,11 +26,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A whole coordinator on a scripted network and log: time passes as a test says, what is appended is committed at once
- * unless the test loses it, and every node answers at its address.
+ * A whole coordinator on a scripted network and log. The test controls the clock, appended entries are committed at
+ * once unless the test drops them, and every node responds at its address.
  */
 public final class ScriptedCoordinator {
-    /** A group of coordinators that it may be one of, as c1. */
+    /** A group of three coordinators, in which this one can be c1. */
     public static final List<Coordinator> THREE = List.of(
             new Coordinator("c1", "h1", 5000),
             new Coordinator("c2", "h2", 5000),
@@ -53,13 +53,13 @@ public final class ScriptedCoordinator {
     private int settled;
     private int answered;
 
-    /** Leads an empty log. */
+    /** Creates the leader of an empty log. */
     ScriptedCoordinator() {
         this(scripted -> {});
         seconds(0.1);
     }
 
-    /** Leads an empty log since this very moment. */
+    /** Returns a coordinator that has just become the leader of an empty log, before its first tick. */
     static ScriptedCoordinator beforeItBegins() {
         return new ScriptedCoordinator(core -> {});
     }
@@ -84,7 +84,7 @@ public final class ScriptedCoordinator {
         core.leading(now, true);
     }
 
-    /** Leads an empty log after its disk was lost; every node that is asked carries this view. */
+    /** Returns the leader of an empty log after its disk was lost; every node that it queries returns this view. */
     public static ScriptedCoordinator rebuilding(Set<String> without, View carried) {
         ScriptedCoordinator coordinator = new ScriptedCoordinator(core -> core.rebuild(without));
         coordinator.seconds(0.1);
@@ -92,7 +92,7 @@ public final class ScriptedCoordinator {
         return coordinator;
     }
 
-    /** Three nodes that are UP, on connections 1, 2 and 3 in incarnations 1, 2 and 3, and all slots handed out. */
+    /** Three nodes that are UP, on connections 1, 2 and 3 in incarnations 1, 2 and 3, and all slots assigned. */
     public static ScriptedCoordinator ofThree() {
         ScriptedCoordinator coordinator = new ScriptedCoordinator();
         for (int i = 1; i <= 3; i++) {
@@ -102,12 +102,12 @@ public final class ScriptedCoordinator {
         return coordinator;
     }
 
-    /** From now on the log loses these entries, and says so. */
+    /** From now on the log fails to append these entries, and reports the failure. */
     public void loses(Predicate<LogEntry> which) {
         loses = which;
     }
 
-    /** @param greeting what is said to HELLO at an address, OK unless told; empty where nobody answers */
+    /** @param greeting the reply to HELLO at this address (OK by default); empty if the address is unreachable */
     public void greets(String address, Optional<Reply> greeting) {
         greetings.put(address, greeting);
     }
@@ -128,7 +128,7 @@ public final class ScriptedCoordinator {
         return Objects.requireNonNull(view().member(id), id);
     }
 
-    /** A node opens a connection and registers; it sends heartbeats if it is let in. */
+    /** A node opens a connection and registers; it sends heartbeats if it is admitted. */
     public Reply register(long connection, String id, long incarnation) {
         core.accepted(now, connection, true);
         ask(
@@ -159,7 +159,7 @@ public final class ScriptedCoordinator {
         ask(connection, heartbeat);
     }
 
-    /** Nothing comes over this connection any more, and nobody learns why. */
+    /** Stops the heartbeats on this connection without closing it. */
     public void fallsSilent(long connection) {
         beating.remove(connection);
     }
@@ -181,7 +181,7 @@ public final class ScriptedCoordinator {
         settle();
     }
 
-    /** The process, not the world around it. */
+    /** Simulates a process pause: the clock advances, but no events are delivered. */
     void standsStill(double seconds) {
         now += (long) (seconds * SECOND);
     }

@@ -8,11 +8,11 @@ import io.ringkv.coordinator.port.MetadataLog;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps what was appended, and commits nothing by itself. */
+/** Records the appended entries, and commits nothing by itself. */
 public final class ScriptedLog implements MetadataLog {
     public final List<LogEntry> appended = new ArrayList<>();
 
-    /** As a test says; at first one member, whose address is not known. */
+    /** Set by the test; initially one member, whose address is unknown. */
     public LogGroup group = new LogGroup("c1", "c1", List.of(), List.of());
 
     @Override
@@ -25,7 +25,7 @@ public final class ScriptedLog implements MetadataLog {
         return "log";
     }
 
-    /** Adds and removals, as they came; a test answers them. */
+    /** The requested membership changes, in order; the test completes them. */
     public final List<String> changes = new ArrayList<>();
 
     @Override

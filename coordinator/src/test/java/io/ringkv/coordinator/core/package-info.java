@@ -1,4 +1,4 @@
-/** What a coordinator decides, class by class, and the whole of it on a scripted network and log. */
+/** Unit tests of the coordinator's decisions, and tests of the whole core on a scripted network and log. */
 @NullMarked
 package io.ringkv.coordinator.core;
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The power failed while a coordinator wrote its log, or a disk has changed what it holds. */
+/** Recovery of a coordinator's log after a torn write (power failure) or after disk corruption. */
 @Execution(ExecutionMode.CONCURRENT)
 class DamagedLogTest {
     private static final int SECTOR_BYTES = 512;
@@ -38,7 +38,7 @@ class DamagedLogTest {
     @TempDir
     private Path directory;
 
-    /** Of a coordinator that was killed, with the zeros that its file is given beforehand. */
+    /** The log segment of a killed coordinator, including its preallocated zeros. */
     private Path file;
 
     private byte[] bytes;
@@ -83,7 +83,7 @@ class DamagedLogTest {
         return core.state().stream().map(entry -> entry.substring(0, 1)).toList();
     }
 
-    /** Where the entry with this text begins. */
+    /** Returns the offset of the entry with this text. */
     private int entry(String text) {
         int at = "RaftLog1".length();
         while (true) {
@@ -111,7 +111,7 @@ class DamagedLogTest {
         Arrays.fill(bytes, from, to, (byte) 0);
     }
 
-    /** Starts with the file as it is now, and appends an entry more, to show that the log goes on. */
+    /** Restarts on the modified file, and appends one more entry to show that the log still works. */
     private List<String> entriesLeft(int count) throws Exception {
         Files.write(file, bytes);
         return run(core -> core.state().size() == count + 1, "new");
@@ -148,7 +148,7 @@ class DamagedLogTest {
         assertThat(entriesLeft(2)).containsExactly("f", "a", "n");
     }
 
-    /** None of them was synced: a sync would have written that sector. */
+    /** None of these entries was synced: a sync would have written that sector. */
     @Test
     void an_entry_with_a_hole_takes_those_behind_it_along() throws Exception {
         int hole = nextSector(entry("aaa")) + 8 * SECTOR_BYTES;

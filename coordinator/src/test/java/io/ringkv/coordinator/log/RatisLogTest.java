@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** The log on Ratis keeps the contract. */
+/** The Ratis implementation satisfies the metadata log contract. */
 @Execution(ExecutionMode.CONCURRENT)
 class RatisLogTest extends MetadataLogContract {
     @TempDir
@@ -85,7 +85,7 @@ class RatisLogTest extends MetadataLogContract {
         second.kill();
     }
 
-    /** As a power cut leaves the first one; the log has everything that was to be in it. */
+    /** A power cut can leave the first snapshot empty; the log still has all of its entries. */
     @Test
     void aSnapshotThatIsNotWholeIsNoSnapshot() throws Exception {
         Process first = start();

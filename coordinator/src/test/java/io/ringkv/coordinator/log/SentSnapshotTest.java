@@ -41,7 +41,7 @@ class SentSnapshotTest {
         return new LogMember(new Coordinator(id, "127.0.0.1", 5000), TestPorts.next());
     }
 
-    /** One process on its directory. */
+    /** A running process with its data directory. */
     private final class Running implements AutoCloseable {
         private final RecordingCore core = new RecordingCore();
         private final ActorLoop loop =
@@ -75,7 +75,7 @@ class SentSnapshotTest {
         return core.state().size() == ENTRIES;
     }
 
-    /** On a busy machine an election may interrupt the change, and then an operator repeats it at the new leader. */
+    /** On a busy machine an election may interrupt the change; it is then retried at the new leader. */
     private void addSecond(Running... members) {
         AtomicInteger attempts = new AtomicInteger();
         await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(2)).until(() -> {

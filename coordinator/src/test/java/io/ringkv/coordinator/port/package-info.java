@@ -1,4 +1,4 @@
-/** What a coordinator's core asks of the world beside its connections: the replicated log. */
+/** Tests of the interface between a coordinator's core and the replicated log. */
 @NullMarked
 package io.ringkv.coordinator.port;
 

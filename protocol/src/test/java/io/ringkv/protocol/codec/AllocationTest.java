@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 
 /**
- * What decoding and encoding take from the heap, as counted by the JVM for this thread. Everything runs once before it
- * is counted: a class that is loaded takes memory too, and only whoever comes first pays for it.
+ * The heap allocation of decoding and encoding, as counted by the JVM for this thread. Everything runs once before it
+ * is measured, because class loading allocates too and would be charged to whichever test runs first.
  */
 class AllocationTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -44,7 +44,7 @@ class BatchReaderTest {
                 .hasToString("[@7 BATCH --count=2 (PUT a [1 bytes]) (GET a), GET b]");
     }
 
-    /** Its requests would otherwise be carried out one by one. */
+    /** Otherwise its requests would be executed one by one instead of atomically. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -22,9 +22,9 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Bytes that nobody meant: decoders end, throw nothing unexpected, keep no more than a line in the buffer, find the
- * same however the bytes are cut, and what they found can be encoded and decoded again. The fuzz tests run their seeds
- * and findings in every build, and search for more when {@code JAZZER_FUZZ=1} is set.
+ * On arbitrary bytes, decoders terminate, throw nothing unexpected, buffer at most one line, and give the same result
+ * however the input is fragmented; their output survives a round trip. The fuzz tests replay their seeds and past
+ * findings in every build, and search for more when {@code JAZZER_FUZZ=1} is set.
  */
 class DecoderFuzzTest {
     private static final Limits SMALL = new Limits(64, 8, 32, 4, 8, 4096);
@@ -160,7 +160,7 @@ class DecoderFuzzTest {
         return found;
     }
 
-    /** A request that was found is within the limits; a refusal that closes is the last thing that is. */
+    /** Asserts that a decoded request is within the limits, and that a refusal has an explanation. */
     private static Inbound within(Inbound found) {
         if (found instanceof Request request) {
             byte[] value = request.value();
@@ -174,7 +174,7 @@ class DecoderFuzzTest {
         return found;
     }
 
-    /** The replies before the first thing that is none. */
+    /** Returns the replies that are decoded before the first malformed one. */
     private static List<Incoming> replies(byte[] bytes, IntSupplier piece) {
         ReplyDecoder decoder = new ReplyDecoder(SMALL);
         ByteBuf in = Unpooled.buffer();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** Every sentence of the protocol page about framing that is the codec's to keep. */
+/** The framing rules of the protocol documentation that the codec is responsible for. */
 class FramingTest {
 
     @ParameterizedTest

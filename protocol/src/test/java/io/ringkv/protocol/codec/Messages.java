@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Random valid requests, replies and pushes, with a liking for what is hard to write on a line. */
+/** Generates random valid requests, replies and pushes, biased towards content that needs quoting or escaping. */
 final class Messages {
     private static final List<Verb> SUPPORTED =
             Arrays.stream(Verb.values()).filter(Verb::supported).toList();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** Replies and pushes as a client reads them: the page's examples, answers of newer servers, and what is no reply. */
+/** Decoding of replies and pushes: the documented examples, replies of newer servers, and malformed input. */
 class ReplyDecoderTest {
 
     @Test
@@ -171,7 +171,7 @@ class ReplyDecoderTest {
 
     private static void drain(ReplyDecoder decoder, ByteBuf in) throws ProtocolException {
         while (decoder.next(in) != null) {
-            // Looks at everything that is there.
+            // Discards everything that can be decoded.
         }
     }
 }

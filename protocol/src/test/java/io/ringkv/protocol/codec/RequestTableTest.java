@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
-/** Every row of the protocol page's table of lines and answers. */
+/** Every row of the table of request lines and replies in the protocol documentation. */
 class RequestTableTest {
 
     @ParameterizedTest
@@ -53,7 +53,7 @@ class RequestTableTest {
         assertThat(Wire.heads(line + "\nGET a\n")).containsExactly("ERR FATAL SYNTAX", "GET a");
     }
 
-    /** Its sender is about to send bytes that are no requests. */
+    /** The client is about to send the block, whose bytes must not be read as requests. */
     @ParameterizedTest
     @ValueSource(
             strings = {

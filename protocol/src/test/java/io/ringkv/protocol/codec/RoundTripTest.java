@@ -20,7 +20,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an encoder writes, a decoder reads back, whatever the content and however it is cut into pieces. */
+/** A decoder reads back what an encoder writes, for any content and any fragmentation. */
 class RoundTripTest {
 
     @ParameterizedTest

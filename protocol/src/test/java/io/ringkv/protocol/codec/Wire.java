@@ -20,8 +20,8 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Bytes in, messages out, for tests. Everything is decoded three times: at once from the heap, byte by byte from
- * outside it, and in random pieces; all three must find the same.
+ * Decodes bytes into messages for tests. Everything is decoded three times: at once from a heap buffer, byte by byte
+ * from a direct buffer, and in random chunks; all three must give the same result.
  */
 final class Wire {
     private Wire() {}
@@ -58,7 +58,7 @@ final class Wire {
         return found;
     }
 
-    /** The only message in these bytes, which must be a request. */
+    /** Returns the only message in these bytes, which must be a request. */
     static Request request(String bytes) {
         List<Inbound> found = requests(bytes);
         assertThat(found).as(bytes).hasSize(1);
@@ -66,12 +66,12 @@ final class Wire {
         return (Request) found.get(0);
     }
 
-    /** What is answered to the first thing in these bytes, as it travels, up to its text. */
+    /** Returns the encoded reply to the first message in these bytes, without its explanatory text. */
     static String refusal(String bytes) {
         return head(requests(bytes).get(0));
     }
 
-    /** A refusal's status line up to its text, with {@code " (closes)"} where it does; a request as it is shown. */
+    /** Returns a refusal's status line without its text, plus {@code " (closes)"} if it closes; or a request's text. */
     static String head(Inbound found) {
         if (!(found instanceof Refusal refusal)) {
             return found.toString();

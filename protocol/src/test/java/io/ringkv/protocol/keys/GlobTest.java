@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.StandardCharsets;
 
-/** Patterns match the keys that Redis finds with them. */
+/** Patterns match the same keys as in Redis. */
 class GlobTest {
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
@@ -51,7 +51,7 @@ class GlobTest {
         assertThat(new Glob(bytes(pattern)).prefix()).isEqualTo(bytes(prefix));
     }
 
-    /** A matcher that tries every way would need more steps than there are atoms. */
+    /** A naive backtracking matcher would need exponential time. */
     @Test
     void many_stars_end_soon() {
         Glob glob = new Glob(bytes("a*".repeat(500) + "b"));

@@ -84,7 +84,7 @@ public final class RandomRequests {
         random = new SplittableRandom(seed);
     }
 
-    /** Hands on so many requests, and names the one at which the receiver throws. */
+    /** Sends this many requests to the receiver, and reports the request at which it throws. */
     public void send(int count, Consumer<Request> receiver) {
         for (int sent = 0; sent < count; ) {
             Verb verb = any(VERBS);

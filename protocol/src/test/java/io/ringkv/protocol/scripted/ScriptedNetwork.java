@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps what was asked of the network, for tests of one actor; connections that it opens count from 1000. */
+/** A fake network for tests of one actor, which records all calls. Outbound connections are numbered from 1000. */
 public final class ScriptedNetwork implements Network {
-    /** A request, an answer or a push, and where it went; the sequence is 0 where there is none. */
+    /** A request, a reply or a push, and its connection; the sequence is 0 if there is none. */
     public record Sent<T>(long connection, long sequence, T what) {}
 
     private final Map<Long, String> connects = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ public final class ScriptedNetwork implements Network {
         return requests;
     }
 
-    /** What was sent on one connection that was opened. */
+    /** The requests sent on one outbound connection. */
     public List<Request> requestsOn(long connection) {
         return on(connection, requests);
     }
@@ -66,12 +66,12 @@ public final class ScriptedNetwork implements Network {
         return closed;
     }
 
-    /** What was answered on one connection, in the order in which the answers were given. */
+    /** The replies sent on one connection, in the order in which they were sent. */
     public List<Reply> answersOn(long connection) {
         return on(connection, answers);
     }
 
-    /** The newest answer on a connection. */
+    /** The newest reply on a connection. */
     public Reply answerOn(long connection) {
         List<Reply> all = answersOn(connection);
         return all.get(all.size() - 1);
@@ -96,7 +96,7 @@ public final class ScriptedNetwork implements Network {
 
     @Override
     public void allowOvertaking(long connection) {
-        // Answers are kept in the order in which they are given.
+        // Replies are always recorded in the order in which they are sent.
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class ScriptedNetwork implements Network {
         pushes.add(new Sent<>(connection, 0, push));
     }
 
-    /** Clients leave so many bytes unread from now on. */
+    /** From now on, every connection reports this many unsent bytes, as with a slow client. */
     public void leaveUnread(long bytes) {
         unsent = bytes;
     }

@@ -21,7 +21,7 @@ class DecimalNumberTest {
         return sum == null ? "infinite" : new String(sum, StandardCharsets.US_ASCII);
     }
 
-    /** What Redis 7.0.15 answered on x86-64 to INCRBYFLOAT of these two. */
+    /** The results of INCRBYFLOAT on Redis 7.0.15, x86-64. */
     @ParameterizedTest
     @CsvSource(textBlock = """
                     3, 1.0, 4

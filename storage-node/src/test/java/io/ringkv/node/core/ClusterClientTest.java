@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** n1 as a replica, with a client that goes to the primary of a key itself. */
+/** n1 as a replica, with a Redis Cluster client that follows redirects. */
 class ClusterClientTest {
     private static View view(long epoch, String primary, int clusterPort) {
         View plain = TestViews.view(epoch, epoch, primary, primary);
@@ -24,7 +24,7 @@ class ClusterClientTest {
         return new View("c", "", epoch, 3, 100, members, plain.shares(), EpochGaps.NONE);
     }
 
-    /** All nodes have had time to learn of the term. */
+    /** Returns a node whose term has had time to propagate to all nodes. */
     private static ScriptedNode settled(View view) {
         ScriptedNode node = ScriptedNode.in(view);
         node.seconds(1);
@@ -69,7 +69,7 @@ class ClusterClientTest {
         assertThat(node.sentTo("n3", Verb.PUT)).hasSize(1);
     }
 
-    /** The new primary may not know the term yet, and would send the client back. */
+    /** The new primary may not know the term yet, and would redirect the client back. */
     @Test
     void in_a_term_that_has_just_begun_requests_are_forwarded() {
         ScriptedNode node = settled(view(5, "n2", 15_000));

@@ -46,7 +46,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A slot that is copied from one replica to another: read in pieces there, applied here, whole or half way. */
+/** Slot transfers between two replicas: chunks are read at the source and applied at the target, fully or partly. */
 class CopyTest {
     private static final Key KEY = new Key(SLOT, ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8));
     private static final Key BESIDE = new Key(SLOT, new byte[] {'b'});
@@ -58,7 +58,7 @@ class CopyTest {
     private final CopyReader reader = new CopyReader(source.rows, 1 << 16, 1 << 16);
     private final CopyWriter writer = new CopyWriter(target.rows, Rules.ALL);
 
-    /** The slot as one node has it. */
+    /** One node's replica of the slot. */
     private static final class Replica {
         final MemoryStore store = new MemoryStore();
         final Rows rows = new Rows(store, 1 << 20);
@@ -78,7 +78,7 @@ class CopyTest {
             apply(KEY, row(sequence, id), Version.NONE, null);
         }
 
-        /** With the id of what it overwrites, as a primary does. */
+        /** Overwrites the key and preserves the request id of the old row, as a primary does. */
         void overwrite(long sequence, @Nullable RequestId id, RequestId first) {
             Version version = new Version(5, sequence - 1);
             RememberedId kept = new RememberedId(first, version, RequestResult.WRITTEN);
@@ -132,7 +132,7 @@ class CopyTest {
         return writer.apply(target.slot, 7, chunk);
     }
 
-    /** @param held only what is newer, or null for all */
+    /** @param held the version that the target has, so that only newer rows are sent; null for all rows */
     private CopyChunk copy(@Nullable Version held) {
         return Pieces.read(
                 reader, source.slot, null, held == null ? null : new CopiedPart(null, held));
@@ -276,7 +276,7 @@ class CopyTest {
         assertThat(target.rows.find(SLOT, KEY).sequence()).isEqualTo(9);
     }
 
-    /** As after a crash within the turn: on its own it would have what the others have not, or the other way round. */
+    /** After a crash within the turn, storing only one of them would make this replica differ from the others. */
     @Test
     void a_floor_and_what_it_lets_go_are_stored_together() {
         source.note(1, 1000);
@@ -343,7 +343,7 @@ class CopyTest {
         assertThat(source.slot.sessions().mayHave(SECOND)).isTrue();
     }
 
-    /** Returns the same store; the list gets what it scans. */
+    /** Wraps the store, and records each scanned row space in the list. */
     private static KeyValueStore watched(KeyValueStore store, List<RowSpace> scanned) {
         return (KeyValueStore) Proxy.newProxyInstance(
                 KeyValueStore.class.getClassLoader(),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** n1 is the active primary of the slot in term 5, with n2 in sync, and is told to stop. */
+/** n1 is the active primary of the slot in term 5, with n2 in sync, and is asked to shut down gracefully. */
 class DepartureTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
     private final AtomicBoolean gone = new AtomicBoolean();
@@ -31,7 +31,7 @@ class DepartureTest {
         node.turn(() -> node.core.leave(node.now(), () -> gone.set(true)));
     }
 
-    /** The coordinator gives n2 what it was asked to. */
+    /** The coordinator hands the slot off to n2, as requested. */
     private void handsOver() {
         node.seconds(0.1);
         node.coordinatorAnswers(node.toCoordinator(Verb.HAND_OVER), Reply.ok());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A node is told to stop before it knows whether its coordinator has admitted it. */
+/** A node is asked to shut down before it knows whether its coordinator has admitted it. */
 class EarlyDepartureTest {
     private static final Reply ADMITTED = Reply.ok().with("epoch", 7).with("store", "whole");
 

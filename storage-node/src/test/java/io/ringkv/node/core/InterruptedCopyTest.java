@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** n1 copies six keys to n3, each a piece of its own, and the connection breaks when n3 has said that it has two. */
+/** n1 transfers six keys to n3, one per chunk, and the connection breaks after n3 has acknowledged two. */
 class InterruptedCopyTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
@@ -44,7 +44,7 @@ class InterruptedCopyTest {
                 .toList();
     }
 
-    /** Of the pieces that are on their way, the last digit of each key. */
+    /** Returns the last digit of each key in the chunks that were sent. */
     private List<String> copied() {
         return pieces().stream()
                 .flatMap(piece -> piece.keys().stream())
@@ -53,7 +53,7 @@ class InterruptedCopyTest {
                 .toList();
     }
 
-    /** Before that, n3 would get everything in one piece (rule G3). */
+    /** Before that, n3 would get everything in one chunk (rule G3). */
     private void haveN2SyncTheTerm() {
         reports(false);
         node.syncs("n2");

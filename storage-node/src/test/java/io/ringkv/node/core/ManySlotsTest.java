@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** n1 takes over every slot at once. */
+/** n1 becomes the primary of every slot at once. */
 class ManySlotsTest {
     private static View everySlot() {
         View one = view(5, 5, "n1", "n1");

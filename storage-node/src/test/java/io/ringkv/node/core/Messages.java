@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a client and a primary send in the tests of a node, about its one key. */
+/** The messages that a client and a primary send in the tests of a node, all about one key. */
 public final class Messages {
     private Messages() {}
 
@@ -33,9 +33,9 @@ public final class Messages {
         return Request.builder(Verb.DELETE).argument(KEY);
     }
 
-    // ---- what another node asks n1
+    // ---- requests of other nodes to n1
 
-    /** The introduction of a node to n1. */
+    /** The handshake of a node with n1. */
     static Request hello(String node, long incarnation) {
         return Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")

@@ -8,7 +8,7 @@ import io.ringkv.node.core.slot.Slot;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads pieces of a copy at once, where a node takes steps. */
+/** Reads a chunk of a slot transfer in one call, which a node does in several steps. */
 final class Pieces {
     private Pieces() {}
 

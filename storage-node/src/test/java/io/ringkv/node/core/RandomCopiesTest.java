@@ -40,16 +40,16 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A slot with a random past is copied to a replica that has the first part of it, in pieces of random size and with
- * writes between them; where that ends half way, perhaps again from one with another past. At every moment each key is as
- * it was, or as the sender has it, with all that is known of its requests.
+ * A slot with a random history is transferred to a replica that has a prefix of it, in chunks of random size and with
+ * writes between them. If the transfer is interrupted, it may restart from a source with another history. At every
+ * moment each key, with its request ids, is either in its old state or in the source's state.
  */
 class RandomCopiesTest {
     private static final int CASES = 5_000;
     private static final int KEYS = 6;
     private static final long SESSIONS_BEGIN_MS = 1_000;
 
-    /** One of the replicas, and what is written to it. */
+    /** One of the replicas. */
     private static final class Replica {
         final Rows rows = new Rows(new MemoryStore(), 1 << 20);
         final Slot slot = new Slot(SLOT, new SlotChanges(), new StoredBytes());
@@ -58,7 +58,7 @@ class RandomCopiesTest {
             AppliedRecord.apply(rows, slot, new Key(SLOT, record.key()), record, false);
         }
 
-        /** What a client can learn: the value's version, and the first result of each request. */
+        /** The state that a client can observe: the value's version, and the original result of each request. */
         KeyState state(Key key, Set<RequestId> requests) {
             Row row = rows.find(SLOT, key);
             Map<String, RememberedId> results = new TreeMap<>();
@@ -102,7 +102,7 @@ class RandomCopiesTest {
     }
 
     private record KeyState(Version version, Map<String, RememberedId> results) {
-        /** Requests of sessions before the floor are refused, whatever is left of them. */
+        /** Requests of sessions before the floor are refused, so their remaining ids do not matter. */
         KeyState above(long floorMs) {
             Map<String, RememberedId> left = new TreeMap<>(results);
             left.values().removeIf(result -> result.id().sessionCreatedMs() < floorMs);
@@ -122,7 +122,7 @@ class RandomCopiesTest {
         private Replica source = new Replica();
         private long term = 5;
         private long sequence;
-        /** What the target has of what the source has. */
+        /** The range of the source that the target already has. */
         private @Nullable CopiedPart copied;
 
         Copying(long seed) {
@@ -159,7 +159,7 @@ class RandomCopiesTest {
             }
         }
 
-        /** What the target has besides, and no recovery found. */
+        /** Adds uncommitted writes that only the target has, and that no term recovery saw. */
         private void leftovers() {
             long common = sequence;
             for (int i = random.nextInt(4); i > 0; i--) {
@@ -183,7 +183,7 @@ class RandomCopiesTest {
         }
 
         private static Key key(int number) {
-            // A zero byte is what keeps the keys of ids in order.
+            // Zero bytes exercise the escaping that keeps the rows of request ids in key order.
             return number % 2 == 0
                     ? new Key(SLOT, new byte[] {(byte) ('a' + number)})
                     : new Key(SLOT, new byte[] {(byte) ('a' + number), 0, 'z'});
@@ -232,7 +232,7 @@ class RandomCopiesTest {
             return copy();
         }
 
-        /** True when it came to its end. Otherwise the next one may go on where this did not. */
+        /** Returns true if the transfer completed. Otherwise the next transfer may resume it. */
         private boolean copy() {
             CopiedPart has = copied;
             CopyReader reader = new CopyReader(source.rows, 1 << random.nextInt(10), 1);
@@ -263,7 +263,7 @@ class RandomCopiesTest {
             return false;
         }
 
-        /** Reads a piece in steps, while the source goes on writing. */
+        /** Reads a chunk in steps, while the source continues to write. */
         private CopyChunk read(
                 CopyReader reader, byte @Nullable [] after, @Nullable CopiedPart has) {
             try (PieceReading reading = reader.begin(source.slot, after, has)) {
@@ -287,7 +287,7 @@ class RandomCopiesTest {
                     .isIn(old.above(floorMs), source.state(key, requests).above(floorMs)));
         }
 
-        /** The source is gone, and the target goes on with what it has. */
+        /** The source has failed, and the target becomes the primary with what it has. */
         private void becomesPrimary() {
             term = 8;
             for (int i = 0; i < 2 * KEYS; i++) {

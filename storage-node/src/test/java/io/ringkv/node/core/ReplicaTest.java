@@ -63,7 +63,7 @@ class ReplicaTest {
         assertThat(reported(Verb.DIGEST, "n2", 5).position()).isEqualTo(2);
     }
 
-    /** Or whoever takes over everything would never come to it. */
+    /** Otherwise a new primary that fetches the whole slot could never reach that digest. */
     @Test
     void whoever_fetches_a_slot_again_gets_the_digest_of_what_the_disk_has() {
         inSync();

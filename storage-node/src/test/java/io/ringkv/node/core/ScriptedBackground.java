@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** Runs long work when the test says so. Work that asks too often whether it is over has taken too long. */
+/** Runs background work when the test says so. Work times out after too many cancellation checks. */
 public final class ScriptedBackground implements Background {
     private static final int ASKED_MAX = 2_000;
 
@@ -14,7 +14,7 @@ public final class ScriptedBackground implements Background {
     private final Deque<Running> begun = new ArrayDeque<>();
     private final Deque<Running> ran = new ArrayDeque<>();
 
-    /** @param turn runs an input of the core as a turn of its own */
+    /** @param turn runs an input of the core as an event loop turn of its own */
     ScriptedBackground(Consumer<Runnable> turn) {
         this.turn = turn;
     }
@@ -31,19 +31,19 @@ public final class ScriptedBackground implements Background {
         return running;
     }
 
-    /** Returns the number of works that have not been run. */
+    /** Returns the number of tasks that have not been run. */
     public int waiting() {
         return begun.size();
     }
 
-    /** Runs the oldest work, which the core does not learn yet. */
+    /** Runs the oldest task, without notifying the core yet. */
     public void runs() {
         Running next = begun.remove();
         next.work.run(next);
         ran.add(next);
     }
 
-    /** The core learns that the work which ran first has ended. */
+    /** Notifies the core that the task which ran first has finished. */
     public void ends(long now) {
         Running next = ran.remove();
         turn.accept(() -> next.work.ended(now));

@@ -29,8 +29,8 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 
 /**
- * Node n1, alone with a test that plays its coordinator, its peers n2 and n3, and its clients, message by message.
- * Node nX has data id dX and incarnation X. Every step is a turn of its own.
+ * Node n1 on its own, with a test that plays its coordinator, its peers n2 and n3, and its clients, message by message.
+ * Node nX has data id dX and incarnation X. Every step is an event loop turn of its own.
  */
 public final class ScriptedNode implements NodeDisk {
     public static final long SECOND = 1_000_000_000L;
@@ -42,7 +42,7 @@ public final class ScriptedNode implements NodeDisk {
 
     public final ScriptedNetwork network = new ScriptedNetwork();
     public final MemoryStore store = new MemoryStore();
-    /** What it has told operators. */
+    /** The events that the node has logged for operators. */
     public final List<String> journal = new ArrayList<>();
 
     public final ScriptedBackground background = new ScriptedBackground(this::turn);
@@ -85,7 +85,7 @@ public final class ScriptedNode implements NodeDisk {
         turn(() -> core.start(now));
     }
 
-    /** A node that has joined, is connected to both peers, and holds this view. */
+    /** Returns a node that has joined, is connected to both peers, and holds this view. */
     public static ScriptedNode in(View view) {
         return new ScriptedNode().joined(view);
     }
@@ -103,7 +103,7 @@ public final class ScriptedNode implements NodeDisk {
         return now;
     }
 
-    /** The oldest script in the background comes to its end, and the core learns of it. */
+    /** Runs the oldest background script to completion, and notifies the core. */
     public void runsScript() {
         background.runs();
         background.ends(now);
@@ -151,7 +151,7 @@ public final class ScriptedNode implements NodeDisk {
         markedDoubtful = doubtful;
     }
 
-    /** The disk was told that it is an older copy. */
+    /** Whether the disk was marked as suspect, because it is an older copy. */
     public boolean markedDoubtful() {
         return markedDoubtful;
     }
@@ -161,7 +161,7 @@ public final class ScriptedNode implements NodeDisk {
         distrusted = String.valueOf(why.getMessage());
     }
 
-    /** Why the disk was told that its rows are not what was written; empty when it was not. */
+    /** Returns why the disk was marked as corrupt; empty if it was not. */
     public String distrusted() {
         return distrusted;
     }
@@ -172,12 +172,12 @@ public final class ScriptedNode implements NodeDisk {
         events.add(() -> core.synced(now, batch));
     }
 
-    /** The disk takes its time over syncs from now on. */
+    /** From now on, syncs do not complete until they are released. */
     void holdSyncs() {
         holdsSyncs = true;
     }
 
-    /** The syncs that were held come to an end. */
+    /** Completes the held syncs. */
     void endSyncs() {
         holdsSyncs = false;
         diskEvents.addAll(heldSyncs);
@@ -200,12 +200,12 @@ public final class ScriptedNode implements NodeDisk {
         registerAs("whole", epoch);
     }
 
-    /** The coordinator's clock when this node registers; 0 if it does not tell. */
+    /** Sets the coordinator's clock in the registration reply; 0 if it reports none. */
     void coordinatorClock(long millis) {
         coordinatorMillis = millis;
     }
 
-    /** @param store what the coordinator thinks of this node's disk */
+    /** @param store the coordinator's verdict on this node's disk */
     public void registerAs(String store, long epoch) {
         turn(() -> core.connected(now, coordinator()));
         Reply reply = Reply.ok()
@@ -216,7 +216,7 @@ public final class ScriptedNode implements NodeDisk {
         known = View.none();
     }
 
-    /** The first one over a connection is the answer to the node's subscription, later ones are changes of it. */
+    /** The first view on a connection is the reply to the node's subscription; later ones are pushed as changes. */
     public void push(View view) {
         View before = known;
         known = view;
@@ -272,17 +272,17 @@ public final class ScriptedNode implements NodeDisk {
         return 100 + Long.parseLong(id.substring(1));
     }
 
-    /** What the peer is told when it asks this. */
+    /** Sends a request from the peer, and returns the reply. */
     public Reply asks(String id, Request request) {
         return ask(from(id), request);
     }
 
-    /** The peer asks this, which may be answered later. */
+    /** Sends a request from the peer without expecting an immediate reply. */
     void begins(String id, Request request) {
         turn(() -> core.request(now, from(id), ++sequences, request));
     }
 
-    /** The answer that this request got within its turn. */
+    /** Sends a request, and returns the reply, which must come in the same turn. */
     public Reply ask(long connection, Request request) {
         int before = network.answersOn(connection).size();
         turn(() -> core.request(now, connection, ++sequences, request));
@@ -293,7 +293,7 @@ public final class ScriptedNode implements NodeDisk {
         return answers.get(answers.size() - 1);
     }
 
-    /** Everything of this kind that was sent to the peer. */
+    /** Returns all requests with this verb that were sent to the peer. */
     public List<Request> sentTo(String id, Verb verb) {
         return network.requestsOn(to(id)).stream()
                 .filter(request -> request.verb() == verb)
@@ -320,7 +320,7 @@ public final class ScriptedNode implements NodeDisk {
         turn(() -> core.reply(now, to(id), Reply.ok().with("pos", position).withTag("s")));
     }
 
-    /** The peer confirms the newest round that it was asked. */
+    /** The peer confirms the newest round that was sent to it. */
     public void confirms(String id) {
         Request confirm = newestTo(id, Verb.CONFIRM);
         answers(
@@ -329,7 +329,7 @@ public final class ScriptedNode implements NodeDisk {
                 Reply.ok().with("round", Objects.requireNonNull(confirm.option(Option.ROUND))));
     }
 
-    /** The peer has synced what it was copied. */
+    /** The peer reports that it has synced the transferred data to disk. */
     public void syncs(String id) {
         answers(id, newestTo(id, Verb.DIGEST), Reply.ok());
     }
@@ -338,7 +338,7 @@ public final class ScriptedNode implements NodeDisk {
         turn(() -> core.disconnected(now, connection));
     }
 
-    /** A peer promises with what it holds, and is then in sync and has said so. */
+    /** The peer replies to TAKE_OVER with its promise and these slot reports. */
     public void takesOverWith(String id, SlotReport... reports) {
         Request question = newestTo(id, Verb.TAKE_OVER);
         answers(
@@ -349,7 +349,7 @@ public final class ScriptedNode implements NodeDisk {
                         .withBlock(SlotReport.encode(List.of(reports))));
     }
 
-    /** n2 promises with nothing, is raised, and says so: this node stands in the slot's term with a majority. */
+    /** Completes term recovery with n2: n2 promises with an empty slot, and acknowledges the term bump. */
     public void becomesPrimary() {
         takesOverWith("n2", new SlotReport(SLOT, 0, 0, false, false, 0));
         acknowledges("n2", 1);
@@ -357,7 +357,7 @@ public final class ScriptedNode implements NodeDisk {
 
     // ---- clients
 
-    /** Sends without waiting; the answer is among {@link #clientAnswers} when it comes. */
+    /** Sends a client request without waiting; the reply is added to {@link #clientAnswers} when it comes. */
     public void client(Request.Builder request) {
         turn(() -> core.request(now, CLIENT, ++sequences, request.build()));
     }
@@ -370,7 +370,7 @@ public final class ScriptedNode implements NodeDisk {
         return network.answerOn(CLIENT);
     }
 
-    /** The views that come from now on are never said to be on the disk. */
+    /** From now on, new views are never reported as saved to disk. */
     void loseViews() {
         savesViews = false;
     }

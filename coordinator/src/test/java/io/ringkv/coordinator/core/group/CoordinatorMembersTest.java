@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The leader of the coordinators takes others in, and lets them go. */
+/** The leader adds coordinators to the Raft group and removes them. */
 class CoordinatorMembersTest {
     private static final long CLIENT = 50;
 
@@ -248,7 +248,7 @@ class CoordinatorMembersTest {
                         "c3 h3:5000 role=away");
     }
 
-    /** Whoever asks to add it may be anybody, and so may it. */
+    /** Neither the requester nor the candidate is trusted yet. */
     @Test
     void aCandidateIsToldNothingThatOnlyServersMayKnow() {
         int before = coordinator.network.connects().size();

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A coordinator's disk is lost; four nodes, of three replicas a slot, carry what it had said. */
+/** A coordinator's disk is lost. Four nodes, with three replicas per slot, still have the views that it sent. */
 class RebuildTest {
     private final Cluster lost = Cluster.formed(3, 4);
 
@@ -43,7 +43,7 @@ class RebuildTest {
         return rebuild;
     }
 
-    // ---- what is enough
+    // ---- when a rebuild can proceed
 
     @Test
     void without_any_view_it_waits_for_nodes() {

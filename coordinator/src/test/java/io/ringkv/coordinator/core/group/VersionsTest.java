@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Optional;
 
-/** New formats wait until every member knows them. */
+/** A new format is enabled only once every member supports it. */
 class VersionsTest {
     private final ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
 

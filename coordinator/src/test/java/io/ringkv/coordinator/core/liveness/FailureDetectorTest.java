@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Three nodes that are UP, on connections 1, 2 and 3, and heard whenever a test says so. */
+/** Three nodes that are UP, on connections 1, 2 and 3; the test decides when their heartbeats arrive. */
 class FailureDetectorTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT = 3 * SECOND;
@@ -105,7 +105,7 @@ class FailureDetectorTest {
         assertThat(down).isEmpty();
     }
 
-    /** It may hold the primary role of its slots: nobody else gets them while it counts as coming. */
+    /** It may be the primary of its slots, and no other node gets them while it is JOINING. */
     @Test
     void a_node_that_falls_silent_before_it_was_welcomed_is_judged_as_well() {
         cluster.register(Cluster.registrationAt("elsewhere", "n3", 13, "d3").build(), false);
@@ -152,7 +152,7 @@ class FailureDetectorTest {
         assertThat(down).contains("n1", "n2", "n3");
     }
 
-    // ---- what other nodes say
+    // ---- reports of other nodes
 
     private void suspect(String id, String... by) {
         for (String node : by) {
@@ -208,7 +208,7 @@ class FailureDetectorTest {
         return "host-" + id + ":5000";
     }
 
-    /** What whoever is asked at this address says, of those that are asked still. */
+    /** Sends this reply to every pending probe at this address. */
     private void says(String address, Reply reply) {
         for (long connection : List.copyOf(network.connects().keySet())) {
             if (address.equals(network.connects().get(connection)) && probing.owns(connection)) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Who inherits a slot whose voters are n1, n2 and n3, in this order. */
+/** The choice of a new primary for a slot whose voters are n1, n2 and n3, in this order. */
 class SuccessionTest {
     private final Cluster cluster = Cluster.formed(3, 4);
     private final Succession succession = new Succession(cluster.nodeStates);
@@ -120,7 +120,7 @@ class SuccessionTest {
         assertThat(slots).isEqualTo(cluster.primariesOf("n1").size());
     }
 
-    // ---- given away by the primary itself
+    // ---- handoff by the primary
 
     private void gives(String from, long incarnation, String heir, SlotSet slots) {
         List<MetadataRecord> records = succession.given(
@@ -169,7 +169,7 @@ class SuccessionTest {
                 .isTrue();
     }
 
-    // ---- unwell
+    // ---- unhealthy nodes
 
     @Test
     void who_is_unwell_inherits_only_when_nobody_else_can() {
@@ -191,9 +191,9 @@ class SuccessionTest {
                         .containsOnly("n4"));
     }
 
-    // ---- apart from others
+    // ---- partitioned nodes
 
-    /** Twice, since once may be over by the next heartbeat. */
+    /** Reported twice, since a single report may be transient. */
     private void connectedToAllBut(String node, String... others) {
         cluster.nodeStates.of(node).unconnectedPeers.said(List.of(others));
         cluster.nodeStates.of(node).unconnectedPeers.said(List.of(others));

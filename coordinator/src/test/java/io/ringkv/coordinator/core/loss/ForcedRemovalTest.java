@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Nodes that are given up for good, with their disks. */
+/** Forced removal of nodes that are permanently lost, together with their disks. */
 class ForcedRemovalTest {
     private Cluster cluster = Cluster.formed(3, 5);
     private ForcedRemoval removal = removal();
@@ -165,7 +165,7 @@ class ForcedRemovalTest {
         assertThat(plan("n5").longField("waiting", -1)).isZero();
     }
 
-    /** Their disks may only not be mounted: whoever gives up one node has not said that. */
+    /** Their disks may just be unmounted; removing one node does not declare the others lost. */
     @Test
     void slots_that_others_have_lost_are_a_decision_of_its_own() {
         use(3, 6);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Four nodes, three replicas; the power goes out for some. */
+/** Four nodes, three replicas; some nodes lose power. */
 class DoubtfulStoresTest {
     private final Cluster cluster = Cluster.formed(3, 4);
     private final DoubtfulStores doubtful = cluster.membership.doubtfulStores();
@@ -35,7 +35,7 @@ class DoubtfulStoresTest {
         assertThat(doubtful.slots()).isEqualTo(both);
     }
 
-    /** Its primary has everything that was acknowledged, and brings the others in sync. */
+    /** Its primary has every acknowledged write, and brings the others in sync. */
     @Test
     void a_slot_that_is_served_needs_no_doubt_accepted() {
         cluster.allActive();
@@ -97,9 +97,9 @@ class DoubtfulStoresTest {
         assertThat(cluster.assignment(slot).forced()).isFalse();
     }
 
-    // ---- lists before the current one
+    // ---- prior replica sets
 
-    /** A slot on n1, n2 and n3 goes to n4, n3 and n1. */
+    /** Moves a slot from n1, n2 and n3 to n4, n3 and n1. */
     private int slotThatMoves() {
         int slot = cluster.slotOf("n1", "n2", "n3");
         List<Disk> next = List.of(new Disk("n4", "d4"), new Disk("n3", "d3"), new Disk("n1", "d1"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 
-/** Node n9 has registered on connection 9 as incarnation 9, and was not welcomed yet. */
+/** Node n9 has registered on connection 9 as incarnation 9, and is not UP yet. */
 class HeartbeatsTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final ScriptedNetwork network = new ScriptedNetwork();

@@ -122,7 +122,7 @@ class MembershipTest {
         assertThat(cluster.member("n1").incarnation()).isEqualTo(1);
     }
 
-    // ---- coming back
+    // ---- rejoining
 
     @Test
     void a_restarted_primary_keeps_its_slots_in_a_new_term_of_its_new_incarnation() {
@@ -210,7 +210,7 @@ class MembershipTest {
         assertThat(cluster.assignment(slot).primaryIncarnation()).isEqualTo(12);
     }
 
-    // ---- heard
+    // ---- heartbeats
 
     @Test
     void the_first_write_is_recorded_once() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Two processes under one id: one after the other, or side by side. Three nodes are UP, on connections 1 to 3. */
+/** Two processes with the same id, in sequence or concurrently. Three nodes are UP, on connections 1 to 3. */
 class RegistrationTest {
     private static final double RETRY_SECONDS = 0.25;
 
@@ -119,7 +119,7 @@ class RegistrationTest {
         assertThat(coordinator.register(10, "n9", 9).isOk()).isTrue();
     }
 
-    // ---- what else nodes say
+    // ---- other messages of nodes
 
     @Test
     void a_report_that_cannot_be_read_is_refused_where_it_is_answered() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Three replicas, two seconds to wait for a node that is late, a minute for doubtful stores. */
+/** Three replicas; the coordinator waits two seconds for a late node, and a minute for suspect stores. */
 class UpkeepTest {
     private static final long SECOND = 1_000_000_000L;
 
@@ -42,7 +42,7 @@ class UpkeepTest {
             records -> proposed.add(records.get()),
             journal::add);
 
-    /** What a tick proposes; nothing of it comes to be unless the test commits it. */
+    /** Returns the records that a tick proposes; they take effect only if the test commits them. */
     private List<MetadataRecord> tick(double seconds) {
         proposed.clear();
         upkeep.tick((long) (seconds * SECOND));
@@ -166,7 +166,7 @@ class UpkeepTest {
         assertThat(tick(6)).isEmpty();
     }
 
-    // ---- orphans
+    // ---- slots without a primary
 
     @Test
     void slots_without_a_primary_get_one_as_soon_as_there_is_an_heir_and_again_until_it_holds() {
@@ -205,7 +205,7 @@ class UpkeepTest {
                 .isEqualTo(slots);
     }
 
-    // ---- doubt
+    // ---- suspect stores
 
     private SlotSet doubted() {
         formedOf("n1", "n2", "n3");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** What was let in is read by every process at each of its starts. */
+/** An admitted registration is parsed by every process at each start, so it must be well-formed. */
 class AdmissionTest {
     private static Request registration(String id, String host, String port) {
         return Request.builder(Verb.REGISTER_NODE)

@@ -80,7 +80,7 @@ class EpochLeapTest {
         assertThat(rebuilt.view().epoch()).isGreaterThan(carried.epoch() + 5_000 - 1);
     }
 
-    /** Three processes that lead in turn: each leaps once, so the gaps stay three however often they change. */
+    /** Three processes lead in rotation. Each skips epochs once, so there are three gaps however often they rotate. */
     @Test
     void many_changes_of_the_leader_are_as_many_gaps_as_there_were_starts() {
         List<EpochLeap> leaps =

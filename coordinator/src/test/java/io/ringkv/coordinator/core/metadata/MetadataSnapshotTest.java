@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 
-/** A snapshot that was cut or altered is refused by name, and never taken for a smaller one. */
+/** A truncated or altered snapshot is rejected, and never mistaken for a smaller one. */
 class MetadataSnapshotTest {
     private static final String VIEW = "cluster c1 - 7 3 20\n";
 

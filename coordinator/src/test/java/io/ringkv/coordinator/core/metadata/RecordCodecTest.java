@@ -98,7 +98,7 @@ class RecordCodecTest {
         assertThat(decodesTo(line + " more")).isNotEqualTo(record);
     }
 
-    /** Null for a refusal; anything else that is thrown fails the test. */
+    /** Returns null if the line is rejected; any other exception fails the test. */
     private static MetadataRecord decodesTo(String line) {
         try {
             return RecordCodec.decode(line);

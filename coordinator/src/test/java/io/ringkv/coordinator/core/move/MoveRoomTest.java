@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Three nodes hold everything, a fourth is counted from now on, and only so many slots may be on their way. */
+/** Three nodes hold all slots, a fourth is added to the target ring, and the number of concurrent moves is limited. */
 class MoveRoomTest {
     private static final Disk N4 = new Disk("n4", "d4");
 
@@ -123,7 +123,7 @@ class MoveRoomTest {
                 .matches(slots -> !slots.isEmpty());
     }
 
-    /** It may be the only one that does not reach who is to have them. */
+    /** That primary may be the only node that cannot reach the learner. */
     @Test
     void what_one_primary_does_not_get_done_takes_nobody_elses_room() {
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));

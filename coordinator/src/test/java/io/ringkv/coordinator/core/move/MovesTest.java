@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Objects;
 
-/** Three nodes hold everything, and a fourth is counted from now on. */
+/** Three nodes hold all slots, and a fourth is added to the target ring. */
 class MovesTest {
     private static final Disk N4 = new Disk("n4", "d4");
 
@@ -246,7 +246,7 @@ class MovesTest {
         assertThat(places.size()).isGreaterThan(10_000);
     }
 
-    // ---- what may be dropped
+    // ---- releasing moved slots
 
     private SlotSet released(Disk disk, int slot) {
         Reply reply = moves.release(

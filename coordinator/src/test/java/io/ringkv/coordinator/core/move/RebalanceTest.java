@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What a change would move is told from the very decision that would make it. Four nodes, three copies. */
+/** The plan of a change is computed from the same decision that would apply it. Four nodes, three replicas. */
 class RebalanceTest {
     private final Cluster cluster = Cluster.formed(3, 4);
     private final RingMembership ringMembership =
@@ -119,7 +119,7 @@ class RebalanceTest {
         assertThat(heavier.longField("copies", -1)).isPositive();
         assertThat(Double.parseDouble(String.valueOf(heavier.field("balance"))))
                 .isBetween(1.0, 1.15);
-        // The others have no zone, and count as one each.
+        // The other nodes have no zone, and each counts as a zone of its own.
         assertThat(supposing(Option.ZONE, "b", "PLAN").longField("copies", -1)).isZero();
         assertThat(supposing(Option.WEIGHT, "0", "PLAN").text()).contains("1 to 1000");
         assertThat(supposing(Option.WEIGHT, "2", "START").text())

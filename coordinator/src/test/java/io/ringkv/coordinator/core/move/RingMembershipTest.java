@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Four nodes, three copies. */
+/** Four nodes, three replicas. */
 public class RingMembershipTest {
     private static final long SECOND = 1_000_000_000L;
 
@@ -47,7 +47,7 @@ public class RingMembershipTest {
         return cluster.metadata.target().members().stream().map(RingMember::id).toList();
     }
 
-    /** What the coordinator changes by itself until then, looking twice a second. */
+    /** Applies the coordinator's automatic ring updates over this period, polling twice a second. */
     private void settles(double from, double to) {
         for (double at = from; at <= to; at += 0.5) {
             List<MetadataRecord> records = ringMembership.updateRing((long) (at * SECOND));

@@ -28,7 +28,7 @@ class ClusterStatusTest {
 
     private final Cluster cluster = active(Cluster.formed(3, 3));
 
-    /** Every primary has reported that it serves. */
+    /** Reports the current term of every slot as active. */
     private static Cluster active(Cluster cluster) {
         SlotTerms terms = new SlotTerms();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {

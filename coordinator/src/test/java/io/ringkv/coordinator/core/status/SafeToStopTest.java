@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Four nodes, three copies. */
+/** Four nodes, three replicas. */
 class SafeToStopTest {
     private final Cluster cluster = Cluster.formed(3, 4);
     private final SafeToStop safeToStop = new SafeToStop(cluster.metadata, cluster.nodeStates);

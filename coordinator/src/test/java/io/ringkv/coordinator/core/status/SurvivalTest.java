@@ -8,7 +8,7 @@ import io.ringkv.protocol.view.SlotSet;
 
 import org.junit.jupiter.api.Test;
 
-/** Slot 0 of three nodes, three copies: what each death would mean. */
+/** The forecast for slot 0 if each of its nodes fails. Three nodes, three replicas. */
 class SurvivalTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final Survival survival = new Survival(cluster.metadata, cluster.nodeStates);
