@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-/** A member that is added later gets what was dropped from the log as a snapshot, and starts with it by itself. */
+/** A member that is added after log compaction receives a snapshot, and can restart from it on its own. */
 @Execution(ExecutionMode.CONCURRENT)
 class SentSnapshotTest {
     private static final int ENTRIES = 60;

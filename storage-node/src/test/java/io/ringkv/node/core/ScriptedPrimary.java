@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A {@link ScriptedNode} that leads its slot in term 5. Clients type their requests as lines. Node n2 follows only when
- * the test says so, and n3 never does.
+ * A {@link ScriptedNode} that is the primary of its slot in term 5. Clients send lines of the text protocol. Node n2
+ * acknowledges only when the test says so, and n3 never does.
  */
 public final class ScriptedPrimary {
     /** The time of day at which a scripted node starts, in milliseconds since 1970. */
@@ -44,7 +44,7 @@ public final class ScriptedPrimary {
         return new ScriptedPrimary(node);
     }
 
-    /** Every member knows every request. */
+    /** Returns a primary in a cluster whose members all support the newest format. */
     public static ScriptedPrimary create() {
         return ofFormat(Formats.NEWEST);
     }
@@ -68,7 +68,8 @@ public final class ScriptedPrimary {
     }
 
     /**
-     * A node that had these records as a replica, and leads the slot since term 6. Its clock stands at the start again.
+     * Returns a node that received these records as a replica, and is the primary since term 6. Its clock is back at
+     * the start time.
      */
     public static ScriptedPrimary after(List<ReplicatedRecord> records) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
@@ -82,14 +83,14 @@ public final class ScriptedPrimary {
         return new ScriptedPrimary(node);
     }
 
-    /** A client sends this line. Its answer may need n2. */
+    /** Sends this line as a client. The reply may have to wait for n2. */
     public void sends(String line) {
         ByteBuf bytes = Unpooled.copiedBuffer(line + "\n", StandardCharsets.UTF_8);
         assertThat(new RequestDecoder(Limits.DEFAULT).next(bytes))
                 .isInstanceOfSatisfying(Request.class, request -> node.client(request.toBuilder()));
     }
 
-    /** Returns the answer to this line once n2 has followed. */
+    /** Sends this line, lets n2 acknowledge and confirm, and returns the reply. */
     public Reply answerTo(String line) {
         int before = node.clientAnswers().size();
         sends(line);
@@ -98,7 +99,7 @@ public final class ScriptedPrimary {
         return node.clientAnswer();
     }
 
-    /** Node n2 stores all records that it was sent, and confirms the term. */
+    /** Node n2 acknowledges all records that it was sent, and confirms the term. */
     public void follows() {
         stores();
         if (!node.sentTo("n2", Verb.CONFIRM).isEmpty()) {
@@ -106,7 +107,7 @@ public final class ScriptedPrimary {
         }
     }
 
-    /** Node n2 stores all records that it was sent. */
+    /** Node n2 acknowledges all records that it was sent. */
     public void stores() {
         List<Request> sent = node.sentTo("n2", Verb.REPLICATE);
         if (!sent.isEmpty()) {
@@ -132,7 +133,7 @@ public final class ScriptedPrimary {
         return records;
     }
 
-    /** Lets time pass while the coordinator and both replicas answer. */
+    /** Lets time pass while the coordinator and both replicas keep replying. */
     public void livesFor(int seconds) {
         for (int half = 0; half < 2 * seconds; half++) {
             node.seconds(0.5);

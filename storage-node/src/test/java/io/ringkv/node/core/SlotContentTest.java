@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** What a slot holds: its rows, its digest, its marks, and what a start of the process finds of them. */
+/** The content of a slot (rows, digest and watermarks), and its recovery after a restart. */
 class SlotContentTest {
     private static final Key KEY = new Key(SLOT, ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8));
 

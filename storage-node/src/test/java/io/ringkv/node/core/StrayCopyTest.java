@@ -9,7 +9,7 @@ import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.Test;
 
-/** A copy of n2's data directory was started somewhere else, and introduces itself as n2. */
+/** A copy of n2's data directory was started elsewhere, and identifies itself as n2. */
 class StrayCopyTest {
     private static final long STRAY = 900;
 

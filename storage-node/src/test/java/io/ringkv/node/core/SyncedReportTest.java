@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What a replica with {@link Durability#FSYNC} tells its primary of rows that are not synced yet. */
+/** A replica with {@link Durability#FSYNC} does not report rows to its primary before they are synced. */
 class SyncedReportTest {
     private final ScriptedNode node =
             new ScriptedNode(StoreHealth.EMPTY, Durability.FSYNC).joined(view(5, 5, "n2", "n2"));
@@ -29,7 +29,7 @@ class SyncedReportTest {
         return node.network.answersOn(ScriptedNode.from("n2"));
     }
 
-    /** The primary counts what is reported, as it counts an acknowledgement. */
+    /** The primary counts a reported position like an acknowledgement. */
     @Test
     void a_position_is_reported_when_the_rows_up_to_it_are_synced() {
         node.asks("n2", raise(0, 5, 0, 0));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** n1 leads term 5 of the slot and the next one too, and something is under way when that begins. */
+/** n1 is the primary in term 5 and in the next term too, and requests are in flight when the next term starts. */
 class TermGoesOnTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
@@ -74,7 +74,7 @@ class TermGoesOnTest {
         assertThat(answer(2).field("v")).isEqualTo("5.2");
     }
 
-    /** Another node led the slot in term 6, of which this one has not heard. */
+    /** Another node was the primary in term 6, which this node never saw. */
     private void afterAnother() {
         node.push(view(7, 7, "n1", "n1"));
     }

@@ -44,7 +44,7 @@ public final class TestConfigs {
                 true);
     }
 
-    /** Its disk was registered before. */
+    /** The configuration of a node whose disk was registered before. */
     public static NodeConfig restarted() {
         return of(
                 List.of("coordinator"),
@@ -75,7 +75,7 @@ public final class TestConfigs {
                 StoreLimit.NONE);
     }
 
-    /** A node whose rows may take so much. */
+    /** The configuration of a node with a store size limit. */
     public static NodeConfig limited(StoreLimit limit) {
         return of(
                 List.of("coordinator"),

@@ -30,7 +30,7 @@ public final class TestViews {
         return Arrays.stream(ids).map(id -> new Disk(id, "d" + id.substring(1))).toList();
     }
 
-    /** That of an earlier term. */
+    /** The replica set of an earlier term. */
     public static TermList list(long term, String... ids) {
         return new TermList(term, voters(ids));
     }
@@ -43,7 +43,7 @@ public final class TestViews {
         return view(epoch, term, primary, voters(list.toArray(String[]::new)), List.of());
     }
 
-    /** The slot belongs to a process of n1 that has ended. */
+    /** The slot is assigned to an earlier incarnation of n1. */
     public static View viewOfEarlierStart(long epoch) {
         return view(epoch, epoch, "n1", 0, voters("n1", "n2", "n3"), List.of());
     }

@@ -19,7 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whose disk it is, and what its store is worth after each way of leaving it. */
+/** The identity of a data directory, and the health of its store after each kind of shutdown. */
 class DataDirectoryTest {
 
     private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
@@ -39,7 +39,7 @@ class DataDirectoryTest {
         return DataDirectory.open(directory, claim);
     }
 
-    /** One start of a node that writes a row; leaves the directory as a killed process would. */
+    /** Starts a node that writes a row, and leaves the directory as a killed process would. */
     private String useAndCrash(Claim claim) {
         try (DataDirectory data = open(claim)) {
             writeARow(data);
@@ -60,7 +60,7 @@ class DataDirectoryTest {
         }
     }
 
-    /** As if the machine had started again since the directory was used. */
+    /** Simulates a reboot of the machine since the directory was last used. */
     private void reboot() {
         usedIn(new Uptime("an earlier boot", Uptime.of(directory).mounting()));
     }
@@ -126,7 +126,7 @@ class DataDirectoryTest {
         assertThat(healthNow()).isEqualTo(StoreHealth.DOUBTFUL);
     }
 
-    /** A file system that shut down on an error, and was mounted again, has dropped what it had not written. */
+    /** A file system that shut down on an error, and was mounted again, has lost its unwritten pages. */
     @Test
     void a_crash_and_a_new_mounting_leave_the_store_in_doubt() {
         useAndCrash(N1);

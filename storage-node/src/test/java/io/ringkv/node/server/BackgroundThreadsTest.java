@@ -27,7 +27,7 @@ class BackgroundThreadsTest {
 
     @BeforeEach
     void run() {
-        // Only the turns matter, so the actor does nothing at all.
+        // Only the event loop turns matter, so the actor does nothing at all.
         loop.run((Actor) Proxy.newProxyInstance(
                 Actor.class.getClassLoader(),
                 new Class<?>[] {Actor.class},
@@ -122,7 +122,8 @@ class BackgroundThreadsTest {
         try {
             latch.await();
         } catch (InterruptedException e) {
-            // The thread's end was asked for before it waited; the question finds that out.
+            // The thread was interrupted before it waited; its next call to the event loop detects
+            // that.
             Thread.currentThread().interrupt();
         }
     }

@@ -73,7 +73,7 @@ class FileNodeDiskTest {
                 FileNodeDisk disk = new FileNodeDisk(
                         new OpenStore(directory, store), loop, View.none(), failures::add)) {
             synchronized (directory) {
-                // The first may be on its way already; it waits for the directory.
+                // The first save may have started already; it waits for the directory's lock.
                 for (long epoch = 1; epoch <= 4; epoch++) {
                     disk.saveView(view(epoch));
                 }

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A store changes its kind whole, or stays as it is. */
+/** A store is migrated to another kind completely, or stays as it is. */
 class MigrateStoreTest {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -125,7 +125,7 @@ class MigrateStoreTest {
         }
         Files.writeString(dir.resolve("store.new/DATA_ID"), dataId);
         Files.createFile(dir.resolve("store.new/DONE"));
-        // Killed after the old store had gone to quarantine.
+        // Simulates a kill after the old store was quarantined.
         Files.move(dir.resolve("store"), home.resolve("old"));
         hasAll(StoreKind.LOG);
     }

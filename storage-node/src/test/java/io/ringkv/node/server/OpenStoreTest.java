@@ -32,7 +32,7 @@ class OpenStoreTest {
     @TempDir
     Path directory;
 
-    /** All of it works but for its syncs. */
+    /** A store whose syncs fail. */
     private record FailingSync(RocksDbStore store) implements KeyValueStore {
         @Override
         public byte @Nullable [] get(RowSpace space, int slot, byte[] key) {
@@ -114,7 +114,7 @@ class OpenStoreTest {
         assertThat(healthAtNextStart()).isEqualTo(StoreHealth.DOUBTFUL);
     }
 
-    /** Neither a kill nor a clean stop leaves that, and no sync tells of it. */
+    /** Neither a kill nor a clean stop leaves such a hole, and the sync mark does not reveal it. */
     @Test
     void a_log_store_with_whole_writes_behind_a_damaged_one_is_in_doubt() {
         Claim log = new Claim("n1", null, false, StoreKind.LOG);

@@ -1,4 +1,4 @@
-/** What a node checks before it starts. */
+/** Tests of the node process: startup checks, disk access and background threads. */
 @NullMarked
 package io.ringkv.node.server;
 

@@ -25,7 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Who is turned away from a data directory, and with which words. */
+/** When opening a data directory is refused, and with which message. */
 class DataDirectoryRefusalTest {
 
     private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
@@ -83,7 +83,7 @@ class DataDirectoryRefusalTest {
                 .waitFor();
     }
 
-    /** The system gives the lock back as soon as this process closes the file anywhere. */
+    /** A POSIX file lock is released as soon as the process closes any descriptor of the file. */
     @Test
     void a_second_try_in_the_same_process_leaves_the_directory_locked() throws Exception {
         try (DataDirectory held = open(N1)) {

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** What every store does with the rows of one moment, while it is written to. */
+/** The contract for snapshots ({@code freeze}) of a store that is written to concurrently. */
 public abstract class FrozenRowsContract extends ScanContract {
     private static final int ROUNDS = 1_500;
     private static final int OTHER_SLOT = 9;
@@ -31,10 +31,10 @@ public abstract class FrozenRowsContract extends ScanContract {
     private static final SlotSet FROZEN = SlotSet.parse("0-8," + Slots.ofDatabase(1));
 
     private final SplittableRandom random = new SplittableRandom(20_261_223);
-    /** What the store has in the slots that are frozen. */
+    /** The expected rows of the frozen slots. */
     private final TreeMap<String, String> model = new TreeMap<>();
 
-    /** Frozen rows with what is still to come of them. */
+    /** A snapshot with the rows that it still has to return. */
     private record Reading(FrozenRows rows, Map<String, String> left) {}
 
     private void change(StoreBatch batch) {
@@ -67,7 +67,7 @@ public abstract class FrozenRowsContract extends ScanContract {
         }
     }
 
-    /** Reads on. Returns whether that was the end. */
+    /** Reads more rows. Returns whether the snapshot is exhausted. */
     private boolean ends(Reading reading, int rowsMax) {
         for (int i = 0; i < rowsMax; i++) {
             if (!reading.rows.next()) {

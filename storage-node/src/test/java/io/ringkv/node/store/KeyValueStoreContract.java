@@ -23,9 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What every store does, whatever it is made of. */
+/** The contract of every store implementation. */
 public abstract class KeyValueStoreContract extends FrozenRowsContract {
-    /** The row of a request id under the longest key, if that has only bytes that take two. */
+    /** The longest row key: that of a request id under the longest key, if every byte has to be escaped. */
     private static final int KEY_BYTES_MAX = RememberedId.rowKey(
                     new byte[Limits.DEFAULT.keyBytesMax()], new RequestId(1, 2, 3))
             .length;

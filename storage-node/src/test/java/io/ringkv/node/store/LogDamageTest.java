@@ -35,9 +35,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A process was killed while a full write buffer was on its way to a table, so that there are two logs, and one of them is
- * damaged: what is there afterwards is a beginning of what was written, without what was synced the store is refused, and
- * without anything else it is in doubt.
+ * A process was killed while a full memtable was being flushed, so there are two write-ahead logs, and one of them is
+ * damaged. Recovery must give a prefix of the writes. If synced writes are lost the store is refused; if other writes
+ * are lost it is suspect.
  */
 class LogDamageTest {
     private static final RocksDbConfig SMALL =
@@ -126,7 +126,7 @@ class LogDamageTest {
         assertThat(openAndScan()).isEqualTo(all);
     }
 
-    /** Nothing whole stands in front of the damage, and nothing behind it was synced. */
+    /** No intact write precedes the damage, and no write after it was synced. */
     @Test
     void a_store_whose_first_write_alone_was_synced_is_refused_without_it() {
         try (RocksDbStore store = RocksDbStore.open(live, RocksDbConfig.DEFAULT)) {
@@ -139,7 +139,7 @@ class LogDamageTest {
         assertRefusedAsItIs("the end of its log");
     }
 
-    /** RocksDB's names have six digits, and more from then on. */
+    /** RocksDB's file numbers have six digits, and more from one million on. */
     @Test
     void the_millionth_log_stands_behind_the_one_before_it() throws Exception {
         leaveTwoLogs(false);
@@ -159,7 +159,7 @@ class LogDamageTest {
         assertThat(left).isEqualTo(all.subList(0, left.size()));
     }
 
-    /** The end of a write is the one place where nothing looks torn. */
+    /** A log that ends exactly after a write is the one case in which nothing looks torn. */
     @Test
     void a_first_log_leaves_a_beginning_wherever_it_ends() throws Exception {
         leaveTwoLogs(false);
@@ -203,7 +203,7 @@ class LogDamageTest {
         assertThat(left).isEqualTo(all.subList(0, left.size())).hasSizeGreaterThan(STEP);
     }
 
-    /** As some file systems leave it: the size was written, and the bytes were not. */
+    /** Some file systems leave this after a crash: the size was written, but the data was not. */
     @Test
     void an_end_that_reads_as_zeros_is_a_torn_tail() throws Exception {
         leaveTwoLogs(false);
@@ -215,7 +215,7 @@ class LogDamageTest {
         assertThat(left).isEqualTo(all.subList(0, left.size())).hasSizeLessThan(all.size());
     }
 
-    /** The types of records are small numbers: a bit turns one into another, or into one that is never read to its end. */
+    /** Record types are small numbers: a flipped bit turns one into another, or into one on which the reader hangs. */
     @Test
     void whichever_bit_of_a_type_flips_opening_ends_and_later_rows_never_stand_alone() {
         try (RocksDbStore store = RocksDbStore.open(live, RocksDbConfig.DEFAULT)) {

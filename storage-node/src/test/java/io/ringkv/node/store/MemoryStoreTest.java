@@ -31,7 +31,7 @@ class MemoryStoreTest extends KeyValueStoreContract {
         assertThat(store.bytesOnDisk()).isZero();
     }
 
-    /** As the heap sees it, where a large array may take whole regions. */
+    /** Measured as heap usage, in which a large array may take whole G1 regions. */
     @Test
     void a_bounded_store_says_what_is_left_and_gets_back_what_goes() {
         MemoryStore bounded = new MemoryStore(10_000_000);

@@ -25,7 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A damaged store is an error when it opens or when it is read: never fewer rows without a word. */
+/** A damaged store gives an error when it is opened or read; it never loses rows silently. */
 class RocksDbDamageTest {
 
     private static final int SYNCED = 600;
@@ -39,7 +39,7 @@ class RocksDbDamageTest {
     private List<String> synced;
     private List<String> all;
 
-    /** A store whose process was killed: synced rows in its log, and unsynced ones behind them. */
+    /** Creates the store of a killed process: synced rows in its log, and unsynced ones after them. */
     @BeforeEach
     void leaveAStoreBehind() {
         original = temp.resolve("original");
@@ -54,7 +54,7 @@ class RocksDbDamageTest {
         }
     }
 
-    /** The same rows in a table, and none in the log. */
+    /** Flushes the rows to an SST file, so that none is left in the log. */
     private void moveToATable() {
         try (RocksDbStore store = RocksDbStore.open(original, RocksDbConfig.DEFAULT)) {
             store.flushToTables();

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Short words for the tests of stores: rows of DATA as text, one char a byte. */
+/** Helpers for the tests of stores: rows of DATA as text, one char per byte. */
 public final class Rows {
 
     private Rows() {}
@@ -36,7 +36,7 @@ public final class Rows {
         return row == null ? null : text(row);
     }
 
-    /** As "key=row" in the order of the scan. */
+    /** Returns the rows as "key=row", in scan order. */
     public static List<String> scan(KeyValueStore store, int slot) {
         return scan(store, RowSpace.DATA, slot, null);
     }
@@ -56,7 +56,7 @@ public final class Rows {
         return rows;
     }
 
-    /** Rows 0..count-1 of one slot, each in a write of its own. */
+    /** Writes the rows {@code from} to {@code to - 1} of one slot, each in a separate batch. */
     public static void fill(KeyValueStore store, int slot, int from, int to) {
         for (int i = from; i < to; i++) {
             put(store, slot, String.format("key-%05d", i), "row-" + i + "-" + "x".repeat(i % 50));

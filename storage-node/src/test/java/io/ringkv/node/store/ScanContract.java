@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What every store does when it is scanned. */
+/** The contract for scans and key listings of every store. */
 public abstract class ScanContract {
 
     static final int LAST_SLOT = 16383;

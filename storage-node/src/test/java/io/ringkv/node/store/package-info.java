@@ -1,4 +1,4 @@
-/** The stores against one contract, and against files that were damaged on purpose. */
+/** Tests of the stores against one contract, and against deliberately damaged files. */
 @NullMarked
 package io.ringkv.node.store;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** How the node that a client asks brings all primaries to one moment. */
+/** How the node that receives a BACKUP coordinates a consistent snapshot across all primaries. */
 class CutTest {
     private final ScriptedNode node =
             ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What a primary does while another node makes a cut, and what a client then reads. */
+/** A primary's part in a backup snapshot that another node coordinates, and what a client then reads. */
 class OwnCutTest {
     private static final String KEY = " {user:alice}";
 
@@ -26,7 +26,7 @@ class OwnCutTest {
         return "BACKUP --forwarded --epoch=5 " + step + " b1 " + (ScriptedPrimary.START_MS + 100);
     }
 
-    /** Returns the answers since the last call. */
+    /** Returns the replies since the last call. */
     private List<Reply> answers() {
         List<Reply> all = primary.node.clientAnswers();
         List<Reply> latest = List.copyOf(all.subList(answered, all.size()));

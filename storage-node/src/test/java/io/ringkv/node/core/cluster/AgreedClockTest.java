@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The right time is noon; a monotonic clock that began an hour before. */
+/** The correct time is noon; the monotonic clock started an hour before. */
 class AgreedClockTest {
     private static final long HOUR = 3_600_000;
     private static final long NOON = 1_700_000_000_000L;

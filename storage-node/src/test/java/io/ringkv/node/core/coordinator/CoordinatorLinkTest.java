@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** A node that knows one coordinator, which is to lead, or no longer. */
+/** A node that knows one coordinator, which may or may not be the leader. */
 class CoordinatorLinkTest {
     private static final Reply SENT_ON = Reply.error(
                     ErrorCode.NOT_LEADER, "c2 leads; nothing was changed. Ask that one")
@@ -78,7 +78,7 @@ class CoordinatorLinkTest {
         assertThat(node.network.connects().size()).isBetween(10, 40);
     }
 
-    /** One of two coordinators that the node knows refuses what it asks first. */
+    /** The coordinator that the node tried last replies to its registration. */
     private void refuses(ScriptedNode asking, Reply refusal) {
         long newest = asking.network.opened();
         asking.turn(() -> asking.core.connected(asking.now(), newest));
@@ -122,7 +122,7 @@ class CoordinatorLinkTest {
                 .containsExactly("not registered: first", "not registered: second");
     }
 
-    /** Every slot of the cluster is handed out. */
+    /** Returns a view in which every slot is assigned. */
     private static View formed() {
         View one = TestViews.view(7, 1, "n1", "n1");
         View.Share all = new View.Share(one.shares().get(0).assignment(), SlotSet.parse("0-16383"));
@@ -155,7 +155,7 @@ class CoordinatorLinkTest {
                 .doesNotContain("0 of 0");
     }
 
-    /** As a node greets whoever it takes for a coordinator. */
+    /** The HELLO that a node sends to an address where it expects a coordinator. */
     private static Request seeking() {
         return Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")

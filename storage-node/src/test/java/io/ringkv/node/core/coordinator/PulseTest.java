@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Two coordinators are known; the node's loop last turned 1.5 s ago. */
+/** Two coordinators are known; the node's event loop last ran 1.5 s ago. */
 class PulseTest {
     private static final long SECOND = ScriptedNode.SECOND;
 

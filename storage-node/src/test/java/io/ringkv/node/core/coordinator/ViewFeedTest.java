@@ -51,7 +51,7 @@ class ViewFeedTest {
         assertThat(node.core.epoch()).isEqualTo(8);
     }
 
-    /** It may come before the answer to the registration, so it says by itself what can be done. */
+    /** It may arrive before the reply to the registration, so its log message must contain the advice itself. */
     @Test
     void the_view_of_another_cluster_is_not_taken_and_the_node_says_what_to_do() {
         node.register(FIRST);

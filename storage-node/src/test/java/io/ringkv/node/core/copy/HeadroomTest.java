@@ -12,7 +12,7 @@ class HeadroomTest {
     private final Headroom headroom = new Headroom();
     private long now;
 
-    /** For ten seconds, in which every tenth tick is so late. */
+    /** Ticks for ten seconds, with every tenth tick delayed by this much. */
     private void late(long nanos, boolean used) {
         for (int i = 1; i <= 250; i++) {
             now += Actor.TICK_PERIOD_NANOS + (i % 10 == 0 ? nanos : 0);

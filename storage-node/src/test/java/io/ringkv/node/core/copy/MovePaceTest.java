@@ -18,7 +18,7 @@ class MovePaceTest {
         pace.heard(Reply.ok().with("moves", moves).with("throttle", throttle));
     }
 
-    /** How much goes in so many seconds, in pieces of that size. */
+    /** Returns the bytes sent in this many seconds, in chunks of this size. */
     private long sentIn(int seconds, int piece) {
         long sent = 0;
         for (int i = 0; i < seconds * 100; i++) {
@@ -64,7 +64,7 @@ class MovePaceTest {
         serve(aSecond, SECOND / 25);
     }
 
-    /** For ten seconds. */
+    /** Serves client requests at this rate for ten seconds. */
     private void serve(int aSecond, long tick) {
         for (long now = 0; now < 10 * SECOND; now += tick) {
             pace.tick(now, now * aSecond / SECOND);

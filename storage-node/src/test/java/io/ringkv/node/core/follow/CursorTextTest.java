@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 class CursorTextTest {
     private static final Scope ALL = new Scope(0, new byte[0]);
 
-    /** So many keys, spread by chance, in slots whose last terms began with any of ten events. */
+    /** Positions after this many writes to random slots, whose latest terms are any of ten epochs. */
     private static Positions positions(int keys) {
         SplittableRandom random = new SplittableRandom(1);
         long[] written = new long[Slots.COUNT];

@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a client sees that follows a node, which leads the only slot. */
+/** What a subscriber sees of a node that is the primary of the only slot. */
 class FollowsTest {
     private static final String KEY = " {user:alice}";
     private static final Scope EVERYTHING = new Scope(0, new byte[0]);
@@ -120,7 +120,7 @@ class FollowsTest {
         byte[] cursor = cursor();
         primary.node.breaks(1);
         events();
-        // The notes of the keys are forgotten, so the rows are looked through.
+        // The list of recent writes expires, so the slot's rows are scanned instead.
         primary.livesFor(30);
         for (int i = 1; i <= 3; i++) {
             put("new", "" + i);

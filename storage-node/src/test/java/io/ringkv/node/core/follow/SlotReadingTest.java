@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looking through a slot in steps, between which it goes on living. */
+/** Scanning a slot for changes in steps, while the slot changes between them. */
 class SlotReadingTest {
     private static final int SLOT = 7;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Node n1 with its peers n2 and n3: what gossip is over the wire. */
+/** Gossip on the wire, between node n1 and its peers n2 and n3. */
 class GossipLinkTest {
     private static final long STRANGER = 900;
 
@@ -36,7 +36,7 @@ class GossipLinkTest {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Peers answer whatever was asked since, but this one. */
+    /** Lets time pass while all peers but the silent one reply to gossip. */
     private void secondsWithout(String silent, double seconds) {
         for (int i = 0; i < seconds * 100; i++) {
             int n2 = node.sentTo("n2", Verb.GOSSIP).size();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A message is lines that a person can type. */
+/** A gossip message consists of text lines that can be typed by hand. */
 class GossipMessageTest {
     private static final GossipMessage MESSAGE = new GossipMessage(
             "n1",

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** Node n1 among n1 to n5, its messages caught and its answers given by hand. Node nX has incarnation X. */
+/** Node n1 among n1 to n5. The test captures its messages and supplies the replies. Node nX has incarnation X. */
 class GossipTest implements Gossip.Wire {
     private static final long SECOND = 1_000_000_000L;
 
@@ -61,7 +61,7 @@ class GossipTest implements Gossip.Wire {
         }
     }
 
-    /** Time passes; whoever is asked answers, but these. */
+    /** Lets time pass while all nodes but the silent ones reply. */
     private void secondsWithout(double seconds, String... silent) {
         for (int i = 0; i < seconds * 100; i++) {
             int before = asked.size();
@@ -74,7 +74,7 @@ class GossipTest implements Gossip.Wire {
         }
     }
 
-    /** The first that is asked, which does not answer; the others of the round do. */
+    /** Returns the first node that is contacted, which stays silent; the others of the round reply. */
     private String firstAsked() {
         while (asked.isEmpty()) {
             seconds(0.01);
@@ -94,7 +94,7 @@ class GossipTest implements Gossip.Wire {
         return lineAbout(id, gossip.asked(now, from(id, 17)));
     }
 
-    // ---- whom it asks
+    // ---- choice of peers
 
     @Test
     void a_round_asks_as_many_as_it_is_told_to_and_everybody_has_a_turn() {
@@ -128,7 +128,7 @@ class GossipTest implements Gossip.Wire {
         assertThat(told).isBetween(21, 21 + 4);
     }
 
-    // ---- who is suspected
+    // ---- suspicion
 
     @Test
     void who_does_not_answer_is_asked_after_through_others_first() {
@@ -199,7 +199,7 @@ class GossipTest implements Gossip.Wire {
         assertThat(probes).isEmpty();
     }
 
-    // ---- what it believes
+    // ---- merging entries
 
     @Test
     void a_suspicion_that_is_told_is_believed_and_not_its_own() {
@@ -345,7 +345,7 @@ class GossipTest implements Gossip.Wire {
         assertThat(fetches).as("it takes its word back").containsExactly("n2 18", "n2 18");
     }
 
-    // ---- the wire
+    // ---- the fake transport
 
     @Override
     public boolean isConnected(String node) {

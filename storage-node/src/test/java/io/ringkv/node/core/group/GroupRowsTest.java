@@ -20,7 +20,7 @@ class GroupRowsTest {
     private static final int SLOT = Slots.ofDatabase(1);
     private static final int VALUE_BYTES = 1 << 20;
 
-    /** One DEL of 300 keys with values of 1 MB ended a node for want of memory. */
+    /** Otherwise one DEL of 300 keys with values of 1 MB runs a node out of memory. */
     @ParameterizedTest
     @EnumSource(names = {"PUT", "DELETE", "APPEND"})
     void of_the_rows_that_it_replaces_it_keeps_no_values(Verb verb) {

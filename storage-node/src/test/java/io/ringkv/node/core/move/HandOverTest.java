@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** n1 is the active primary of the slot in term 5; n2 is in sync, n3 has not answered yet. */
+/** n1 is the active primary of the slot in term 5; n2 is in sync, n3 has not replied yet. */
 class HandOverTest {
     private static ScriptedNode activeOn(String preferred) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", preferred));
@@ -35,7 +35,7 @@ class HandOverTest {
         return node;
     }
 
-    /** Over half a second, at whose end the coordinator and n2 answer. */
+    /** Lets 0.6 s pass, after which the coordinator and n2 reply. */
     private static void livesOn(ScriptedNode node) {
         node.seconds(0.6);
         node.confirms("n2");
@@ -117,7 +117,7 @@ class HandOverTest {
         assertThat(node.clientAnswers()).hasSize(2);
     }
 
-    /** As on a disk that takes longer for each write than a first try waits. */
+    /** As on a disk where each write takes longer than the first attempt to drain the slot waits. */
     @Test
     void a_slot_that_is_always_written_slowly_goes_in_the_end() {
         ScriptedNode node = activeOn("n2");
@@ -167,7 +167,7 @@ class HandOverTest {
         assertThat(asked(node)).isEqualTo("n2 " + SLOT);
     }
 
-    // ---- how many at once, while clients are served
+    // ---- batch size while clients are served
 
     private static final SlotSet MANY = SlotSet.parse(SLOT + "-" + (SLOT + 399));
 
@@ -294,7 +294,7 @@ class HandOverTest {
         assertThat(slotsAsked(node)).isEqualTo(MANY.size());
     }
 
-    // ---- a stop
+    // ---- shutdown
 
     @Test
     void before_a_stop_all_go_at_once() {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** n1 has a row of a slot that went to n2 and n3 in term 6. */
+/** n1 has a row of a slot that moved to n2 and n3 in term 6. */
 class MovedSlotCleanupTest {
     private final ScriptedNode node = new ScriptedNode(StoreHealth.WHOLE);
 

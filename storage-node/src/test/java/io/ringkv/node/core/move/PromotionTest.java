@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** n1 is the active primary of a slot on n1 and n2, and n3 is to follow n2; in some tests it leads the slot as well. */
+/** n1 is the active primary of a slot on n1 and n2, and n3 is to replace n2; in some tests n3 also becomes primary. */
 class PromotionTest {
     private final ScriptedNode node =
             ScriptedNode.in(moving(voters("n1", "n2"), voters("n1", "n3")));
@@ -50,7 +50,7 @@ class PromotionTest {
                 EpochGaps.NONE);
     }
 
-    /** The learner says that it has nothing, which is all that there is, and acknowledges that. */
+    /** The learner reports an empty slot, which matches the primary's content. */
     private void learns() {
         learns(node);
     }
@@ -62,7 +62,7 @@ class PromotionTest {
         node.answers("n3", question, Reply.ok().withBlock(SlotReport.encode(List.of(nothing))));
     }
 
-    /** It acknowledges what it was copied, and has it on its disk. */
+    /** The learner acknowledges the transfer, and syncs it to disk. */
     private static void holds(ScriptedNode node) {
         node.acknowledges("n3", 1);
         node.seconds(0.1);

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** n1 comes back after its power was cut, with a store that may have lost its tail. */
+/** n1 restarts after a power cut, with a suspect store that may have lost its newest writes. */
 class DoubtfulSlotsTest {
     private final ScriptedNode node = new ScriptedNode(StoreHealth.DOUBTFUL);
 
-    /** The slot's term accepts doubtful stores. */
+    /** Returns the view with the slot's term forced, so that suspect stores count. */
     private static View accepting(View view, MemberState stateOfN3) {
         Assignment accepted = view.assignment(SLOT).withForced(true);
         List<View.Share> shares = List.of(new View.Share(accepted, SlotSet.parse("" + SLOT)));
@@ -78,7 +78,7 @@ class DoubtfulSlotsTest {
         assertThat(saidToBeBehind()).isEqualTo("-");
     }
 
-    /** A confirmation says that the term stands, as the view tells, and nothing of the rows. */
+    /** A confirmation only states that the term is current according to the view; it says nothing about rows. */
     @Test
     void a_store_in_doubt_confirms_like_any_other() {
         node.joined(view(5, 5, "n2", "n2"));

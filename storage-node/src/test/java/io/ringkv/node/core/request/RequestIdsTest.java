@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** How a primary knows a request that comes again, and when it may forget it (rules I1 to I3). */
+/** How a primary recognises a retried request, and when it may forget the request's id (rules I1 to I3). */
 class RequestIdsTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
@@ -199,7 +199,7 @@ class RequestIdsTest {
                 RequestId.parse("1700000000000-a-" + number));
     }
 
-    /** Time passes with everybody alive, and the coordinator's clock so far ahead of, or behind, the node's. */
+    /** Lets time pass with all nodes alive, and the coordinator's clock ahead of the node's by this much. */
     private void livesFor(int seconds, long coordinatorAheadMs) {
         for (int half = 0; half < 2 * seconds; half++) {
             node.seconds(0.6);

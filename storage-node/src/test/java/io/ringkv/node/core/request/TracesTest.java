@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What the journal says of a request that carries a trace, and that it says nothing of others. */
+/** The log lines of a request that carries a trace id; other requests are not logged. */
 class TracesTest {
     private static final String PUT = "trace=t.1 PUT slot=" + SLOT + " ";
 

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A start lists the keys of a store that was written by a version without lists. */
+/** Startup rebuilds the key list of a store that was written by a version without key lists. */
 class KeyListTest {
     private final MemoryStore store = new MemoryStore();
 

@@ -46,7 +46,7 @@ class LastUsesTest {
         }
     }
 
-    /** Otherwise a key that is read all the time leaves as soon as its slot comes back. */
+    /** Otherwise a key that is read all the time would be evicted as soon as its slot returns to this node. */
     @Test
     void what_another_node_led_counts_as_used_when_this_one_took_it_over() {
         uses.use(SECOND, KEY);

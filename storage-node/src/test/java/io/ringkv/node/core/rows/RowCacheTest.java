@@ -83,7 +83,7 @@ class RowCacheTest {
         assertThat(kept).isGreaterThan(rows * 8 / 10);
     }
 
-    /** But for now and then, when the index has no room for it and another one. */
+    /** Apart from occasional collisions in the index. */
     @Test
     void what_is_read_again_and_again_stays() {
         int missed = 0;
@@ -108,7 +108,7 @@ class RowCacheTest {
         assertThat(sequenceOf(1)).isEqualTo(10_000);
     }
 
-    /** Forgetting a block takes one turn, whose length must not grow with the cache. */
+    /** Evicting a block happens within one event loop turn, whose length must not grow with the cache. */
     @Test
     void a_large_one_forgets_only_a_few_megabytes_when_it_is_full() {
         int megabytes = 96;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 
-/** Within a turn the store has not got what the turn writes, and is not to be believed about it. */
+/** Read-your-writes within an event loop turn: the store does not have the turn's writes yet. */
 class RowsTest {
     private static final Key KEY = new Key(SLOT, ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8));
 

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Purges find tombstones in the order of their versions, also those that an older version wrote. */
+/** The tombstone index orders tombstones by version for purges, including those that an older release wrote. */
 class TombstonesTest {
     private static final int SLOT = 7;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What a node says about the keys of its own slots when another node asks. */
+/** A node's reply about the keys of its own slots, when another node forwards a scan or a count. */
 class OwnPartsTest {
     private static final String SCAN = "SCAN --forwarded --epoch=5";
     private static final String KEY = " {user:alice}";

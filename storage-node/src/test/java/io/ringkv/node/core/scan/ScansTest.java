@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What a node answers that asks the primaries for a client. */
+/** The reply of a node that fans a client's request out to the primaries. */
 class ScansTest {
     private final ScriptedNode node =
             ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));

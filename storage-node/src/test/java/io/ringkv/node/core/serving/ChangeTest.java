@@ -17,14 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** What each write makes of a key that is absent, lasts, expires later, or has expired. */
+/** The effect of each write on a key that is absent, has no expiry ("lasts"), expires later, or has expired. */
 class ChangeTest {
     private static final String KEY = " user:alice";
     private static final long LATER = 1_800_000_000_000L;
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
-    /** The key has the value 5, unless it is absent. */
+    /** Puts the key into this state, with the value 5 unless it is absent. */
     private void keyIs(String state) {
         switch (state) {
             case "absent" -> {}
@@ -38,7 +38,7 @@ class ChangeTest {
         }
     }
 
-    /** Returns the line of a request with its key behind the options. */
+    /** Returns the line of a request, with the key inserted after the options. */
     private static String line(String request) {
         int at = request.indexOf(' ');
         while (at >= 0 && request.startsWith(" --", at)) {
@@ -197,7 +197,7 @@ class ChangeTest {
         assertThat(value()).isEqualTo("1.5");
     }
 
-    /** The first answer names the reason. A repetition cannot, but must always say the same. */
+    /** The first reply names the reason. The reply to a retry cannot, but must be the same every time. */
     @Test
     void a_repeated_refusal_stays_the_same_when_the_key_is_written_again() {
         String request = line("INCR --request-id=1700000000000-a-1 --by=many");

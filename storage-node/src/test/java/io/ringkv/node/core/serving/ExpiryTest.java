@@ -45,7 +45,7 @@ class ExpiryTest {
         assertThat(primary.answerTo("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
     }
 
-    /** Its first heartbeat is not answered yet. */
+    /** Its first heartbeat has no reply yet. */
     @Test
     void a_node_whose_clock_is_ahead_goes_by_the_coordinators_once_it_has_registered() {
         long own = 1_700_001_000_000L;
@@ -121,7 +121,7 @@ class ExpiryTest {
         assertThat(refused).as("the slot keeps 2 * 2 ids").isEqualTo(6);
     }
 
-    // ---- values that no client asks for
+    // ---- active expiry
 
     @Test
     void an_expired_value_that_nobody_reads_is_deleted() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** What becomes of a request that was forwarded to the primary when the connection to that breaks. */
+/** The outcome of a request that was forwarded to the primary when the connection to the primary breaks. */
 class ForwardingTest {
     private static final String KEY = ScriptedNode.KEY;
 
@@ -36,7 +36,7 @@ class ForwardingTest {
         return Request.builder(Verb.EVAL).argument(KEY).value(call.encode());
     }
 
-    /** Returns the answers that the client has once the connection to the primary has broken. */
+    /** Returns the replies that the client has once the connection to the primary has broken. */
     private static List<Reply> answersTo(Request.Builder request) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
         node.client(request);

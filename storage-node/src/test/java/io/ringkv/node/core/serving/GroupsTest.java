@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Operations on several keys of a slot: {@code {user:alice}a} and its like. */
+/** Multi-key operations on keys of one slot, such as {@code {user:alice}a}. */
 class GroupsTest {
     private static final String ID = "--request-id=1700000000000-a-";
 
@@ -100,7 +100,10 @@ class GroupsTest {
         assertThat(primary.records()).isEmpty();
     }
 
-    /** A later primary whose clock is behind must not find it again beside what was decided without it. */
+    /**
+     * Otherwise a later primary whose clock is behind would show the value again, next to writes that assumed it was
+     * absent.
+     */
     @Test
     void a_value_that_has_expired_is_deleted_with_what_was_decided_on_its_absence() {
         primary.answerTo("PUT --ttl=1s {user:alice}a lock");

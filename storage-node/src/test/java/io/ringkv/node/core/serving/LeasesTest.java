@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** A primary that reads by leases, and a replica that grants them (rule E6). */
+/** A primary that serves reads under leases, and a replica that grants them (rule E6). */
 class LeasesTest {
     // ---- n1 as the primary of the slot, in term 5
 
@@ -46,7 +46,7 @@ class LeasesTest {
         return primary.sentTo("n2", Verb.CONFIRM).size();
     }
 
-    /** The first read waits for its confirmation, which lasts. */
+    /** The first read waits for its confirmation, which grants a lease. */
     private void readsByALease() {
         primary.becomesPrimary();
         primary.client(get());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Scripts that take longer than their part of a turn, on keys such as {@code {user:alice}a}. */
+/** Scripts that exceed their time slice of an event loop turn, on keys such as {@code {user:alice}a}. */
 class LongOperationsTest {
     private static final String A = "{user:alice}a";
     private static final String WORK = "for i=1,200000 do end ";
@@ -68,7 +68,7 @@ class LongOperationsTest {
         assertThat(primary.records()).extracting(ReplicatedRecord::joined).containsOnly(false);
     }
 
-    /** The primary is there, so its clients need not look for another one. */
+    /** The primary is alive, so its clients need not look for another one. */
     @Test
     void who_has_waited_behind_it_in_vain_may_try_again() {
         node.client(eval(ADD).option(Option.TIMEOUT, "300ms"));
@@ -94,7 +94,7 @@ class LongOperationsTest {
         assertThat(primary.answerTo("GET {user:alice}b").block()).asString().isEqualTo("7");
     }
 
-    /** Each question costs two changes of threads. */
+    /** Each read that is delegated to the event loop costs two thread switches. */
     @Test
     void rows_that_it_only_replaces_are_read_many_at_a_time() {
         String sets = "for i=1,4000 do redis.call('set','{user:alice}'..i,'x') end return 1";

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** Whom a primary asks to confirm its reads. */
+/** Which replicas a primary sends a CONFIRM to for its reads. */
 class RoundsTest {
     private final ScriptedNode node = ScriptedPrimary.create().node;
 
-    /** Lets both replicas answer a heartbeat, the second one later. */
+    /** Lets both replicas reply to a heartbeat, the second one later. */
     private void answerInOrder(String quick, String slow) {
         int before = questions(slow);
         while (questions(slow) == before) {

@@ -15,7 +15,7 @@ import io.ringkv.protocol.record.Version;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The sum of bytes of a slot, on a replica that never reads the rows that it replaces. */
+/** The byte count of a slot, on a replica that never reads the rows that it replaces. */
 class SlotBytesTest {
     private static final int SLOT = 9;
     private static final Key KEY = new Key(SLOT, new byte[] {'a', 'b'});

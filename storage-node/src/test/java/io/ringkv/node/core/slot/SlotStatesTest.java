@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A process may end between any two batches, so each of them must leave states that fit the rows. */
+/** A process may crash between any two batches, so each batch must leave saved slot states that match the rows. */
 class SlotStatesTest {
     private static final int TERM = 5;
     private static final List<Integer> SLOTS = List.of(0, 7, 16_384);
@@ -38,7 +38,9 @@ class SlotStatesTest {
     private Rows rows = begin();
     private int reads;
 
-    /** A store that wants states. It counts the rows that are read, and looks at its content after each batch. */
+    /**
+     * A store that keeps slot states. It counts full scans, and checks the states against the rows after each batch.
+     */
     private final class Store implements KeyValueStore {
         boolean keepsStates = true;
         boolean lacksRows;
@@ -131,7 +133,7 @@ class SlotStatesTest {
         }
     }
 
-    /** Writes random records, with ids and marks, as a primary would. */
+    /** Writes random records, with request ids and watermarks, as a primary would. */
     private final class Writer {
         final SplittableRandom random = new SplittableRandom(11);
         final long[] sequences = new long[3];
@@ -216,7 +218,7 @@ class SlotStatesTest {
                 assertThat(known(restored.get(number))).isEqualTo(known(slots.get(number))));
     }
 
-    /** Otherwise the slot would have the digest of the others, and never get the lost row back. */
+    /** Otherwise the slot would have the same digest as the other replicas, and never get the lost row back. */
     @Test
     void a_doubtful_store_tells_what_its_rows_are_and_not_what_they_were() {
         writeMuch();

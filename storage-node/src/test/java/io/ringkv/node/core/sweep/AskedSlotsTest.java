@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** However many reads ask, the slots that wait and those that are under way are few, and each comes once a second. */
+/**
+ * However many reads request a repair, the queued and in-flight slots are bounded, and each slot is checked at most
+ * once a second.
+ */
 class AskedSlotsTest {
     private static final long SECOND = 1_000_000_000L;
 

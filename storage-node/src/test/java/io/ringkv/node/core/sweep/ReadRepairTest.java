@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Reads at level {@code all} of the one key that there is: n1 is its primary in term 5, and n2 and n3 have it. */
+/** Reads at level {@code all} of the only key: n1 is its primary in term 5, and n2 and n3 have it. */
 class ReadRepairTest {
     private static final SlotReport WHOLE = holds(5, 1, digestOf(1));
     private static final SlotReport WITHOUT_ROWS = holds(5, 1, 0);

@@ -29,7 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A sweep over the one slot that there is: n1 is its primary in term 5, or a replica of n2. */
+/** A scrub of the only slot: n1 is its primary in term 5, or a replica of n2. */
 public class SweepTest {
     private static final byte[] KEY = ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8);
 
@@ -39,7 +39,7 @@ public class SweepTest {
         return node;
     }
 
-    /** Both replicas hold what n1 holds. */
+    /** Returns a primary whose two replicas are in sync. */
     public static ScriptedNode primary() {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
         node.becomesPrimary();
@@ -204,7 +204,7 @@ public class SweepTest {
         assertOutcome(node, 1, 1, 0);
     }
 
-    /** n2 has applied a write that came after n1 had read its rows, or never got the one before. */
+    /** n2 has applied a write that came after n1 had read its rows, or never got the previous write. */
     @Test
     void rows_of_another_position_or_term_are_not_comparable_even_if_they_are_equal() {
         ScriptedNode node = primary();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** n1 begins term 5 of the slot as its primary, with n2 and n3 as its replicas (rules T1 to T3). */
+/** Term recovery: n1 starts term 5 of the slot as its primary, with n2 and n3 as its replicas (rules T1 to T3). */
 class TakeOverTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
@@ -28,7 +28,7 @@ class TakeOverTest {
         return new SlotReport(SLOT, syncedTerm, position, false, false, digest);
     }
 
-    /** The list before was n2 and n3 alone. */
+    /** The previous replica set was n2 and n3 alone. */
     private static ScriptedNode afterAMove() {
         return ScriptedNode.in(
                 view(5, 5, "n1", voters("n1", "n2", "n3"), List.of(list(4, "n2", "n3"))));

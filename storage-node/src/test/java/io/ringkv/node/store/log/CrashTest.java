@@ -22,9 +22,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Keys are rewritten and deleted until segments have been cleaned and indexes saved. A crash before any change of any file
- * leaves a store that has all writes that had ended. A power cut leaves at least the synced ones, and none without the
- * writes before it.
+ * Keys are rewritten and deleted until segments have been cleaned and indexes saved. A crash just before any file
+ * operation leaves a store that has all completed writes. A power cut leaves a prefix of the writes that includes the
+ * synced ones.
  */
 class CrashTest {
     private static final LogConfig TINY = new LogConfig(2_000, 8_000, 2, 64 << 20);
@@ -45,10 +45,10 @@ class CrashTest {
     private int synced;
 
     /**
-     * What a crash leaves.
+     * The files that a crash leaves.
      *
-     * @param first the oldest state that may be there
-     * @param last the newest one
+     * @param first the oldest state that recovery may give
+     * @param last the newest state that recovery may give
      */
     private record Crash(MemoryFiles files, byte[] mark, int first, int last) {}
 
@@ -72,7 +72,7 @@ class CrashTest {
     }
 
     private void write(LogStore store, int i) {
-        // Some keys are written seldom, so that their rows have to be moved.
+        // Some keys are written rarely, so that cleaning has to move their rows.
         int number = random.nextInt(1 + random.nextInt(KEYS));
         int slot = number % SLOTS;
         String key = slot + "-" + number;
@@ -85,7 +85,7 @@ class CrashTest {
                 batch.put(RowSpace.DATA, slot, Rows.bytes(key), Rows.bytes(row));
                 rows.put(key, row);
             }
-            // It sorts behind the slot's other keys.
+            // This key sorts after the slot's other keys.
             String state = slot + "-s";
             batch.put(RowSpace.SLOT, slot, Rows.bytes(state), Rows.bytes("" + i));
             rows.put(state, "" + i);

@@ -29,7 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A damaged store is an error that names the file, when it opens or when it is read: never fewer rows without a word. */
+/** A damaged store gives an error that names the file, when it is opened or read; it never loses rows silently. */
 class DamageTest {
     private static final LogConfig ONE_SEGMENT = new LogConfig(1 << 20, 1 << 20, 2, 64 << 20);
     private static final LogConfig MANY_SEGMENTS = new LogConfig(4 << 10, 4 << 10, 2, 64 << 20);
@@ -54,7 +54,7 @@ class DamageTest {
         return LogOpening.open(directory, new DiskFiles(directory), config, Runnable::run);
     }
 
-    /** A store whose process was killed: synced rows in one segment, and others behind them. */
+    /** Creates the store of a killed process: synced rows in one segment, and unsynced ones after them. */
     private void leaveOneSegment() {
         Path live = temp.resolve("live");
         try (LogStore store = open(live, ONE_SEGMENT)) {
@@ -68,7 +68,7 @@ class DamageTest {
         copy(original, damaged);
     }
 
-    /** A synced store with a saved index, and a log that goes on behind it. */
+    /** Creates a synced store with a saved index, and a log that continues after it. */
     private void leaveManySegments() {
         Path live = temp.resolve("live");
         try (LogStore store = open(live, MANY_SEGMENTS)) {
@@ -143,7 +143,7 @@ class DamageTest {
             flipBit(segment(), at, at % 8);
             try {
                 List<String> left = openAndScan();
-                // The zeros between two rows mean nothing.
+                // A flipped bit in the padding between two rows has no effect.
                 assertThat(left.size()).isGreaterThanOrEqualTo(at < syncedBytes ? ALL : SYNCED);
                 assertThat(left).isEqualTo(all.subList(0, left.size()));
             } catch (StoreException e) {
@@ -161,7 +161,7 @@ class DamageTest {
         assertThat(hasHole()).as("after a kill").isFalse();
     }
 
-    /** Only an index may name the newest segment. Otherwise just its synced writes are missed. */
+    /** Only a saved index may name the newest segment. Otherwise its loss shows only as missing synced writes. */
     private String newestOfLog() throws IOException {
         String newest = "";
         for (Path file : withSuffix(original, ".seg")) {
@@ -212,7 +212,7 @@ class DamageTest {
             flipBit(damaged.resolve(IndexForm.FILE), at, at % 8);
             try (LogStore store = open(damaged, ONE_SEGMENT)) {
                 assertThat(scan(store, 1)).isEqualTo(all);
-                // At rest, a store reads what no request has asked for.
+                // An idle store loads the index pages that no request has read yet.
                 for (int rest = 0; rest < 5; rest++) {
                     store.tidy(false);
                 }

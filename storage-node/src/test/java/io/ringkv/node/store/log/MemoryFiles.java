@@ -13,18 +13,18 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Files in memory. They tell what would be on the disk after a crash of the process, or of the machine, and can refuse to
- * take more.
+ * An in-memory file system. It computes what would be on the disk after a crash of the process or of the machine, and
+ * can simulate a full disk.
  */
 final class MemoryFiles implements LogFiles {
     private static final int PAGE_BYTES = 512;
 
-    /** A file as programs see it, and as the disk has it for certain. */
+    /** A file's content in the page cache, and its content that is durable on disk. */
     private static final class Text {
         private byte[] written = {};
         private byte[] synced = {};
 
-        /** Each page is as it was synced last, or as it was written last. */
+        /** Each page is either as it was last synced, or as it was last written. */
         private Text afterPowerCut(SplittableRandom random) {
             Text left = new Text();
             boolean grew = written.length > synced.length && random.nextBoolean();
@@ -60,7 +60,7 @@ final class MemoryFiles implements LogFiles {
         beforeChange = call;
     }
 
-    /** Takes so many bytes more, and no name afterwards. */
+    /** Accepts this many more bytes; after that, no write and no new file. */
     void fillUpAfter(long bytes) {
         bytesLeft = bytes;
     }
@@ -74,7 +74,8 @@ final class MemoryFiles implements LogFiles {
 
     MemoryFiles afterPowerCut(SplittableRandom random) {
         MemoryFiles left = new MemoryFiles();
-        // The journal of a file system loses its last changes, and none before one that it keeps.
+        // A file system's journal may lose its last changes, but none before a change that it
+        // keeps.
         TreeMap<String, Text> there = random.nextBoolean() ? names : syncedNames;
         there.forEach((name, text) -> left.names.put(name, text.afterPowerCut(random)));
         left.syncedNames.putAll(left.names);

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A log store and a store in memory get the same random changes and must stay equal: their rows, their lists, and what
- * cursors see that were opened before other changes. The last slot has so many keys that their order is kept up.
+ * A log store and an in-memory store get the same random changes and must stay equal: their rows, their key lists, and
+ * the results of cursors that were opened before other changes. The last slot has so many keys that the store maintains
+ * their order incrementally.
  */
 class RandomUseTest {
     private static final int ROUNDS = 900;
@@ -105,7 +106,7 @@ class RandomUseTest {
         });
     }
 
-    /** Reads on in one pair of cursors, and closes it at its end. */
+    /** Advances one pair of cursors, and closes it at its end. */
     private void readCursors() {
         RowCursor[] pair = cursors.get(random.nextInt(cursors.size()));
         for (int rows = random.nextInt(400); rows > 0; rows--) {
@@ -180,7 +181,8 @@ class RandomUseTest {
                 cursors.clear();
                 store.close();
                 store = LogStore.open(temp, LogStoreTest.SMALL);
-                // Otherwise changes meet pages that no one has read since the start.
+                // Without this check, changes hit index pages that have not been loaded since the
+                // start.
                 if (random.nextBoolean()) {
                     assertEqual(store);
                 }

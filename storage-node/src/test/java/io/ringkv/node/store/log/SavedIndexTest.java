@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A start takes over the pages of the saved index, and reads each at its first use. */
+/** Startup adopts the pages of the saved index, and loads each lazily on first use. */
 class SavedIndexTest {
     private static final LogConfig SIZES = new LogConfig(64 << 10, 1 << 20, 2, 64 << 20);
     private static final int SLOTS = 40;

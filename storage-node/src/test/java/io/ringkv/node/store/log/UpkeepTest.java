@@ -27,7 +27,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The files of a log stay in bounds, and a start finds what was there, though most of the log is gone. */
+/** Compaction keeps the log's files bounded, and a restart recovers all rows though most of the log is gone. */
 class UpkeepTest {
     private static final int KEYS = 2_000;
     private static final LogConfig SIZES = new LogConfig(64 << 10, 1 << 20, 2, 64 << 20);
@@ -36,7 +36,7 @@ class UpkeepTest {
     @TempDir
     Path temp;
 
-    /** The slow work is done at once, so that each run does the same. */
+    /** Background work runs synchronously, so that every run is the same. */
     private LogStore open() {
         return LogOpening.open(temp, new DiskFiles(temp), SIZES, Runnable::run);
     }
@@ -149,7 +149,7 @@ class UpkeepTest {
                 rewrite(store, round);
             }
             FileTime saved = Files.getLastModifiedTime(index);
-            // While the store is busy, so little begins no new index.
+            // While the store is busy, so few writes do not trigger a new index.
             for (int i = 0; i < KEYS / 3; i++) {
                 put(store, i % 3, "k" + i, ROW);
             }
@@ -167,7 +167,7 @@ class UpkeepTest {
         }
     }
 
-    /** A start after a large load would otherwise read most of that again. */
+    /** Otherwise a start after a large load would replay most of it. */
     @Test
     void what_the_writes_have_begun_is_finished_when_there_are_no_more() {
         Path unfinished = temp.resolve(IndexForm.NEW);

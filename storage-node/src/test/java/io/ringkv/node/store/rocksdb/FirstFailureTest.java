@@ -24,7 +24,7 @@ class FirstFailureTest {
         return new StoreException(Kind.IO, "cannot write: Writer has previous error.");
     }
 
-    /** Each in a thread of its own: the common pool may have a single one. */
+    /** Uses a dedicated thread, because the common pool may have only one. */
     private CompletableFuture<StoreException> meetsTheConsequence() {
         return CompletableFuture.supplyAsync(
                 () -> failure.of(consequence()), task -> new Thread(task).start());

@@ -19,7 +19,7 @@ import org.rocksdb.WriteBatch;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** No buffer becomes a table, as on a disk that has no room for one. */
+/** Memtable flushes are paused, as on a disk that has no space for an SST file. */
 @Timeout(30)
 class RocksDbWritesTest {
     private static final int BUFFER_BYTES = 64 << 10;
