@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Carries out the changes that operators request of the leader: where data belongs, and how slots go on after a loss.
+ * Executes the changes that operators request from the leader: data placement, and the recovery of slots after data
+ * loss.
  */
 final class OperatorRequests {
     private static final String EPOCH = "epoch";
@@ -75,8 +76,7 @@ final class OperatorRequests {
                 ? change(request)
                 : Decision.refused("the epoch is " + epoch + ", not "
                         + request.option(Option.IF_EPOCH)
-                        + ": the cluster has changed since that plan, if not by an earlier try of this."
-                        + " Nothing was done now; see how it is, then plan again");
+                        + ": the cluster has changed since that plan, possibly by an earlier attempt of this request. Nothing was done now; check the status, then plan again");
         return request.has(Option.PLAN) ? rebalance.planned(decision) : decision;
     }
 
@@ -101,7 +101,7 @@ final class OperatorRequests {
         };
     }
 
-    /** Adds the epoch that a change made; the reply to a plan has the epoch of the plan already. */
+    /** Adds the epoch that a change produced; the reply to a plan already has the epoch of the plan. */
     private Reply withEpoch(Reply reply) {
         boolean names = reply.isOk() && reply.field(EPOCH) == null;
         return names ? reply.with(EPOCH, metadata.view().epoch()) : reply;
@@ -109,11 +109,11 @@ final class OperatorRequests {
 
     private void tellOfLoss(Request request, Reply reply) {
         if (request.verb() == Verb.ACCEPT_LOSS) {
-            journal.accept("a person accepted the loss of stores: " + reply.field("slots")
-                    + " slots go on with what is left");
+            journal.accept("an operator accepted the loss of stores: " + reply.field("slots")
+                    + " slots continue with the surviving stores");
         } else if (request.has(Option.FORCE)) {
-            journal.accept("a person removed " + request.argument(0) + " by force: "
-                    + reply.field("at-risk") + " slots go on with what is left");
+            journal.accept("an operator removed " + request.argument(0) + " by force: "
+                    + reply.field("at-risk") + " slots continue with the surviving stores");
         }
     }
 }

@@ -26,7 +26,7 @@ final class PeerOptions {
     private final Problems problems;
     private final int behind;
 
-    /** @param behind the distance from the given address to the coordinator's port; 0 if they are equal */
+    /** @param behind the offset from the given port to the coordinator's port; 0 if they are equal */
     PeerOptions(Problems problems, int behind) {
         this.problems = problems;
         this.behind = behind;
@@ -112,7 +112,7 @@ final class PeerOptions {
 
     private void noPort(String text, String of, String example) {
         problems.add("--peers: " + text + " has no port for " + of
-                + ", which is a number up to " + Port.MAX + "; write one behind it, as in "
+                + ", which is a number up to " + Port.MAX + "; write one after it, as in "
                 + example);
     }
 

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Joins cursors that were all opened at one moment. */
+/** Concatenates cursors that were all opened at the same moment. */
 final class JoinedCursors implements FrozenRows {
     private final Deque<RowCursor> left;
 
@@ -40,7 +40,7 @@ final class JoinedCursors implements FrozenRows {
 
     private RowCursor here() {
         if (left.isEmpty()) {
-            throw new IllegalStateException("the cursor stands on no row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return left.element();
     }

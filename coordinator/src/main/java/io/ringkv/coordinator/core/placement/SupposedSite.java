@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The assumption of {@code REBALANCE PLAN} about one node: that it returns with another weight or in another zone. A
- * node gets both only at its start, so nothing else can be planned.
+ * The what-if options of {@code REBALANCE PLAN} for one node: another weight or another zone. A node gets both only at
+ * its start, so they can be planned but not changed by a request.
  */
 public final class SupposedSite {
     private SupposedSite() {}
@@ -20,22 +20,22 @@ public final class SupposedSite {
         return request.has(Option.NODE) || request.has(Option.WEIGHT) || request.has(Option.ZONE);
     }
 
-    /** Returns why the assumption is invalid; null if it is valid. */
+    /** Returns why the options are invalid; null if they are valid. */
     public static @Nullable String wrong(Request request, List<RingMember> counted) {
         if (!isGiven(request)) {
             return null;
         }
         String node = request.option(Option.NODE);
         if (node == null || !request.has(Option.WEIGHT) && !request.has(Option.ZONE)) {
-            return "a plan for another weight or zone names the node, and one of the two at least:"
+            return "a plan for another weight or zone names the node and at least one of the two:"
                     + " REBALANCE --node=n2 --weight=2 PLAN";
         }
         return counted.stream().anyMatch(member -> member.id().equals(node))
                 ? Admission.wrongSite(request)
-                : "there is no node " + node + " that data is moved to; kv nodes lists all";
+                : "there is no node " + node + " on the ring; kv nodes lists all";
     }
 
-    /** Returns the members under this assumption. */
+    /** Returns the members with the override applied. */
     public static List<RingMember> among(List<RingMember> counted, Request request) {
         return counted.stream()
                 .map(member -> member.id().equals(request.option(Option.NODE))

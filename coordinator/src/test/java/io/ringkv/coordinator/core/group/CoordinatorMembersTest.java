@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The leader of the coordinators takes others in, and lets them go. */
+/** The leader adds coordinators to the Raft group and removes them. */
 class CoordinatorMembersTest {
     private static final long CLIENT = 50;
 
@@ -216,7 +216,7 @@ class CoordinatorMembersTest {
     void who_is_left_must_be_a_majority_that_is_here() {
         leads(THREE, "c3");
         ask(remove("c2"));
-        assertThat(answers().get(0).text()).contains("only 1 of 2 coordinators would be here");
+        assertThat(answers().get(0).text()).contains("only 1 of 2 coordinators would be reachable");
         ask(remove("c9"));
         assertThat(answers().get(1).isError(ErrorCode.NOT_FOUND_NODE)).isTrue();
         assertThat(coordinator.log.changes).isEmpty();
@@ -248,7 +248,7 @@ class CoordinatorMembersTest {
                         "c3 h3:5000 role=away");
     }
 
-    /** Whoever asks to add it may be anybody, and so may it. */
+    /** Neither the requester nor the candidate is trusted yet. */
     @Test
     void aCandidateIsToldNothingThatOnlyServersMayKnow() {
         int before = coordinator.network.connects().size();

@@ -8,9 +8,9 @@ import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 
 /**
- * Reacts to wrong rows, whichever check found them. A differing replica is out of sync and gets a copy that replaces
- * its rows (rule T8). A node whose own rows are not those that it wrote repairs no replicas. It stops and returns as a
- * doubtful store.
+ * Reacts to digest mismatches, whichever check found them. A differing replica is marked out of sync and gets a slot
+ * transfer that replaces its rows (rule T8). A node whose own rows differ from what it wrote repairs no replicas. It
+ * exits, and restarts with a suspect store that must be resynced.
  */
 final class RowVerdicts {
     private final CatchUp catchUp;
@@ -25,7 +25,7 @@ final class RowVerdicts {
         this.journal = journal;
     }
 
-    /** Returns the number of replicas whose rows differed from this node's since the process began. */
+    /** Returns the number of replicas whose rows differed from this node's since the process started. */
     long differing() {
         return differing;
     }
@@ -36,7 +36,7 @@ final class RowVerdicts {
     }
 
     /**
-     * Handles a replica with different rows. Two checks of one slot may find the same difference, and one copy is
+     * Handles a replica with different rows. Two checks of one slot may find the same difference, and one transfer is
      * enough.
      */
     void differs(Follower follower) {
@@ -45,13 +45,13 @@ final class RowVerdicts {
         }
         journal.event("slot " + follower.role().slot().number() + " on "
                 + follower.voter().node()
-                + " differs from the rows on this node's disk; a copy replaces it");
+                + " differs from the rows on this node's disk; a slot transfer replaces it");
         follower.differ();
         differing++;
         catchUp.lookSoon();
     }
 
-    /** Handles wrong rows on this node's own disk. Other replicas must not get copies of them. */
+    /** Handles wrong rows on this node's own disk. They must not be transferred to other replicas. */
     void contradicts(SlotScan own) {
         distrusted = true;
         disk.distrust(new StoreException(
@@ -62,7 +62,6 @@ final class RowVerdicts {
                         + ": their digest is "
                         + Long.toHexString(own.report().digest()) + ", not "
                         + Long.toHexString(own.kept().digest())
-                        + "; check this disk, then start the node again: it keeps its data, and"
-                        + " counts for nothing until it has been brought in sync"));
+                        + "; check this disk, then start the node again: it keeps its data, and is excluded from quorums until it has been brought in sync"));
     }
 }

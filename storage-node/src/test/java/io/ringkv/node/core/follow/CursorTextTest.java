@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 class CursorTextTest {
     private static final Scope ALL = new Scope(0, new byte[0]);
 
-    /** So many keys, spread by chance, in slots whose last terms began with any of ten events. */
+    /** Positions after this many writes to random slots, whose latest terms are any of ten epochs. */
     private static Positions positions(int keys) {
         SplittableRandom random = new SplittableRandom(1);
         long[] written = new long[Slots.COUNT];
@@ -57,6 +57,6 @@ class CursorTextTest {
         byte[] half = Arrays.copyOf(cursor, cursor.length / 2);
         assertThatThrownBy(() -> CursorText.decode("c", ALL, half))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no cursor");
+                .hasMessageContaining("cursor is invalid");
     }
 }

@@ -43,7 +43,7 @@ class ForwardingTest {
         return Request.builder(Verb.EVAL).argument(KEY).value(call.encode());
     }
 
-    /** Returns the answers that the client has once the connection to the primary has broken. */
+    /** Returns the replies that the client has once the connection to the primary has broken. */
     private static List<Reply> answersTo(Request.Builder request) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
         node.client(request);
