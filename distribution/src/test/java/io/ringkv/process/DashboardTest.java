@@ -64,7 +64,7 @@ class DashboardTest {
                 .isZero();
         assertThat(page(node, "dashboard-wide", "--window-size=1200,1700"))
                 .contains(
-                        "Healthy: every key is served", "● up", "reads a second", "RingKV: healthy")
+                        "Healthy: every key is served", "● up", "reads/s", "RingKV: healthy")
                 .contains("&lt;img/src=x/onerror=document.title=1&gt;")
                 .doesNotContain("<img");
         assertThat(Tool.kv(cluster.dir(), server, "", "rebalance", "pause").exitCode())
@@ -81,7 +81,7 @@ class DashboardTest {
                         "dashboard-phone",
                         "--window-size=400,2200",
                         "--force-dark-mode"))
-                .contains(joins.name(), "have still to be made; moves are paused")
+                .contains(joins.name(), "are pending; moves are paused")
                 .doesNotContain("<table id=\"events\"><tbody></tbody>");
     }
 }

@@ -1,4 +1,4 @@
-// The page reads what this process tells over HTTP. All texts from the cluster become text nodes, never markup.
+// The page polls this process's HTTP API. All strings from the cluster become text nodes, never markup.
 const HASHED = 16384;
 const SIDE = 128;
 const HISTORY = 60;
@@ -8,13 +8,13 @@ const STATES = {
   JOINING: ['○', 'warn', 'joining'], REMOVED: ['–', 'warn', 'removed'],
 };
 const HEALTH = {
-  HEALTHY: ['●', 'good', 'Healthy: every key is served and has all its copies.'],
+  HEALTHY: ['●', 'good', 'Healthy: every key is served and has all its replicas.'],
   DEGRADED: ['▲', 'warn', 'Degraded: every key is served, with the problems below. kv doctor says what to do.'],
   UNAVAILABLE: ['✕', 'bad', 'Unavailable: some keys are served by no node. Start the missing nodes; kv doctor names them.'],
 };
 
 const byId = id => document.getElementById(id);
-const state = { nodes: [], slots: [], silent: new Set(), takesOver: true, shown: '', pointed: null, dead: null, found: null, figures: new Map(), last: null, moves: [], movesMost: 0 };
+const state = { nodes: [], slots: [], unreachable: new Set(), canFailOver: true, shown: '', hovered: null, dead: null, found: null, figures: new Map(), last: null, moves: [], peakTransfers: 0 };
 
 function element(name, text, attributes = {}) {
   const made = document.createElement(name);
@@ -29,16 +29,16 @@ function swatch(node) {
   return made;
 }
 
-async function ask(path) {
-  const answer = await fetch(path, { signal: AbortSignal.timeout(8000) });
-  const body = await answer.json();
-  if (answer.status === 401) throw new Error('Log in to see the cluster: load this page again.');
-  if (!answer.ok) throw new Error(`This process refuses: ${body.title}`);
+async function getJson(path) {
+  const response = await fetch(path, { signal: AbortSignal.timeout(8000) });
+  const body = await response.json();
+  if (response.status === 401) throw new Error('Log in to see the cluster: load this page again.');
+  if (!response.ok) throw new Error(`Request refused: ${body.title}`);
   return body;
 }
 
 const colourOf = node => COLOURS[state.nodes.findIndex(one => one.id === node) % COLOURS.length] ?? '#808080';
-const isUp = node => state.nodes.some(one => one.id === node && (one.state === 'UP' || one.state === 'DRAINING') && !state.silent.has(node));
+const isUp = node => state.nodes.some(one => one.id === node && (one.state === 'UP' || one.state === 'DRAINING') && !state.unreachable.has(node));
 
 // ---- health
 
@@ -49,12 +49,12 @@ function showHealth(mark, kind, text) {
 }
 
 async function readStatus() {
-  const status = await ask('v1/status');
+  const status = await getJson('v1/status');
   showHealth(...(HEALTH[status.health] ?? ['?', 'warn', status.health]));
   document.title = `${status.name || 'RingKV'}: ${String(status.health).toLowerCase()}`;
-  // A node tells of others that it does not reach, before a coordinator knows.
-  state.silent = new Set(status.reasons.filter(one => one.text?.includes('does not answer')).map(one => one.node));
-  state.takesOver = !status.reasons.some(one => one.failover === 'waits');
+  // A node reports unreachable peers before a coordinator marks them DOWN.
+  state.unreachable = new Set(status.reasons.filter(one => one.text?.includes('does not answer')).map(one => one.node));
+  state.canFailOver = !status.reasons.some(one => one.failover === 'waits');
   byId('reasons').replaceChildren(...status.reasons.map(one =>
     element('li', [one.node, one.slots && `${one.slots} slots`, one.text].filter(Boolean).join(': '))));
 }
@@ -62,14 +62,14 @@ async function readStatus() {
 // ---- nodes
 
 async function readNodes() {
-  const { nodes } = await ask('v1/nodes');
+  const { nodes } = await getJson('v1/nodes');
   state.nodes = nodes;
   showNodes();
 }
 
-/** Changes nothing while nothing has changed, so that no click and no focus gets lost. */
+/** Redraws only on a change, so that clicks and focus are not lost. */
 function showNodes() {
-  const shown = JSON.stringify([state.nodes, state.dead, [...state.silent]]);
+  const shown = JSON.stringify([state.nodes, state.dead, [...state.unreachable]]);
   if (shown !== state.shown) {
     state.shown = shown;
     byId('nodes').tBodies[0].replaceChildren(...state.nodes.map(nodeRow));
@@ -78,7 +78,7 @@ function showNodes() {
 
 function nodeRow(node) {
   const [mark, kind, word] = isUp(node.id) || !['UP', 'DRAINING'].includes(node.state)
-    ? STATES[node.state] ?? ['?', 'warn', node.state] : ['▲', 'warn', 'does not answer'];
+    ? STATES[node.state] ?? ['?', 'warn', node.state] : ['▲', 'warn', 'unreachable'];
   const row = element('tr');
   const name = element('td');
   name.append(swatch(node.id), node.id);
@@ -93,19 +93,19 @@ function nodeRow(node) {
   const last = element('td');
   if (isUp(node.id)) last.append(dies);
   const moves = node.comes || node.goes ? `+${node.comes} −${node.goes}` : '';
-  row.append(name, element('td', `${mark} ${word}${node.store === 'doubtful' ? ', may lack writes' : ''}`, { class: kind }),
+  row.append(name, element('td', `${mark} ${word}${node.store === 'doubtful' ? ', may have lost writes' : ''}`, { class: kind }),
     element('td', node.address), element('td', node.zone === '-' ? '' : node.zone),
     element('td', node.primaries, { class: 'number' }), element('td', node.slots, { class: 'number' }),
     element('td', moves, { class: 'number' }), last);
-  row.addEventListener('pointerenter', () => { state.pointed = node.id; draw(); });
-  row.addEventListener('pointerleave', () => { state.pointed = null; draw(); });
+  row.addEventListener('pointerenter', () => { state.hovered = node.id; draw(); });
+  row.addEventListener('pointerleave', () => { state.hovered = null; draw(); });
   return row;
 }
 
 // ---- slots
 
 async function readSlots() {
-  const view = await ask('v1/slots');
+  const view = await getJson('v1/slots');
   state.slots = [];
   for (const list of view.lists) {
     for (const range of list.slots.split(',')) {
@@ -115,9 +115,9 @@ async function readSlots() {
   }
 }
 
-/** Whether requests for the slot wait, or would if that node were gone. */
+/** Whether the slot is unavailable, or would be if the node `dead` failed. */
 function waits(list, dead) {
-  if (!state.takesOver && (list.primary === dead || !isUp(list.primary))) return true;
+  if (!state.canFailOver && (list.primary === dead || !isUp(list.primary))) return true;
   const left = list.nodes.filter(node => node !== dead && isUp(node)).length;
   return left <= list.nodes.length / 2;
 }
@@ -138,8 +138,8 @@ function draw() {
     const colour = colourOfSlot(slot);
     const x = slot % SIDE, y = Math.floor(slot / SIDE);
     waiting += colour === null ? 1 : 0;
-    context.globalAlpha = state.pointed !== null && !list?.nodes.includes(state.pointed) ? 0.15
-      : state.pointed !== null && list.primary !== state.pointed ? 0.5 : 1;
+    context.globalAlpha = state.hovered !== null && !list?.nodes.includes(state.hovered) ? 0.15
+      : state.hovered !== null && list.primary !== state.hovered ? 0.5 : 1;
     context.fillStyle = colour ?? ((x + y) % 2 ? '#000000' : '#ffffff');
     context.fillRect(x, y, 1, 1);
   }
@@ -149,9 +149,9 @@ function draw() {
     context.strokeStyle = getComputedStyle(document.body).color;
     context.strokeRect(x - 2.5, y - 2.5, 6, 6);
   }
-  const until = state.takesOver ? 'until enough of their nodes are up' : 'until a coordinator answers, since no node takes over before';
+  const until = state.canFailOver ? 'until enough of their nodes are up' : 'until a coordinator is available for a failover';
   byId('slot-hint').textContent = state.dead === null
-    ? waiting === 0 ? 'Each cell is one of the 16,384 slots of database 0, in the colour of the node that leads it.'
+    ? waiting === 0 ? 'Each cell is one of the 16,384 slots of database 0, in the colour of its primary.'
       : `The keys of ${waiting} slots wait ${until}: the black and white cells.`
     : waiting === 0 ? `If ${state.dead} dies, the other nodes take over, and every key stays available.`
       : `If ${state.dead} dies, the keys of ${waiting} slots wait ${until}: the black and white cells.`;
@@ -165,8 +165,8 @@ function draw() {
 
 function showSlot(slot, key) {
   const list = state.slots[slot];
-  const facts = [key !== undefined && ['key', key], ['slot', slot], list && ['led by', list.primary],
-    list && ['copies', list.nodes.join(', ')], list?.next.length && ['moves to', list.next.join(', ')]].filter(Boolean);
+  const facts = [key !== undefined && ['key', key], ['slot', slot], list && ['primary', list.primary],
+    list && ['replicas', list.nodes.join(', ')], list?.next.length && ['moves to', list.next.join(', ')]].filter(Boolean);
   byId('slot').replaceChildren(...facts.flatMap(([name, value]) => [element('dt', name), element('dd', value)]));
 }
 
@@ -181,7 +181,7 @@ byId('find').addEventListener('submit', async event => {
   const key = byId('key').value;
   if (key === '') return;
   try {
-    state.found = (await ask(`v1/slot?key=${encodeURIComponent(key)}`)).slot;
+    state.found = (await getJson(`v1/slot?key=${encodeURIComponent(key)}`)).slot;
     showSlot(state.found, key);
     draw();
   } catch (problem) {
@@ -189,7 +189,7 @@ byId('find').addEventListener('submit', async event => {
   }
 });
 
-// ---- figures of this process
+// ---- metrics of this process
 
 function parse(text) {
   const values = new Map();
@@ -206,7 +206,7 @@ const sum = (values, name, has = '') => {
   return all;
 };
 
-/** The duration that one request in a hundred exceeded between two readings, in milliseconds. */
+/** The p99 request latency between two scrapes, in milliseconds. */
 function p99(now, before) {
   const buckets = new Map();
   for (const [key, value] of now) {
@@ -246,8 +246,8 @@ function figure(name, text, value) {
 }
 
 async function readFigures() {
-  const answer = await fetch('metrics', { signal: AbortSignal.timeout(8000) });
-  const now = parse(await answer.text());
+  const response = await fetch('metrics', { signal: AbortSignal.timeout(8000) });
+  const now = parse(await response.text());
   const at = performance.now() / 1000;
   const { values: before, at: then } = state.last ?? { values: now, at: at - 1 };
   state.last = { values: now, at };
@@ -256,20 +256,20 @@ async function readFigures() {
     const reads = rate('ringkv_requests_total', 'command="get"');
     const all = rate('ringkv_requests_total');
     const slow = p99(now, before);
-    figure('reads a second', reads.toFixed(0), reads);
-    figure('other requests a second', (all - reads).toFixed(0), all - reads);
-    figure('99 % take at most', slow === undefined ? '–' : slow === Infinity ? 'over 5 s' : `${slow} ms`, slow ?? 0);
+    figure('reads/s', reads.toFixed(0), reads);
+    figure('other requests/s', (all - reads).toFixed(0), all - reads);
+    figure('p99 latency', slow === undefined ? '–' : slow === Infinity ? 'over 5 s' : `${slow} ms`, slow ?? 0);
     const free = now.get('ringkv_disk_free_bytes');
-    figure('disk left', bytes(free), free);
+    figure('disk free', bytes(free), free);
   }
   const busy = 100 * (now.get('ringkv_loop_busy_seconds_total') - before.get('ringkv_loop_busy_seconds_total')) / (at - then);
-  figure('busy', `${busy.toFixed(0)} %`, busy);
+  figure('event loop busy', `${busy.toFixed(0)} %`, busy);
   const clients = sum(now, 'ringkv_connections', 'kind="client"') + now.get('ringkv_http_connections');
   figure('clients', clients, clients);
 }
 
 async function readSlow() {
-  const { requests } = await ask('v1/slowlog');
+  const { requests } = await getJson('v1/slowlog');
   const rows = requests.slice(0, 10).map(one => {
     const row = element('tr');
     const { kind, id = '', 'at-ms': at, 'took-us': took, ...more } = one;
@@ -283,7 +283,7 @@ async function readSlow() {
 }
 
 async function readEvents() {
-  const { events } = await ask('v1/events');
+  const { events } = await getJson('v1/events');
   byId('events').tBodies[0].replaceChildren(...events.slice(0, 10).map(one => {
     const row = element('tr');
     row.append(element('td', new Date(one['at-ms']).toLocaleTimeString()), element('td', one.text));
@@ -296,43 +296,43 @@ async function readEvents() {
 const duration = seconds => seconds < 90 ? `${Math.ceil(seconds)} s`
   : seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
 
-/** The time left at the pace of the last minute, or else at the pace that the throttle allows. */
+/** The time left at the rate of the last minute, or else at the rate that the throttle allows. */
 function timeLeft(plan) {
   const now = { at: performance.now() / 1000, copies: plan.copies };
   state.moves = [...state.moves.filter(one => one.at > now.at - 60 && one.copies >= now.copies), now];
   const [first] = state.moves;
   if (first.copies > now.copies) return `about ${duration(now.copies * (now.at - first.at) / (first.copies - now.copies))} left`;
-  return plan.seconds > 0 ? `at least ${duration(plan.seconds)} left` : 'the time left follows once the first have arrived';
+  return plan.seconds > 0 ? `at least ${duration(plan.seconds)} left` : 'no time estimate yet';
 }
 
 /** Only coordinators know the moves that have not begun yet. */
 async function readMoves() {
   const coordinates = state.last.values.has('ringkv_coordinator_has_leader');
-  const plan = coordinates ? await ask('v1/moves').catch(() => null) : null;
+  const plan = coordinates ? await getJson('v1/moves').catch(() => null) : null;
   const copies = plan?.copies ?? state.nodes.reduce((all, node) => all + node.comes, 0);
-  state.movesMost = copies === 0 ? 0 : Math.max(state.movesMost, copies);
+  state.peakTransfers = copies === 0 ? 0 : Math.max(state.peakTransfers, copies);
   byId('moves').hidden = copies === 0;
   byId('moves-done').hidden = !plan;
   if (copies === 0) return;
-  byId('moves-done').value = 1 - copies / state.movesMost;
+  byId('moves-done').value = 1 - copies / state.peakTransfers;
   byId('moves-text').textContent = !plan
-    ? `${copies} copies of slots are under way. The page of a coordinator, and kv rebalance status, have the time left.`
-    : `${copies} copies of slots${plan.bytes ? ` with about ${bytes(plan.bytes)}` : ''} have still to be made; ${
+    ? `${copies} slot transfers are in flight. A coordinator's dashboard and kv rebalance status show the time left.`
+    : `${copies} slot transfers${plan.bytes ? ` with about ${bytes(plan.bytes)}` : ''} are pending; ${
       plan.moves === 'running' ? timeLeft(plan) : `moves are ${plan.moves}, until kv rebalance start`}.`;
 }
 
-// ---- again and again
+// ---- polling
 
-async function turn() {
+async function poll() {
   try {
     await Promise.all([readStatus(), readNodes(), readSlots(), readFigures(), readSlow(), readEvents()]);
     draw();
     await readMoves();
   } catch (problem) {
     showHealth('?', 'warn', problem instanceof TypeError || problem.name === 'TimeoutError'
-      ? 'This process does not answer. Trying again.' : problem.message);
+      ? 'This process does not respond. Retrying.' : problem.message);
   }
-  setTimeout(turn, document.hidden ? 10000 : 1500);
+  setTimeout(poll, document.hidden ? 10000 : 1500);
 }
 
-turn();
+poll();
