@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Requests that are carried out as one: no other client sees a part of them, and if one is refused, or its condition
- * does not hold, nothing is written. In database 0, their keys share a {@code {tag}}, such as {@code {user:1}name} and
- * {@code {user:1}mail}.
+ * Requests that are executed atomically: no other client sees a partial result, and if one request is refused or its
+ * condition fails, nothing is written. In database 0, their keys must share a {@code {tag}}, such as {@code
+ * {user:1}name} and {@code {user:1}mail}.
  */
 public final class Batch {
     private final List<Request> requests = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class Batch {
                 .option(Option.TTL, Requests.milliseconds(timeToLive)));
     }
 
-    /** Gives a value and its expiry another key. */
+    /** Renames a key, keeping its value and expiry. */
     public Batch rename(String key, String to) {
         return rename(utf8(key), utf8(to));
     }

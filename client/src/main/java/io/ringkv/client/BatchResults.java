@@ -5,7 +5,7 @@ import io.ringkv.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
 
-/** The results of a batch, counted from 0 in the order of its requests. */
+/** The results of a batch, indexed from 0 in request order. */
 public final class BatchResults {
     private final List<Reply> replies;
 
@@ -17,17 +17,17 @@ public final class BatchResults {
         return replies.size();
     }
 
-    /** Returns what a get has found. */
+    /** Returns the value read by a get. */
     public Optional<Value> value(int i) {
         return Replies.value(replies.get(i));
     }
 
-    /** Returns the sum of an increment. */
+    /** Returns the new value after an increment. */
     public long number(int i) {
         return Replies.result(replies.get(i), "value");
     }
 
-    /** Whether a request found its key, or had none to find. */
+    /** Returns false if the request reported that its key was absent. */
     public boolean found(int i) {
         return Replies.found(replies.get(i));
     }

@@ -3,8 +3,7 @@ package io.ringkv.client;
 import io.ringkv.protocol.ErrorClass;
 
 /**
- * Thrown if no server that could answer was reached, so nothing was applied. The text names every address that was
- * tried.
+ * Thrown if no suitable server was reachable, so nothing was applied. The message lists every address that was tried.
  */
 public final class CannotConnectException extends KvException {
     private static final long serialVersionUID = 1;

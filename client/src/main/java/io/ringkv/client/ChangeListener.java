@@ -3,29 +3,31 @@ package io.ringkv.client;
 import io.ringkv.protocol.record.Version;
 
 /**
- * Is told what changes in a cluster, by one thread that has no other work, so its methods may block. On one connection to
- * a node, the versions of a key never go back. After an interruption, some changes come again.
+ * Receives a cluster's change feed. Its methods are called on a dedicated thread, so they may block. On one connection
+ * to a node, the versions of a key never decrease. After a reconnect, some changes are delivered again.
  */
 public interface ChangeListener {
-    /** The key has this value now. */
+    /** Called when a key was written. */
     void changed(byte[] key, Value value);
 
-    /** The key is gone. */
+    /** Called when a key was deleted or has expired. */
     void deleted(byte[] key, Version version);
 
-    /** Deletes may have been missed. Forget the keys that this covers: the present ones come now. */
+    /**
+     * Called when deletes may have been missed. Discard the keys that the gap covers; the current keys are sent next.
+     */
     void missed(Gap gap);
 
     /**
-     * Everything up to here was told. {@link RingKvClient#follow(String, byte[], ChangeListener)} goes on from such a
-     * cursor, also in a later process.
+     * Called when all changes up to the cursor have been delivered. {@link RingKvClient#follow(String, byte[],
+     * ChangeListener)} resumes from such a cursor, also in a later process.
      */
     default void reached(byte[] cursor) {
-        // A program that begins anew each time needs no cursor.
+        // An application that never resumes needs no cursor.
     }
 
-    /** No node can be followed at the moment. That is tried again and again, and nothing will be missed. */
+    /** Called when no node can serve the feed at the moment. The client keeps retrying, and no change is missed. */
     default void interrupted(String why) {
-        // Most programs only wait.
+        // Most applications just wait for the retry.
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 
-/** A {@link ClientCore} on a thread of its own, and the requests that wait for their outcome. */
+/** Runs a {@link ClientCore} on its own event loop thread, and tracks the pending requests. */
 final class ClientLoop implements AutoCloseable {
     private final ClientSettings settings;
     private final Outgoing protection;
@@ -39,7 +39,7 @@ final class ClientLoop implements AutoCloseable {
         loop.run(core);
     }
 
-    /** Follows changes by connections of its own. */
+    /** Starts a change feed subscription, which uses its own connections. */
     Following follow(Request follow, byte @Nullable [] cursor, ChangeListener listener) {
         Following following = Following.begin(
                 settings, protection, follow, cursor, listener, subscriptions::remove);
@@ -80,7 +80,7 @@ final class ClientLoop implements AutoCloseable {
         }
     }
 
-    /** Ends every open request with the outcome known so far, and every subscription. Closing again does nothing. */
+    /** Completes every pending request with the outcome known so far, and closes every subscription. Idempotent. */
     @Override
     public void close() {
         synchronized (this) {
@@ -93,7 +93,8 @@ final class ClientLoop implements AutoCloseable {
             endOpen("the client was closed before this request had its outcome; after a write, "
                     + "read the key before you write again");
         }
-        // Last and without the lock: a listener may wait for a request, or close the client too.
+        // Done last and outside the lock: a listener may be waiting for a request, or closing the
+        // client too.
         subscriptions.forEach(Following::close);
     }
 

@@ -2,7 +2,7 @@ package io.ringkv.client;
 
 import io.ringkv.protocol.record.Version;
 
-/** Thrown if the condition of a write did not hold, so nothing was written. */
+/** Thrown if the condition of a write failed, so nothing was written. */
 public final class ConflictException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -13,7 +13,7 @@ public final class ConflictException extends RuntimeException {
         this.found = found;
     }
 
-    /** Returns the key's present version; {@link Version#NONE} if the key is absent. */
+    /** Returns the key's current version; {@link Version#NONE} if the key is absent. */
     public Version found() {
         return found;
     }

@@ -3,9 +3,9 @@ package io.ringkv.client;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
-/** The user as whom a client logs in, and the password. */
+/** The user name and password with which a client logs in. */
 public record Credentials(String user, String password) {
-    /** Returns the request that logs in. */
+    /** Returns the AUTH request. */
     public Request auth() {
         return Request.builder(Verb.AUTH).argument(user).argument(password).build();
     }

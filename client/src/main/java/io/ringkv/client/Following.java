@@ -22,7 +22,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Tells a {@link ChangeListener} what changes, on a thread of its own, until it or its client is closed. */
+/**
+ * A change feed subscription. Calls a {@link ChangeListener} on a dedicated thread until the subscription or its client
+ * is closed.
+ */
 public final class Following implements AutoCloseable {
     private final ActorLoop loop;
     private final ChangeListener listener;
@@ -61,14 +64,14 @@ public final class Following implements AutoCloseable {
     }
 
     /**
-     * Completes when this ends: normally by {@link #close}, and with a failure if the cluster refuses for good or the
-     * listener throws something.
+     * Completes when the subscription ends: normally after {@link #close}, exceptionally if the cluster refuses it
+     * permanently or the listener throws.
      */
     public CompletableFuture<Void> ended() {
         return ended.copy();
     }
 
-    /** Ends this, and waits for a call of the listener that is in progress on another thread. */
+    /** Ends the subscription, and waits for a listener call that is in progress on another thread. */
     @Override
     public void close() {
         if (loop.isCurrentThread()) {
@@ -80,13 +83,13 @@ public final class Following implements AutoCloseable {
         onClose.accept(this);
     }
 
-    /** Ends this with a failure. */
+    /** Ends the subscription with a failure. */
     void abort(KvException why) {
         ended.completeExceptionally(why);
         close();
     }
 
-    /** Translates what the follower is told. */
+    /** Translates push messages into listener calls. */
     private final class Told implements ChangeFollower.Listener {
         @Override
         public void pushed(Push push) {
@@ -105,7 +108,7 @@ public final class Following implements AutoCloseable {
 
         @Override
         public void follows(String node) {
-            // The first cursor follows.
+            // Nothing to report until the first cursor arrives.
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.ringkv.client;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.view.SlotSet;
 
-/** Keys of which deletes may have been missed. */
+/** The set of keys for which a subscriber may have missed deletes. */
 public final class Gap {
     private final SlotSet slots;
     private final int database;

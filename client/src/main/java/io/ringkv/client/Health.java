@@ -5,13 +5,13 @@ import io.ringkv.protocol.Reply;
 
 import java.util.List;
 
-/** The cluster's health in one word, with its exit code for scripts. */
+/** The cluster's overall health, with its exit code for scripts. */
 public enum Health {
     HEALTHY,
     DEGRADED,
     UNAVAILABLE;
 
-    /** Reads the health from a reply to STATUS. An unknown word, as of a newer server, counts as unavailable. */
+    /** Parses the health from a STATUS reply. An unknown value, such as from a newer server, counts as unavailable. */
     public static Health of(Reply status) {
         String word = status.field("health");
         for (Health health : values()) {

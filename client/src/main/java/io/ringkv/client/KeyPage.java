@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A page of keys in their order. A page may be empty although others follow.
+ * One page of a scan, in key order. A page may be empty even though more pages follow.
  *
- * @param next the options that ask for the next page; empty after the last one
+ * @param next the options that request the next page; empty after the last page
  */
 public record KeyPage(List<ListedKey> keys, Optional<ScanOptions> next) {}

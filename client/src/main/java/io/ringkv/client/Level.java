@@ -2,7 +2,7 @@ package io.ringkv.client;
 
 import java.util.Locale;
 
-/** The number of replicas that must agree before an answer: one copy, a majority, or all. */
+/** The consistency level: how many replicas must agree before the reply (one, a majority, or all). */
 public enum Level {
     ONE,
     QUORUM,

@@ -3,8 +3,7 @@ package io.ringkv.client;
 import java.time.Duration;
 
 /**
- * The options of a read. {@code ONE} answers from any copy, which may be old; the other levels never return an old
- * value.
+ * The options of a read. Level {@code ONE} reads from any replica and may be stale; the other levels are linearizable.
  */
 public record ReadOptions(Level level, Duration timeout) {
     public static final ReadOptions DEFAULT =

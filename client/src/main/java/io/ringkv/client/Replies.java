@@ -36,16 +36,16 @@ final class Replies {
         return "1".equals(applied(reply).field("existed"));
     }
 
-    /** Returns true if the key got another expiry, and false if it is absent or had none to lose. */
+    /** Returns true if the key's expiry changed, and false if the key is absent or had no expiry to remove. */
     static boolean expiryChanged(Reply reply) {
         Reply good = applied(reply);
         return good.status() == Status.OK && !"0".equals(good.field("changed"));
     }
 
     /**
-     * Returns the number that a write computed.
+     * Returns the numeric result of a write.
      *
-     * @param name the field that has it
+     * @param name the reply field that holds the result
      */
     static long result(Reply reply, String name) {
         String number = applied(reply).field(name);
@@ -68,7 +68,7 @@ final class Replies {
         return good(reply).longField(name, 0);
     }
 
-    /** Returns the reply to a write whose condition held. */
+    /** Returns the reply, or throws if it is an error or a conflict. */
     private static Reply applied(Reply reply) {
         Reply good = good(reply);
         if (good.status() == Status.CONFLICT) {

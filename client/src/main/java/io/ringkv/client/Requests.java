@@ -9,7 +9,7 @@ import java.time.Duration;
 /** Builds data requests from the application's options. */
 final class Requests {
     private static final Duration LEAST = Duration.ofMillis(1);
-    /** The longest time whose nanoseconds fit a long. */
+    /** The longest duration whose nanoseconds fit in a long. */
     private static final Duration MOST = Duration.ofDays(106_751);
 
     private Requests() {}
@@ -44,7 +44,7 @@ final class Requests {
         }
     }
 
-    /** Returns a time to live as the protocol writes it. */
+    /** Formats a TTL for the text protocol. */
     static String milliseconds(Duration time) {
         if (time.compareTo(LEAST) < 0 || time.compareTo(MOST) > 0) {
             throw new IllegalArgumentException("a key cannot have " + time

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A client of one cluster, for any number of threads. It has a thread of its own, which also completes the
- * futures, so actions chained to them must not block.
+ * A thread-safe client of one cluster. It has its own I/O thread, which also completes the futures, so actions chained
+ * to them must not block.
  *
  * <p>Failures are {@link KvException}s. A write with an unknown outcome fails with its subclass {@link
  * UnknownOutcomeException}. An unmet condition is not a failure of the cluster: it causes a {@link ConflictException},
@@ -43,7 +43,7 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client that finds the cluster through any of these coordinators or nodes. It connects with its first
+     * Returns a client that discovers the cluster through any of these coordinators or nodes. It connects on its first
      * request.
      */
     public static RingKvClient connect(List<HostAndPort> servers) {
@@ -67,7 +67,7 @@ public final class RingKvClient implements AutoCloseable {
         return connect(name, servers, credentials, null);
     }
 
-    /** Returns a client that speaks TLS, with every server of the cluster. */
+    /** Returns a client that uses TLS with every server of the cluster. */
     public static RingKvClient connect(
             String name,
             List<HostAndPort> servers,
@@ -80,8 +80,8 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client for the keys of a database, 0 to 15. It shares the connections of this one, and ends with it. All
-     * keys of a database from 1 on can be in one batch.
+     * Returns a client for one of databases 0–15. It shares this client's connections, and is closed with it. In
+     * databases 1–15, a batch may use any keys.
      */
     public RingKvClient database(int number) {
         if (number < 0 || number >= Slots.DATABASES) {
@@ -91,12 +91,12 @@ public final class RingKvClient implements AutoCloseable {
         return new RingKvClient(loop, number, true);
     }
 
-    /** Writes a key and a value in UTF-8. */
+    /** Writes a value. Key and value are encoded as UTF-8. */
     public CompletableFuture<Written> put(String key, String value) {
         return put(key, value, WriteOptions.DEFAULT);
     }
 
-    /** Writes a key and a value in UTF-8. */
+    /** Writes a value. Key and value are encoded as UTF-8. */
     public CompletableFuture<Written> put(String key, String value, WriteOptions options) {
         return put(utf8(key), utf8(value), options);
     }
@@ -118,7 +118,7 @@ public final class RingKvClient implements AutoCloseable {
                 key, value, expected.isNone() ? options.ifAbsent() : options.ifVersion(expected));
     }
 
-    /** Reads a key in UTF-8; {@link Value#text} returns the value as text. */
+    /** Reads a key, which is encoded as UTF-8. {@link Value#text} returns the value as text. */
     public CompletableFuture<Optional<Value>> get(String key) {
         return get(utf8(key));
     }
@@ -131,7 +131,7 @@ public final class RingKvClient implements AutoCloseable {
         return read(Verb.GET, key, options).thenApply(Replies::value);
     }
 
-    /** Looks for a key in UTF-8. */
+    /** Tests whether a key exists. The key is encoded as UTF-8. */
     public CompletableFuture<Boolean> exists(String key) {
         return exists(utf8(key));
     }
@@ -140,7 +140,7 @@ public final class RingKvClient implements AutoCloseable {
         return read(Verb.EXISTS, key, ReadOptions.DEFAULT).thenApply(Replies::exists);
     }
 
-    /** Deletes a key in UTF-8. */
+    /** Deletes a key, which is encoded as UTF-8. */
     public CompletableFuture<Boolean> delete(String key) {
         return delete(utf8(key));
     }
@@ -155,12 +155,12 @@ public final class RingKvClient implements AutoCloseable {
                 .thenApply(Replies::deleted);
     }
 
-    /** Adds 1 to the number under a key in UTF-8. */
+    /** Increments a counter by 1. The key is encoded as UTF-8. */
     public CompletableFuture<Long> increment(String key) {
         return increment(key, 1);
     }
 
-    /** Adds to the number under a key in UTF-8. */
+    /** Increments a counter. The key is encoded as UTF-8. */
     public CompletableFuture<Long> increment(String key, long by) {
         return increment(utf8(key), by);
     }
@@ -174,17 +174,16 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Adds to the number under a key, and completes with the sum. An absent key counts as 0. A value that is not a whole
-     * number, or a sum of more than 64 bits, is refused with a {@link KvException}. If the reply was lost and the
-     * repeated request shows only that the number was added once, the future fails with {@link
-     * UnknownOutcomeException}.
+     * Increments a counter, and completes with the new value. An absent key counts as 0. A value that is not an
+     * integer, or a 64-bit overflow, is refused with a {@link KvException}. If the reply was lost and the retry shows
+     * only that the increment was applied once, the future fails with {@link UnknownOutcomeException}.
      */
     public CompletableFuture<Long> increment(byte[] key, long by, WriteOptions options) {
         Request.Builder request = Requests.write(Verb.INCR, key, options).option(Option.BY, by);
         return write(request.build(), options).thenApply(reply -> Replies.result(reply, "value"));
     }
 
-    /** Writes text in UTF-8 at the end of the value of a key in UTF-8. */
+    /** Appends text to a value. Key and text are encoded as UTF-8. */
     public CompletableFuture<Long> append(String key, String text) {
         return append(utf8(key), utf8(text));
     }
@@ -194,15 +193,15 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Writes text at the end of a value, and completes with the value's new length in bytes. An absent key counts as an
-     * empty value. The future fails as that of {@link #increment(byte[], long, WriteOptions)} if the length is lost.
+     * Appends to a value, and completes with its new length in bytes. An absent key counts as an empty value. If the
+     * length is lost, the future fails as for {@link #increment(byte[], long, WriteOptions)}.
      */
     public CompletableFuture<Long> append(byte[] key, byte[] text, WriteOptions options) {
         return write(Requests.write(Verb.APPEND, key, options).value(text).build(), options)
                 .thenApply(reply -> Replies.result(reply, "bytes"));
     }
 
-    /** Sets how long a key in UTF-8 has to live. */
+    /** Sets the TTL of a key, which is encoded as UTF-8. */
     public CompletableFuture<Boolean> expire(String key, Duration timeToLive) {
         return expire(utf8(key), timeToLive);
     }
@@ -211,7 +210,7 @@ public final class RingKvClient implements AutoCloseable {
         return expire(key, timeToLive, WriteOptions.DEFAULT);
     }
 
-    /** Sets how long a key has to live, from a millisecond on. Completes with false if the key is absent. */
+    /** Sets the TTL of a key, at least one millisecond. Completes with false if the key is absent. */
     public CompletableFuture<Boolean> expire(
             byte[] key, Duration timeToLive, WriteOptions options) {
         Request.Builder request = Requests.write(Verb.EXPIRE, key, options)
@@ -219,7 +218,7 @@ public final class RingKvClient implements AutoCloseable {
         return write(request.build(), options).thenApply(Replies::expiryChanged);
     }
 
-    /** Removes the expiry of a key in UTF-8. */
+    /** Removes the expiry of a key, which is encoded as UTF-8. */
     public CompletableFuture<Boolean> persist(String key) {
         return persist(utf8(key));
     }
@@ -234,19 +233,19 @@ public final class RingKvClient implements AutoCloseable {
                 .thenApply(Replies::expiryChanged);
     }
 
-    /** Carries out all requests of a batch as one, or none of them. */
+    /** Executes the requests of a batch atomically. */
     public CompletableFuture<BatchResults> apply(Batch batch) {
         return apply(batch, WriteOptions.DEFAULT);
     }
 
-    /** @param options the level, the time and the request id of the whole; conditions belong to its requests */
+    /** @param options the level, timeout and request id of the whole batch; conditions are set on its requests */
     public CompletableFuture<BatchResults> apply(Batch batch, WriteOptions options) {
         return write(batch.request(options), options).thenApply(Replies::batch);
     }
 
     /**
-     * Completes with a page of keys in their order, those of all slots together. A key that exists during the whole scan
-     * is in exactly one page. Keys that are written or deleted meanwhile may be in one or not.
+     * Completes with one page of keys, in key order across all slots. A key that exists during the whole scan is in
+     * exactly one page. Keys that are written or deleted meanwhile may or may not appear.
      */
     public CompletableFuture<KeyPage> scan(ScanOptions options) {
         return submit(ClientRequest.of(
@@ -254,7 +253,7 @@ public final class RingKvClient implements AutoCloseable {
                 .thenApply(reply -> Replies.page(reply, options));
     }
 
-    /** Completes with the number of keys of the cluster. */
+    /** Completes with the number of keys. */
     public CompletableFuture<Long> count() {
         return submit(ClientRequest.of(
                         Request.of(Verb.COUNT), Route.NODE, DEFAULT_TIMEOUT.toNanos()))
@@ -262,8 +261,8 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Deletes the keys with a prefix, or all with an empty one, and completes with their number. Keys that are written
-     * meanwhile may stay. If the time is too short for all, the future fails, and some are deleted.
+     * Deletes all keys with a prefix (all keys if it is empty), and completes with their count. Keys that are written
+     * meanwhile may survive. On a timeout the future fails, and some of the keys are deleted.
      */
     public CompletableFuture<Long> deleteAll(String prefix, Duration timeout) {
         Request.Builder request = Request.builder(Verb.DELETE_ALL)
@@ -277,12 +276,15 @@ public final class RingKvClient implements AutoCloseable {
                 .thenApply(reply -> Replies.number(reply, "deleted"));
     }
 
-    /** Tells a listener what becomes of each key with a prefix from now on; an empty one stands for all keys. */
+    /** Subscribes a listener to all future changes of the keys with a prefix; an empty prefix matches all keys. */
     public Following follow(String prefix, ChangeListener listener) {
         return loop.follow(changes(prefix), null, listener);
     }
 
-    /** @param cursor where an earlier listener for the same prefix ended, who {@linkplain ChangeListener#reached got} it */
+    /**
+     * @param cursor where to resume: a cursor that an earlier listener for the same prefix {@linkplain
+     *     ChangeListener#reached received}
+     */
     public Following follow(String prefix, byte[] cursor, ChangeListener listener) {
         return loop.follow(changes(prefix), cursor.clone(), listener);
     }
@@ -307,12 +309,12 @@ public final class RingKvClient implements AutoCloseable {
                 new ClientRequest(request, Route.PRIMARY, timeoutNanos, options.identified()));
     }
 
-    /** Sends any request to a server that answers its verb. A refusal completes the future like any reply. */
+    /** Sends any request to a server that handles its verb. An error reply completes the future normally. */
     public CompletableFuture<Reply> request(Request request, Duration timeout) {
         return submit(new ClientRequest(request, Route.of(request), timeout.toNanos(), true));
     }
 
-    /** Sends any request to one process. */
+    /** Sends any request to one specific server. */
     public CompletableFuture<Reply> request(Request request, HostAndPort to, Duration timeout) {
         return submit(ClientRequest.of(request, Route.to(to), timeout.toNanos()));
     }
@@ -322,8 +324,8 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Ends every open request with the outcome known so far, of all databases, and every {@link Following}. Closing again
-     * does nothing, and neither does closing a client that {@link #database} returned.
+     * Completes every pending request, in all databases, with the outcome known so far, and closes every {@link
+     * Following}. Closing again does nothing, and neither does closing a client that {@link #database} returned.
      */
     @Override
     public void close() {

@@ -11,14 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * The keys of a scan, and where a page of them begins.
+ * Selects the keys of a scan, and where a page starts.
  *
- * @param prefix how the keys begin; empty for all keys
- * @param pattern a pattern for whole keys, with {@code *}, {@code ?} and {@code [a-z]}; null for none
- * @param backwards whether the last key comes first
- * @param values whether the keys come with their values
- * @param limit the most keys in a page
- * @param cursor where the page begins; a {@link KeyPage} tells that of the next one
+ * @param prefix the key prefix; empty for all keys
+ * @param pattern a glob pattern for whole keys, with {@code *}, {@code ?} and {@code [a-z]}; null for none
+ * @param backwards whether to scan in reverse order
+ * @param values whether to return the values too
+ * @param limit the maximum number of keys per page
+ * @param cursor where the page starts; {@link KeyPage#next} supplies the cursor of the next page
  */
 public record ScanOptions(
         String prefix,

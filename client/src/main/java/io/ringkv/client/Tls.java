@@ -13,8 +13,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * Protects all connections of a client with TLS. Each server has to show a certificate for the host by which the client
- * reaches it. Files are read once, when they are named here.
+ * The TLS configuration for all connections of a client. Each server must present a certificate for the host name that
+ * the client connects to. Files are read once, by the method that is given them.
  */
 public final class Tls {
     private final @Nullable List<X509Certificate> authorities;
@@ -25,13 +25,13 @@ public final class Tls {
         this.identity = identity;
     }
 
-    /** Trusts the authorities that this machine's Java trusts. */
+    /** Trusts the CAs in the JVM's default trust store. */
     public static Tls system() {
         return new Tls(null, null);
     }
 
     /**
-     * Trusts only the certificates in a PEM file, and what they have signed.
+     * Trusts only the certificates in a PEM file, and certificates signed by them.
      *
      * @throws IOException if the file cannot be read, or has no certificate
      */
@@ -46,11 +46,11 @@ public final class Tls {
     }
 
     /**
-     * Returns the same for a client that shows a certificate, by which servers may know it as a user.
+     * Returns a copy that presents a client certificate, which servers may map to a user.
      *
-     * @param certificate a PEM file with the certificate, and those between it and its authority
-     * @param key a PEM file with its key, unencrypted and in PKCS #8
-     * @throws IOException if the files cannot be read, or do not fit each other
+     * @param certificate a PEM file with the certificate chain
+     * @param key a PEM file with its private key, unencrypted and in PKCS #8
+     * @throws IOException if the files cannot be read, or do not match
      */
     public Tls with(Path certificate, Path key) throws IOException {
         byte[] chain = Files.readAllBytes(certificate);
@@ -62,7 +62,7 @@ public final class Tls {
         }
     }
 
-    /** Returns what the connections of one client share. */
+    /** Returns the TLS context that the connections of one client share. */
     public ClientTls protection() {
         return ClientTls.of(authorities, identity);
     }

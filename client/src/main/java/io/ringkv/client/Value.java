@@ -8,10 +8,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A key's value and its version. The array belongs to the caller. Values are equal if their bytes and versions are,
- * however long each had to live.
+ * A key's value and its version. The array belongs to the caller. Equality compares bytes and version, and ignores the
+ * TTL.
  *
- * @param timeToLive how long the key had to live when the server answered; empty for a key that does not expire
+ * @param timeToLive the remaining TTL when the server replied; empty for a key that does not expire
  */
 public record Value(byte[] bytes, Version version, Optional<Duration> timeToLive) {
     /** A value whose key does not expire. */

@@ -8,10 +8,10 @@ import java.time.Duration;
  * The options of a write.
  *
  * @param condition a version, {@code absent} or {@code present}; empty for none
- * @param identified whether the write gets a request id, with which the client can repeat it after an unknown outcome
+ * @param identified whether the write gets a request id, so that the client can retry it after an unknown outcome
  *     without applying it twice
- * @param expiry how long the key has to live, such as {@code 30000ms}, or {@code keep} for the expiry that it has;
- *     empty for a key that does not expire
+ * @param expiry the TTL, such as {@code 30000ms}, or {@code keep} to keep the key's current expiry; empty for a key
+ *     that does not expire
  */
 public record WriteOptions(
         Level level, Duration timeout, String condition, boolean identified, String expiry) {
@@ -49,7 +49,9 @@ public record WriteOptions(
         return new WriteOptions(level, timeout, newCondition, identified, expiry);
     }
 
-    /** Returns options without a request id. A lost reply then leaves the outcome unknown at once. */
+    /**
+     * Returns options without a request id. A write is then not retried after a lost reply, and its outcome is unknown.
+     */
     public WriteOptions once() {
         return new WriteOptions(level, timeout, condition, false, expiry);
     }
@@ -59,7 +61,7 @@ public record WriteOptions(
         return new WriteOptions(level, timeout, condition, identified, Requests.milliseconds(time));
     }
 
-    /** Returns options of a put that leaves the key's expiry as it is. Without them, a put removes it. */
+    /** Returns options of a put that keeps the key's expiry. By default a put removes it. */
     public WriteOptions keepTimeToLive() {
         return new WriteOptions(level, timeout, condition, identified, KEEP);
     }

@@ -3,10 +3,9 @@ package io.ringkv.client;
 import io.ringkv.protocol.record.Version;
 
 /**
- * The receipt of a write.
+ * The result of a write.
  *
  * @param version the version of the written value; {@link Version#NONE} if there was nothing to write
- * @param acks the number of replicas that have the write over the number of all replicas, such as {@code 2/3}; empty
- *     for a repeated write
+ * @param acks the replicas that have the write over all replicas, such as {@code 2/3}; empty for a retried write
  */
 public record Written(Version version, String acks) {}

@@ -3,21 +3,21 @@ package io.ringkv.client.bench;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one line of a reply says.
+ * One parsed line of a reply.
  *
  * @param operations how many operations it completes
- * @param blockBytes the length of the block behind the line, with its line end
- * @param error the code of an error, or {@link #ABSENT}; null for success
+ * @param blockBytes the length of the block after the line, including its line ending
+ * @param error an error code, or {@link #ABSENT}; null for success
  */
 public record Answer(
         int operations, int blockBytes, @Nullable String error) {
-    /** The key does not exist, which is an answer like any other, but none that a run should get. */
+    /** The key does not exist. This is a valid reply, but unexpected, because a run writes all its keys first. */
     public static final String ABSENT = "NOT_FOUND";
 
-    /** Completes the oldest operation. */
+    /** Completes the oldest pending operation. */
     public static final Answer DONE = new Answer(1, 0, null);
 
-    /** Completes the oldest operation with a value of so many bytes. */
+    /** Completes the oldest pending operation with a value of the given length. */
     public static Answer value(int bytes) {
         return new Answer(1, bytes + 2, null);
     }
@@ -26,7 +26,7 @@ public record Answer(
         return new Answer(1, 0, code);
     }
 
-    /** Whether the server did not do what the request asks for. */
+    /** Whether the server refused the request. */
     boolean isRefusal() {
         return error != null && !error.equals(ABSENT);
     }

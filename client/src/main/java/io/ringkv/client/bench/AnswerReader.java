@@ -4,14 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 
-/** Finds the answers of a connection in the bytes that arrive. Values are passed over, and never kept. */
+/** Parses replies from the bytes of a connection. Values are skipped, never stored. */
 final class AnswerReader {
-    /** What a line said whose block has not arrived completely; null between two answers. */
+    /** The line whose block is still incomplete; null between replies. */
     private @Nullable Answer begun;
 
     private int blockLeft;
 
-    /** Returns the next answer that is complete, or null. Leaves a line that has not arrived completely. */
+    /** Returns the next complete reply, or null. An incomplete line stays in the buffer. */
     @Nullable
     Answer next(ByteBuffer in, Workload workload) {
         if (begun == null) {
@@ -34,7 +34,7 @@ final class AnswerReader {
         return whole;
     }
 
-    /** Returns the index behind the line that begins at the buffer's position, or -1 if the line is not whole. */
+    /** Returns the index after the line that starts at the buffer's position, or -1 if the line is incomplete. */
     private static int lineEnd(ByteBuffer in) {
         for (int i = in.position(); i < in.limit(); i++) {
             if (in.get(i) == '\n') {

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How many latencies are in a range. The ranges end at 1, 2 and 5 times the powers of ten.
+ * One bucket of a latency histogram. The bounds are 1, 2 and 5 times the powers of ten.
  *
- * @param micros the end of the range, which belongs to it
+ * @param micros the inclusive upper bound
  */
 record Band(long micros, long reads, long writes) {
-    /** Returns the ranges from the shortest latency to the longest one; none without latencies. */
+    /** Returns the buckets from the lowest latency to the highest; empty if nothing was recorded. */
     static List<Band> of(Figures figures) {
         long longest = figures.micros().getMaxValue();
         List<Band> bands = new ArrayList<>();

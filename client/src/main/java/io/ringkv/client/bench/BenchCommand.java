@@ -33,17 +33,17 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
-/** {@code kv bench}: measures how many requests the cluster answers, and how fast. */
+/** {@code kv bench}: measures the cluster's throughput and latency. */
 @Command(
         name = "bench",
-        description = "Measures how many requests the cluster answers in a second, and how fast.",
+        description = "Measures the cluster's throughput and latency.",
         footer = {
             "",
-            "It writes keys of its own, sends GETs and PUTs to their primaries, and deletes",
+            "It writes its own keys, sends GETs and PUTs to their primaries, and deletes",
             "the keys at the end, also after Ctrl-C.",
             "",
-            "Without --rate, a connection sends its next request once the last one is",
-            "answered, so a slow cluster gets fewer requests. With --rate it gets them all,",
+            "Without --rate, a connection waits for each reply before its next request",
+            "(closed loop). With --rate, requests follow a fixed schedule (open loop),",
             "and the latencies include the time that requests wait for a free connection.",
             "",
             "Examples:",
@@ -53,7 +53,10 @@ import java.util.function.Function;
             "  kv bench --output=json > result.json"
         })
 public final class BenchCommand extends InspectCommand {
-    /** From this share of the time on, the client was the limit; the rest goes into looking for answers. */
+    /**
+     * If the generator is busy for more than this fraction of the time, it is the bottleneck; the rest is spent
+     * polling.
+     */
     private static final double ALWAYS = 0.85;
 
     @Mixin
@@ -73,7 +76,7 @@ public final class BenchCommand extends InspectCommand {
         }
         CountDownLatch ended = new CountDownLatch(1);
         Thread self = Thread.currentThread();
-        // The process ends only after the keys are deleted.
+        // On Ctrl-C, delay the exit until the keys are deleted.
         Runnable end = () -> {
             self.interrupt();
             await(ended);
@@ -95,7 +98,7 @@ public final class BenchCommand extends InspectCommand {
         }
     }
 
-    /** Returns all servers that may answer, so that the loss of a named one does not matter. */
+    /** Returns the configured servers plus all members, so that the run survives the loss of a configured server. */
     private List<HostAndPort> servers(View view) {
         Set<HostAndPort> servers = new LinkedHashSet<>(options().servers());
         Servers.members(view).stream()
@@ -186,7 +189,7 @@ public final class BenchCommand extends InspectCommand {
             throw new CommandException(
                     ExitCode.LEVEL_NOT_REACHABLE,
                     figures.errors().isEmpty()
-                            ? "no request was answered in this time; measure for longer"
+                            ? "no request was answered in this time; use a longer --duration"
                             : "no request was answered: " + BenchReport.text(figures.errors()));
         }
         Map<String, Object> settings = bench.all();
@@ -196,7 +199,7 @@ public final class BenchCommand extends InspectCommand {
         return judge(run.busy() > ALWAYS, figures.errors().getOrDefault(Tally.NOT_SENT, 0L));
     }
 
-    /** Says if the figures are those of a limit, and of which. */
+    /** Warns if the generator or its connections limited the result, and returns the exit code. */
     private int judge(boolean isBusy, long notSent) {
         if (isBusy && notSent > 0) {
             warn("this client cannot send " + bench.rate() + " requests a second; lower --rate,"
@@ -204,8 +207,7 @@ public final class BenchCommand extends InspectCommand {
             return ExitCode.BUSY;
         }
         if (notSent > 0) {
-            warn(notSent + " requests were due and not sent, because their connections waited for"
-                    + " other answers or for a server; lower --rate, or try more --connections");
+            warn(notSent + " requests were due and not sent, because their connections were busy or disconnected; lower --rate, or try more --connections");
         } else if (isBusy) {
             warn("this client was busy all the time, so the cluster may be faster than these"
                     + " figures; run it on several machines at once");

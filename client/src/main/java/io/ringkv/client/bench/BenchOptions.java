@@ -38,28 +38,26 @@ final class BenchOptions {
     @Option(
             names = "--pipeline",
             paramLabel = "N",
-            description = "Requests that a connection sends at once (default: 1).")
+            description = "Pipeline depth of each connection (default: 1).")
     private int pipeline = 1;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Requests a second, whether earlier ones are answered or not. A latency "
-                    + "then counts from the moment at which its request was due (default: each "
-                    + "connection waits for its answers).")
+            description = "Requests per second, open loop. Latency counts from each request's scheduled time (default: each connection waits for its replies).")
     private @Nullable Integer rate;
 
     @Option(
             names = "--reads",
             paramLabel = "PERCENT",
-            description = "How many of a hundred requests are GETs; the others are PUTs "
+            description = "Percentage of requests that are GETs; the others are PUTs "
                     + "(default: 50).")
     private int reads = 50;
 
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description = "Keys, all written first (default: 100000).")
+            description = "Number of keys, all written before the run (default: 100000).")
     private int keys = 100_000;
 
     @Option(
@@ -107,7 +105,7 @@ final class BenchOptions {
             throw new CommandException(
                     ExitCode.USAGE,
                     "--connections, --pipeline and " + VALUE_BYTES + " make " + (atOnce >> 20)
-                            + " MiB of values at a time, and this command has room for "
+                            + " MiB of values at a time, and this command has memory for "
                             + (room >> 20)
                             + " MiB; lower one of them, or set KV_JAVA_OPTS=-Xmx2g");
         }
@@ -138,7 +136,7 @@ final class BenchOptions {
         return keys;
     }
 
-    /** Returns how many requests are due in a second, as the generator takes it. */
+    /** Returns the request rate per second, or {@link LoadGenerator#CLOSED_LOOP}. */
     int rate() {
         Integer perSecond = rate;
         return perSecond == null ? LoadGenerator.CLOSED_LOOP : perSecond;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reports a run: the latencies of reads and writes, errors, and for programs also the settings. */
+/** Builds the report of a run: read and write latencies, errors, and in JSON also the settings. */
 final class BenchReport {
     private static final List<String> COLUMNS = List.of(
             "operation",
@@ -26,7 +26,7 @@ final class BenchReport {
 
     private BenchReport() {}
 
-    /** @param settings what JSON has beside the results */
+    /** @param settings included only in JSON output */
     static Report of(
             Figures figures,
             LoadGenerator.Run run,

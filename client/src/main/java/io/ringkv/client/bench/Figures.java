@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** What the requests of some time came to: the latencies of those that were answered, and errors by their codes. */
+/** The statistics of a measurement interval: latency histograms of completed requests, and error counts by code. */
 public final class Figures {
     private static final long MICROS_MAX = TimeUnit.HOURS.toMicros(1);
     private static final int DIGITS = 3;
@@ -44,7 +44,7 @@ public final class Figures {
         return all;
     }
 
-    /** Returns how often each error came. */
+    /** Returns the count of each error code. */
     public Map<String, Long> errors() {
         return errors;
     }

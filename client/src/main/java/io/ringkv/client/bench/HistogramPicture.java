@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws how latencies are spread: a line for each range, and in it a bar for reads and one for writes. */
+/** Draws the latency distribution as text: one line per bucket, with a bar for reads and one for writes. */
 final class HistogramPicture {
     private static final int BAR_CELLS = 20;
     private static final String LINE = "%12s  %7s  %-" + BAR_CELLS + "s  %7s  %s";
@@ -50,7 +50,7 @@ final class HistogramPicture {
         return micros < 1_000 ? micros / 1e3 + " ms" : micros / 1_000 + " ms";
     }
 
-    /** A share that is too small for its digits differs from none at all. */
+    /** Shows a tiny fraction as "&lt;0.1 %", to distinguish it from zero. */
     private static String percent(double share) {
         if (share == 0) {
             return "";

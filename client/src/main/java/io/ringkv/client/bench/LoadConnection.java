@@ -11,18 +11,18 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 
 /**
- * One connection, which sends a batch of requests and waits until all are answered. Its owner says when it connects and
- * sends, and sees in its state what became of that.
+ * One benchmark connection, which sends a batch of requests and waits for all replies. The generator tells it when to
+ * connect and send, and polls its state for the result.
  */
 final class LoadConnection {
     enum State {
         CLOSED,
-        /** It connects or logs in. */
+        /** Connecting or logging in. */
         OPENING,
         IDLE,
-        /** Requests wait for their answers. */
+        /** Waiting for replies. */
         BUSY,
-        /** A server refused a request, so the next ones wait a little. */
+        /** Backing off briefly after the server refused a request. */
         RESTING
     }
 
@@ -34,7 +34,7 @@ final class LoadConnection {
     private final Tally tally;
     private final ByteBuffer in = ByteBuffer.allocateDirect(IN_BYTES);
     private final Operation[] operations;
-    /** The moments from which the latencies of the batch count. */
+    /** The start time of each request of the batch, from which its latency counts. */
     private final long[] since;
 
     private AnswerReader answers = new AnswerReader();
@@ -60,7 +60,7 @@ final class LoadConnection {
         this.since = new long[pipeline];
     }
 
-    /** Returns the number of the connection's seat. */
+    /** Returns this connection's index in the generator's list of targets. */
     int number() {
         return number;
     }
@@ -69,17 +69,17 @@ final class LoadConnection {
         return state;
     }
 
-    /** Whether something is to come from the server. */
+    /** Whether the connection is waiting for the server. */
     boolean isWaiting() {
         return state == State.OPENING || state == State.BUSY;
     }
 
-    /** Returns when the state began. */
+    /** Returns when the current state was entered. */
     long stateSince() {
         return stateSince;
     }
 
-    /** Returns why the connection could not be made or was lost; empty if it never was. */
+    /** Returns why the last connect failed or the connection was lost; empty if neither happened. */
     String problem() {
         return problem;
     }
@@ -89,12 +89,12 @@ final class LoadConnection {
         stateSince = now;
     }
 
-    /** Whether the connection leads to the server of this seat. */
+    /** Whether this connection's server is that of the given target. */
     boolean isAt(Seat wanted) {
         return wanted.server().equals(seat.server());
     }
 
-    /** Takes a seat while no request is open. A seat at another server needs another connection. */
+    /** Switches to a target while no request is in flight. Reconnects if the target has another server. */
     void sit(Seat wanted, long now) {
         boolean stays = isAt(wanted);
         seat = wanted;
@@ -150,7 +150,7 @@ final class LoadConnection {
         flush();
     }
 
-    /** Begins a run with its own schedule. */
+    /** Starts a run with a new schedule. */
     void follow(Schedule newSchedule) {
         schedule = newSchedule;
     }
@@ -160,9 +160,9 @@ final class LoadConnection {
     }
 
     /**
-     * Sends requests, but no more than the pipeline takes.
+     * Sends the requests that are due, up to the pipeline depth.
      *
-     * @param due the moment at which they were due; there must be at least one
+     * @param due the cutoff time; at least one request must be due by then
      */
     void send(long due, long now) {
         int count = (int) Math.min(operations.length, schedule.due(due));
@@ -205,7 +205,7 @@ final class LoadConnection {
         }
     }
 
-    /** Does what the selector found possible. */
+    /** Handles the selector's ready events. */
     void ready(long now) {
         SocketChannel from = channel;
         SelectionKey registered = key;
@@ -286,12 +286,12 @@ final class LoadConnection {
         }
     }
 
-    /** Lets requests be sent again after a rest. */
+    /** Ends the backoff, so that requests can be sent again. */
     void endRest(long now) {
         enter(State.IDLE, now);
     }
 
-    /** Gives the connection up. The outcome of its open requests is unknown, and each counts as an error. */
+    /** Closes the connection. Its in-flight requests have an unknown outcome, and each counts as an error. */
     void giveUp(String code, String why, long now) {
         tally.failed(code, sent - answered);
         answered = sent;
@@ -316,7 +316,8 @@ final class LoadConnection {
             try {
                 open.close();
             } catch (IOException e) {
-                // The connection is of no use any more, and its requests are counted.
+                // Only record it: the connection is being discarded, and its requests are already
+                // counted.
                 problem = String.valueOf(e.getMessage());
             }
         }

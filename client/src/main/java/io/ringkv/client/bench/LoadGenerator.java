@@ -15,30 +15,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Drives many connections from one thread. Each connection sends a batch of requests, waits for all answers, and sends
- * the next. Broken connections are made again. The same loop drives every system that is compared.
+ * Drives many connections from one thread. Each connection sends a batch of requests, waits for all replies, and sends
+ * the next. Broken connections are reopened. The same loop drives every system that is compared.
  */
 public final class LoadGenerator implements AutoCloseable {
-    /** Instead of a rate: each connection sends its next requests once the last ones are answered. */
+    /** A rate value meaning that each connection sends its next batch as soon as the previous one has completed. */
     public static final int CLOSED_LOOP = 0;
 
     private static final double SECOND = 1e9;
 
-    /** The time between two looks at connections that are closed, resting or late. */
+    /** The interval between checks for connections that are closed, backing off or timed out. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MOVED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
-    /** Selectors wait for whole milliseconds, which is too coarse for the moment of a request. */
+    /** The sleep step for short waits. Selectors wait in whole milliseconds, too coarse for the request schedule. */
     private static final long NAP_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
     /**
-     * How a run went, beside its figures.
+     * The duration and generator load of a run.
      *
-     * @param seconds from the first request to the last answer
-     * @param busy the share of the time in which the generator did not wait for answers, 0 to 1
+     * @param seconds from the first request to the last reply
+     * @param busy the fraction of time in which the generator was not waiting for replies, 0 to 1
      */
     public record Run(double seconds, double busy) {}
 
@@ -46,7 +46,7 @@ public final class LoadGenerator implements AutoCloseable {
     private final Tally tally = new Tally();
     private final long patienceNanos;
     private final List<LoadConnection> connections = new ArrayList<>();
-    /** Connections without open requests, those first whose next request is due first. */
+    /** Connections without in-flight requests, ordered by when their next request is due. */
     private final Queue<LoadConnection> idle =
             new PriorityQueue<>(Comparator.comparingLong(one -> one.schedule().next()));
 
@@ -56,9 +56,9 @@ public final class LoadGenerator implements AutoCloseable {
     private long waitedNanos;
 
     /**
-     * @param seats one for each connection
-     * @param pipeline how many requests a connection sends at once
-     * @param patience how long a request may take before its connection is given up
+     * @param seats one target for each connection
+     * @param pipeline the pipeline depth
+     * @param patience how long a request may take before its connection is closed
      */
     public LoadGenerator(List<Seat> seats, int pipeline, Duration patience) throws IOException {
         this.seats = seats;
@@ -69,7 +69,7 @@ public final class LoadGenerator implements AutoCloseable {
         }
     }
 
-    /** Opens the connections. Returns how many are open once all are, or the patience is over. */
+    /** Opens the connections, waits until all are open or the timeout expires, and returns how many are open. */
     public int connect() throws IOException {
         long until = System.nanoTime() + patienceNanos;
         connections.forEach(one -> connect(one, System.nanoTime()));
@@ -89,26 +89,26 @@ public final class LoadGenerator implements AutoCloseable {
                 .orElse("");
     }
 
-    /** Gives each connection another seat, which it takes once its requests are answered. For any thread. */
+    /** Assigns new targets. Each connection switches once its in-flight requests have completed. Thread-safe. */
     public void move(List<Seat> to) {
         seats = to;
     }
 
-    /** Ends the present run, and those after it at once. For any thread. */
+    /** Stops the current run, and makes later runs return at once. Thread-safe. */
     public void stop() {
         stopped = true;
         selector.wakeup();
     }
 
-    /** Returns what was counted since the last call. For any thread. */
+    /** Returns the statistics since the last call. Thread-safe. */
     public Figures figures() {
         return tally.take();
     }
 
     /**
-     * Sends the requests that are due in this time, and waits for the answers to those that are sent.
+     * Sends requests for the given time, and then waits for the outstanding replies.
      *
-     * @param perSecond how many requests are due in a second; {@link #CLOSED_LOOP} for as many as are answered
+     * @param perSecond the request rate, or {@link #CLOSED_LOOP}
      */
     public Run run(int perSecond, Duration time) throws IOException {
         long began = System.nanoTime();
@@ -127,7 +127,7 @@ public final class LoadGenerator implements AutoCloseable {
         return new Run((Math.max(now, tally.lastAnswerAt()) - began) / SECOND, busy);
     }
 
-    /** Returns when it ended. */
+    /** Sends requests until the deadline, and returns the time at which it stopped. */
     private long sendUntil(long until, long began) throws IOException {
         long now = began;
         while (now < until && !stopped) {
@@ -140,7 +140,7 @@ public final class LoadGenerator implements AutoCloseable {
         return now;
     }
 
-    /** Sends requests that were due before the end, but not for long. What is left counts as an error. */
+    /** Briefly keeps sending requests that were due before the deadline. Those still unsent count as errors. */
     private void sendLate(long until) throws IOException {
         long now = System.nanoTime();
         while (due(until) > 0 && now < until + LATE_NANOS && !stopped) {
@@ -167,12 +167,12 @@ public final class LoadGenerator implements AutoCloseable {
         idle.addAll(ready);
     }
 
-    /** Returns how many requests were due at this moment and are not sent yet. */
+    /** Returns how many requests are due at the given time and not sent yet. */
     private long due(long now) {
         return connections.stream().mapToLong(one -> one.schedule().due(now)).sum();
     }
 
-    /** Sends what was due at one moment, at another one. */
+    /** Sends the requests that are due by the time {@code due}. */
     private void send(long due, long now) {
         List<Seat> wanted = seats;
         for (LoadConnection next = idle.peek();
@@ -193,7 +193,7 @@ public final class LoadGenerator implements AutoCloseable {
         }
     }
 
-    /** Looks after connections that are closed, resting or late. */
+    /** Reconnects closed connections, ends backoffs, and aborts connections that have timed out. */
     private void look(long now) {
         if (now < lookAt) {
             return;
@@ -202,7 +202,8 @@ public final class LoadGenerator implements AutoCloseable {
         List<Seat> wanted = seats;
         for (LoadConnection one : connections) {
             long lasted = now - one.stateSince();
-            // A server that lost its keys may have stopped without closing its connections.
+            // Use a shorter timeout if the server is no longer the primary: it may have died
+            // without closing its connections.
             long patience = one.isAt(wanted.get(one.number()))
                     ? patienceNanos
                     : Math.min(patienceNanos, MOVED_NANOS);
@@ -217,7 +218,7 @@ public final class LoadGenerator implements AutoCloseable {
         }
     }
 
-    /** Waits for answers until a request is due in so many nanoseconds, and takes them. */
+    /** Waits up to the given time for socket events, and handles them. */
     private void await(long nanos) throws IOException {
         long began = System.nanoTime();
         long millis = Math.min(LOOK_NANOS, nanos) / MILLISECOND;

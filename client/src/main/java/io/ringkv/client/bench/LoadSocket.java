@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** A connected socket, whose bytes may travel under TLS. */
+/** A connected non-blocking socket, optionally with TLS. */
 final class LoadSocket {
     private static final int CHUNK_BYTES = 64 << 10;
 
@@ -30,12 +30,12 @@ final class LoadSocket {
                 : new SecureBytes(tls.newEngine(server.getHostString(), server.getPort()));
     }
 
-    /** Whether requests can leave. Under TLS, a handshake comes before them. */
+    /** Whether requests can be sent. With TLS, the handshake must have finished. */
     boolean isReady() {
         return secure == null || secure.protects();
     }
 
-    /** Sends as much as the system takes now. Returns whether something is left. */
+    /** Writes as much as the socket accepts now. Returns whether data remains. */
     boolean write(ByteBuffer from) throws IOException {
         SecureBytes bytes = secure;
         if (bytes == null) {
@@ -50,7 +50,7 @@ final class LoadSocket {
         return bytes.sent().isReadable();
     }
 
-    /** Reads what there is, as far as there is room. Throws once the server has closed the connection. */
+    /** Reads the available bytes, up to the buffer's free space. Throws once the server has closed the connection. */
     void read(ByteBuffer into) throws IOException {
         SecureBytes bytes = secure;
         boolean isOver;

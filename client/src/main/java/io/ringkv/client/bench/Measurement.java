@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Runs the generator on a thread of its own. Meanwhile this thread shows the figures so far, and moves connections
- * when the cluster has other primaries.
+ * Runs the generator on its own thread. Meanwhile the calling thread shows progress, and retargets connections when
+ * primaries change.
  */
 final class Measurement {
-    /** After a failure, connections wait about as long for their new server. */
+    /** The polling interval, and so roughly the delay before connections switch to a new primary. */
     private static final long LOOK_MILLIS = 100;
 
     private static final Duration WARM_UP = Duration.ofSeconds(1);
@@ -39,7 +39,7 @@ final class Measurement {
     private Figures shown = new Figures();
     private long shownAt;
 
-    /** @param epoch that of the view from which the generator has its seats */
+    /** @param epoch the epoch of the view from which the generator's targets were computed */
     Measurement(
             CommonOptions options,
             RingKvClient client,
@@ -55,12 +55,12 @@ final class Measurement {
         this.newer = Placements.view(client, epoch);
     }
 
-    /** Lets code that just began to run get fast, here and in the servers, without counting that. */
+    /** Runs an unmeasured warm-up, so that the JIT compiles the code here and in the servers. */
     void warmUp(int perSecond) {
         run(perSecond, WARM_UP, figures -> {});
     }
 
-    /** Adds to the figures until the time is over, or this thread is interrupted, which it then still is. */
+    /** Adds to the statistics until the time is over or this thread is interrupted. Keeps the interrupt flag set. */
     LoadGenerator.Run run(int perSecond, Duration time, Figures figures) {
         shownAt = System.nanoTime();
         long began = shownAt;
@@ -109,12 +109,12 @@ final class Measurement {
         if (!newer.isDone()) {
             return;
         }
-        // Without an answer, the servers are asked again.
+        // If the request failed, it is sent again below.
         View view = newer.isCompletedExceptionally() ? View.none() : newer.join();
         if (view.epoch() > epoch) {
             epoch = view.epoch();
             List<Seat> moved = seats.apply(view);
-            // While no node serves any of the keys, the connections stay where they are.
+            // While no node serves any of the keys, the connections keep their targets.
             if (!moved.isEmpty()) {
                 generator.move(moved);
             }

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Keys of a prefix and nine digits, such as {@code kv-bench:3f9c:000000017}. Only their numbers are kept, so that
- * millions of them fit in the small heap of a command.
+ * Keys made of a prefix and nine digits, such as {@code kv-bench:3f9c:000000017}. Only the numbers are stored, so that
+ * millions of keys fit in the CLI's small heap.
  */
 public final class NumberedKeys {
     private static final int DIGITS = 9;
@@ -23,13 +23,13 @@ public final class NumberedKeys {
         this.numbers = numbers;
     }
 
-    /** Returns the keys with the numbers from 0 on. */
+    /** Returns the keys numbered 0 to {@code count - 1}. */
     public static NumberedKeys of(String prefix, int count) {
         return new NumberedKeys(
                 Workload.ascii(prefix), IntStream.range(0, count).toArray());
     }
 
-    /** Returns the keys of each owner. A key without an owner is left out. */
+    /** Groups the keys by owner. A key without an owner is omitted. */
     public Map<String, NumberedKeys> by(Function<byte[], @Nullable String> owner) {
         Map<String, IntStream.Builder> found = new TreeMap<>();
         for (int i = 0; i < numbers.length; i++) {

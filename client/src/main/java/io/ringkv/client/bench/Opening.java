@@ -5,12 +5,12 @@ import io.ringkv.transport.tls.ClientTls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a connection begins.
+ * How a benchmark connection is set up.
  *
- * @param greeting a request that logs in, whose reply is one line; empty for a connection without a user
- * @param tls what protects the connection; null for nothing
+ * @param greeting the login request, whose reply is one line; empty for no login
+ * @param tls null for plaintext
  */
 public record Opening(byte[] greeting, @Nullable ClientTls tls) {
-    /** Neither protected nor logged in. */
+    /** No TLS and no login. */
     public static final Opening PLAIN = new Opening(new byte[0], null);
 }

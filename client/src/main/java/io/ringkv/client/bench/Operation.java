@@ -2,7 +2,7 @@ package io.ringkv.client.bench;
 
 import java.util.Locale;
 
-/** The two kinds of requests, whose latencies are counted apart. */
+/** The two kinds of requests, whose latencies are recorded separately. */
 public enum Operation {
     READ,
     WRITE;

@@ -19,15 +19,15 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * The keys of one run. Their prefix has a random part, so that no run touches a key of somebody else. They are written
- * before the run, because a read of an absent key costs less than one of a value.
+ * The keys of one run. Their prefix has a random part, so that a run never touches other keys. They are written before
+ * the run, because reading an absent key is cheaper than reading a value.
  */
 final class OwnKeys {
-    /** Options that say which keys of which cluster are meant, and who asks. */
+    /** The options that identify the cluster, user and database. */
     private static final List<String> WHERE =
             List.of("--server=", "--user=", "--password-file=", "--database=");
 
-    /** A cluster that works deletes at least three thousand keys a second. */
+    /** A lower bound on a healthy cluster's delete rate, used to compute the timeout. */
     private static final int DELETED_IN_A_SECOND = 3_000;
 
     private static final int DELETION_SECONDS_MIN = 20;
@@ -55,7 +55,10 @@ final class OwnKeys {
         return keys;
     }
 
-    /** Deletes keys that do not exist yet. A user who may not do that learns it before there are any. */
+    /**
+     * Checks the permission to delete by deleting the still empty prefix, so that a run fails before it writes any
+     * keys.
+     */
     void demandDeletion() {
         try {
             Window.await(client.deleteAll(prefix, options.time()));
@@ -92,7 +95,7 @@ final class OwnKeys {
         transfer.end(written);
     }
 
-    /** Deletes the keys. If that fails, says which command does it. */
+    /** Deletes the keys. If that fails, prints the command that deletes them. */
     void delete() {
         ProgressLine line = new ProgressLine(options.streams().err(), true);
         if (options.setting().person().there()) {
@@ -109,7 +112,7 @@ final class OwnKeys {
         }
     }
 
-    /** Leaves the keys, and says how to delete them later. */
+    /** Keeps the keys, and prints the command that deletes them. */
     void keep() {
         if (written > 0) {
             tellHowToDelete("the keys of this run stay");

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Sends each request to the primary of its key, as a client does that knows the cluster. */
+/** Maps keys and connections to primaries, as a cluster-aware client does. */
 public final class Placements {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private Placements() {}
 
-    /** Completes with the cluster's view, or with none if its epoch is not above the given one. */
+    /** Completes with the cluster's view, or with an empty view if its epoch is not above the given one. */
     public static CompletableFuture<View> view(RingKvClient client, long epoch) {
         Request request =
                 Request.builder(Verb.GET_VIEW).option(Option.IF_NEWER, epoch).build();
@@ -34,7 +34,7 @@ public final class Placements {
         });
     }
 
-    /** Returns the keys that each node is primary of, by the node's address. */
+    /** Groups the keys by the address of their primary. */
     public static Map<String, NumberedKeys> byPrimary(View view, int database, NumberedKeys keys) {
         return keys.by(key -> {
             Member primary = view.primaryOf(Slots.of(database, key));
@@ -43,10 +43,10 @@ public final class Placements {
     }
 
     /**
-     * Returns a seat for each connection. A server gets as many connections as befit its share of the keys.
+     * Returns a target for each connection. Servers get connections in proportion to their share of the keys.
      *
-     * @param keys those of each server, by its address; at least one
-     * @param workload makes the workload of a connection from its keys and its number
+     * @param keys the keys of each server, by address; must not be empty
+     * @param workload creates a connection's workload from its keys and its index
      */
     public static List<Seat> seats(
             Map<String, NumberedKeys> keys,

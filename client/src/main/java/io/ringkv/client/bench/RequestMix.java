@@ -1,9 +1,9 @@
 package io.ringkv.client.bench;
 
 /**
- * What the requests of a run are.
+ * The mix of requests in a run.
  *
- * @param readPercent how many of a hundred requests read
- * @param options the protocol's options of each request, such as {@code --level=one}; may be empty
+ * @param readPercent the percentage of reads
+ * @param options text protocol options for each request, such as {@code --level=one}; may be empty
  */
 public record RequestMix(int readPercent, Values values, String options) {}

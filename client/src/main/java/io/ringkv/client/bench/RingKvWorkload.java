@@ -2,12 +2,12 @@ package io.ringkv.client.bench;
 
 import java.nio.ByteBuffer;
 
-/** GETs and PUTs over RingKV's own protocol. */
+/** GETs and PUTs over the text protocol. */
 public final class RingKvWorkload extends Workload {
-    /** A longer value goes into a block, because a line has a limit. */
+    /** A longer value is sent as a block, because the line length is limited. */
     private static final int TYPED_BYTES_MAX = 1_024;
 
-    /** The verb, the announcement of a block, spaces and line ends. */
+    /** The verb, the {@code --length} option, spaces and line endings. */
     private static final int FRAMING_BYTES_MAX = 40;
 
     private static final int VALUE_LENGTH = "VALUE ".length();
@@ -56,7 +56,7 @@ public final class RingKvWorkload extends Workload {
         return switch (in.get(in.position())) {
             case 'O' -> Answer.DONE;
             case 'V' -> Answer.value(number(in, in.position() + VALUE_LENGTH));
-            // An error names its class and then its code. NOT_FOUND stands alone.
+            // An error line has its class and then its code. NOT_FOUND is a single word.
             default -> Answer.failed(word(in, end, ERROR_CODE));
         };
     }

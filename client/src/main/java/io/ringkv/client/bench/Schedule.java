@@ -1,11 +1,11 @@
 package io.ringkv.client.bench;
 
 /**
- * Says when the requests of one connection are due. In a closed loop that is whenever the connection is free. In an
- * open loop each request has a moment of its own, and its latency counts from then on, however long it has to wait.
+ * Decides when the requests of one connection are due. In a closed loop that is whenever the connection is free. In an
+ * open loop each request has a scheduled time, and its latency counts from then, even if it is sent late.
  */
 final class Schedule {
-    /** So many requests are always due in a closed loop. */
+    /** The number of due requests in a closed loop. */
     static final long ENDLESS = Long.MAX_VALUE;
 
     private static final double SECOND = 1e9;
@@ -27,8 +27,8 @@ final class Schedule {
     }
 
     /**
-     * Returns the schedule of one of several connections, whose requests together are at even distances. No connection
-     * sends what is due on another one: otherwise nobody would wait for a server that is slow or lost.
+     * Returns the schedule of one of several connections, staggered so that all requests are evenly spaced. A
+     * connection never takes over another's requests, since that would hide the latency of a slow or dead server.
      */
     static Schedule openLoop(int perSecond, int connections, int number, long began) {
         double nanosBetween = SECOND / perSecond;
@@ -48,7 +48,7 @@ final class Schedule {
         return began + (long) Math.ceil(taken * nanosBetween);
     }
 
-    /** Takes the next request, and returns the moment from which its latency counts. */
+    /** Takes the next request, and returns the time from which its latency counts. */
     long take(long now) {
         long due = nanosBetween == 0 ? now : next();
         taken++;

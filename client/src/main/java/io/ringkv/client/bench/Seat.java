@@ -3,8 +3,8 @@ package io.ringkv.client.bench;
 import java.net.InetSocketAddress;
 
 /**
- * The place of one connection.
+ * The server and workload assigned to one benchmark connection.
  *
- * @param workload belongs to this seat alone
+ * @param workload not shared with other targets
  */
 public record Seat(InetSocketAddress server, Opening opening, Workload workload) {}

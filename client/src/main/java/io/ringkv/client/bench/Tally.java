@@ -2,19 +2,19 @@ package io.ringkv.client.bench;
 
 import io.ringkv.protocol.ErrorCode;
 
-/** Collects the figures of a run on the thread that sends the requests, and hands them to another one that shows them. */
+/** Collects statistics on the generator's thread, and hands them to the thread that displays them. */
 final class Tally {
-    /** The connection broke before the answer. */
+    /** The connection broke before the reply. */
     static final String CONNECTION_LOST = ErrorCode.CONNECTION_LOST.name();
-    /** The server did not answer in time, and its connection was given up. */
+    /** The server did not reply in time, and its connection was closed. */
     static final String NO_ANSWER = "NO_ANSWER";
-    /** The request was due, but its connection waited for other answers, or for its server, until after the end. */
+    /** The request was due, but its connection was still busy or disconnected when the run ended. */
     static final String NOT_SENT = "NOT_SENT";
 
     private Figures figures = new Figures();
     private long lastAnswerAt;
 
-    /** @param since the moment from which the latency counts */
+    /** @param since the time from which the latency counts */
     synchronized void answered(Operation operation, long now, long since) {
         figures.answered(operation, now - since);
         lastAnswerAt = now;
@@ -28,7 +28,7 @@ final class Tally {
         return lastAnswerAt;
     }
 
-    /** Returns what was counted since the last call. */
+    /** Returns the statistics since the last call. */
     synchronized Figures take() {
         Figures taken = figures;
         figures = new Figures();

@@ -3,18 +3,18 @@ package io.ringkv.client.bench;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
-/** Values of letters and digits at random, so that a store that compresses gains as little as with real data. */
+/** Generates random alphanumeric values, so that a compressing store gains as little as with real data. */
 public final class Values {
     private static final String CHARACTERS =
             "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
-    /** Each value begins at one of so many places of the same text. */
+    /** Each value is a substring of one random text, starting at one of this many offsets. */
     private static final int BEGINNINGS = 1 << 14;
 
     private final int bytesMin;
     private final int bytesMax;
     private final byte[] text;
 
-    /** Both bounds are possible lengths. */
+    /** Both bounds are inclusive. */
     public Values(int bytesMin, int bytesMax) {
         this.bytesMin = bytesMin;
         this.bytesMax = bytesMax;

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
-/** The requests of one connection, on random keys, and the meaning of their replies. Each protocol has its own. */
+/** Generates one connection's requests on random keys, and parses their replies. There is one subclass per protocol. */
 public abstract class Workload {
     protected final SplittableRandom random;
     private final NumberedKeys keys;
@@ -14,16 +14,16 @@ public abstract class Workload {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Returns the most bytes that one operation takes, with its part of what ends a batch. */
+    /** Returns the maximum size of one operation, including its share of the batch trailer. */
     public abstract int operationBytesMax();
 
     /** Appends the request of one operation. */
     public abstract Operation append(ByteBuffer out);
 
-    /** Appends what follows a batch of so many operations. */
+    /** Appends the trailer of a batch, if the protocol needs one. */
     public void endBatch(int operations, ByteBuffer out) {}
 
-    /** Reads a line that begins at the buffer's position, and need not move it. */
+    /** Parses the reply line that starts at the buffer's position. Need not advance the position. */
     public abstract Answer answer(ByteBuffer in, int end);
 
     protected final int keyBytes() {
@@ -47,7 +47,7 @@ public abstract class Workload {
         return number;
     }
 
-    /** Returns one of the words of a line, or the last one if there are fewer. */
+    /** Returns the word of a line at the given index, or the last word if there are fewer. */
     protected static String word(ByteBuffer in, int end, int index) {
         byte[] line = new byte[end - in.position()];
         in.get(in.position(), line);
