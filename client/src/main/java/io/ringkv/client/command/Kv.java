@@ -55,7 +55,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** The program {@code kv}, with the table of its commands. Without a command it runs lines, or the shell. */
+/**
+ * The {@code kv} program and its table of subcommands. Without a subcommand it starts the shell, or runs lines from
+ * stdin.
+ */
 @Command(
         name = "kv",
         description = "Stores, reads and inspects keys of a RingKV cluster.",
@@ -69,7 +72,7 @@ import java.util.concurrent.Callable;
             "  node           Stores data and serves it.",
             "  grpc           Serves the keys of a cluster over gRPC.",
             "  sim            Simulates a cluster with faults, from a seed.",
-            "  migrate-store  Changes what keeps the rows of a stopped node.",
+            "  migrate-store  Changes the storage engine of a stopped node.",
             "  check-history  Checks whether a history of operations is linearizable.",
             "",
             "Without a command: starts a shell on a terminal, else runs each line of stdin.",
@@ -78,7 +81,7 @@ import java.util.concurrent.Callable;
             "  8 not possible now; 9 a check found problems; 130 interrupted."
         })
 public final class Kv extends CommonOptions implements Callable<Integer> {
-    /** In the order of the help. {@link KvCommands} adds those that a command line needs. */
+    /** In help order. {@link KvCommands} registers only those that a command line needs. */
     static final List<Class<?>> SUBCOMMANDS = List.of(
             PutCommand.class,
             GetCommand.class,

@@ -28,12 +28,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Runs the commands of {@link Kv}: parses them, refuses what they would ignore, and turns failures into exit codes. */
+/**
+ * Runs the subcommands of {@link Kv}: parses arguments, rejects options that would be ignored, and maps failures to
+ * exit codes.
+ */
 public final class KvCommands implements Commands {
-    /** Names that users try for a list of all keys. */
+    /** Command names that users guess for listing keys. */
     private static final Set<String> LISTS = Set.of("list", "ls", "keys");
 
-    /** The commands about keys, which may name a database. */
+    /** The commands that operate on keys, and so accept {@code --database}. */
     private static final Set<String> OF_KEYS = Set.of(
             "put",
             "get",
@@ -54,7 +57,7 @@ public final class KvCommands implements Commands {
             "explain",
             "shell");
 
-    /** The commands that look at the others. */
+    /** The commands that need all other commands to be registered. */
     private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "shell");
 
     /** Java reads each undecodable byte as this character, so different keys would become one. */
@@ -101,7 +104,7 @@ public final class KvCommands implements Commands {
         try {
             return commandLine(streams, setting, args).execute(args);
         } catch (OutOfMemoryError e) {
-            // The memory that the command held is free by now, so this message can be written.
+            // The command's memory is unreachable by now, so this message can be allocated.
             streams.err()
                     .print("kv: the value needs more memory than this command has. A write may "
                             + "have been applied: check with kv get. For more memory, set "
@@ -160,9 +163,8 @@ public final class KvCommands implements Commands {
     }
 
     /**
-     * Returns the one command that the words begin with, after any {@code --option=value}, or else all.
-     * Reading the options of all commands takes longer
-     * than most of them run.
+     * Returns only the subcommand that the arguments name, after any {@code --option=value}; otherwise all subcommands.
+     * Reflecting on the options of all commands takes longer than most commands run.
      */
     private List<Class<?>> subcommandsFor(String... args) {
         String first = Arrays.stream(args)
@@ -173,7 +175,7 @@ public final class KvCommands implements Commands {
         return named == null || ABOUT_COMMANDS.contains(first) ? Kv.SUBCOMMANDS : List.of(named);
     }
 
-    /** Adds the commands that do have one of these options, because the error message names them. */
+    /** Registers the commands that accept one of these options, so that the error message can name them. */
     private static void addOwners(List<String> options, CommandLine kv) {
         AllCommands.SPEC.subcommands().forEach((name, other) -> {
             boolean owns = options.stream()
@@ -185,7 +187,7 @@ public final class KvCommands implements Commands {
         });
     }
 
-    /** Read at its first use, which most commands never make. */
+    /** A lazy holder, since most commands never need the full spec. */
     private static final class AllCommands {
         static final CommandSpec SPEC = Kv.spec();
     }
@@ -222,7 +224,7 @@ public final class KvCommands implements Commands {
         }
     }
 
-    /** Refuses a database for a command that would ignore it. */
+    /** Rejects {@code --database} for a command that would ignore it. */
     private void refuseDatabase(ParseResult parsed) {
         if (!parsed.hasSubcommand()) {
             return;
@@ -239,7 +241,7 @@ public final class KvCommands implements Commands {
         }
     }
 
-    /** Refuses options that would be ignored, because they only work without a command. */
+    /** Rejects options that only work without a subcommand, and would otherwise be ignored. */
     private static void refuseIgnored(ParseResult parsed) {
         String command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";

@@ -8,7 +8,7 @@ import io.ringkv.client.quickstart.LocalStatus;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Writes the status of the cluster on this machine, as a list for users or as a {@link Report} for programs. */
+/** Writes the status of the local quickstart cluster, as a list for people or as a {@link Report} for programs. */
 final class LocalStatusWriter {
     private final PrintStream out;
 

@@ -33,11 +33,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code kv quickstart}: runs a cluster on this machine, without asking questions. */
+/** {@code kv quickstart}: runs a cluster on this machine, without prompts. */
 @Command(
         name = "quickstart",
         mixinStandardHelpOptions = true,
-        description = "Starts a cluster on this machine, and shows a write that survives a node.",
+        description = "Starts a cluster on this machine, and shows that a write survives a node failure.",
         footer = {
             "",
             "start    Starts the servers in the background.",
@@ -146,8 +146,8 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     /**
-     * Reads --dir by the same rules as a server's --data-dir. Under another name for the directory, the cluster would
-     * begin anew.
+     * Parses --dir by the same rules as a server's --data-dir. If the two resolved differently, the cluster would start
+     * empty.
      */
     private void readDir() {
         Problems problems = new Problems();
@@ -157,7 +157,7 @@ final class QuickstartCommand implements Callable<Integer> {
         }
     }
 
-    /** Refuses options that would be ignored, because another action takes them. */
+    /** Rejects options that belong to another action and would be ignored. */
     private void refuseIgnored() {
         boolean starts = action == null || action == Action.start;
         if (nodes != null && !starts) {
@@ -239,7 +239,7 @@ final class QuickstartCommand implements Callable<Integer> {
         return number == 1 ? "one " + thing : number + " " + thing + "s";
     }
 
-    /** Refuses an option that only a new cluster can take. */
+    /** Rejects an option that conflicts with the existing cluster. */
     private void refuseForOld(boolean differs, String there, String option) {
         if (differs) {
             throw new CommandException(

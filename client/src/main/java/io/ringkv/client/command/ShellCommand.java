@@ -8,13 +8,12 @@ import picocli.CommandLine.ParentCommand;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code kv shell}: lines that a user types on a terminal, with history and editing, or the lines of stdin. */
+/** {@code kv shell}: an interactive shell with history and line editing, or a runner of lines from stdin. */
 @Command(
         name = "shell",
         mixinStandardHelpOptions = true,
         description =
-                "Runs lines with commands of kv or of the protocol; on a terminal with history "
-                        + "and editing.")
+                "Runs kv commands and text protocol requests; interactive on a terminal.")
 final class ShellCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable Kv kv;

@@ -20,7 +20,7 @@ import java.util.List;
 @Command(
         name = "accept-loss",
         description = {
-            "Lets slots that lost a majority of their stores for good go on with the other stores.",
+            "Lets slots that permanently lost a majority of their stores continue with the rest.",
             "Writes that only the lost stores had are gone. Slots with a majority do not change."
         },
         footer = {
@@ -30,7 +30,7 @@ import java.util.List;
             "After: kv status reports the possible loss until kv acknowledge-loss."
         })
 public final class AcceptLossCommand extends InspectCommand {
-    @Option(names = "--yes", description = "Does not ask.")
+    @Option(names = "--yes", description = "Skips the confirmation.")
     private boolean yes;
 
     @Override
@@ -52,7 +52,7 @@ public final class AcceptLossCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    /** If the loss no longer exists, the coordinator says so. */
+    /** No prompt if the loss no longer exists; the coordinator reports that. */
     private void agree(Loss loss) {
         if (loss.slots() == 0) {
             return;
@@ -67,7 +67,7 @@ public final class AcceptLossCommand extends InspectCommand {
     }
 
     /**
-     * A loss, as a coordinator reports it.
+     * A lost majority, as a coordinator reports it.
      *
      * @param what describes the lost stores; empty if none are missing
      */

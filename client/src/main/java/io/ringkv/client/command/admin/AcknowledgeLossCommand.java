@@ -16,15 +16,15 @@ import picocli.CommandLine.Option;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code kv acknowledge-loss}: ends the report of a possible loss, once an operator has read it. */
+/** {@code kv acknowledge-loss}: clears the notice of a possible data loss, once an operator has read it. */
 @Command(
         name = "acknowledge-loss",
         description =
-                "Shows the possible loss that status reports, and ends that report. Nothing else changes.")
+                "Shows the possible data loss that status reports, and clears that notice. Nothing else changes.")
 public final class AcknowledgeLossCommand extends InspectCommand {
     @Option(
             names = "--yes",
-            description = "Does not ask. Without a terminal, the command never asks.")
+            description = "Skips the confirmation. Without a terminal there is none.")
     private boolean yes;
 
     @Override
@@ -60,7 +60,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
         }
     }
 
-    /** Returns the note without its advice, which the user is following. */
+    /** Returns the note's text without its advice, which the user is already following. */
     private static String what(Item note) {
         String text = note.line().text();
         int next = text.indexOf(". Look at ");

@@ -25,16 +25,16 @@ import java.util.regex.Pattern;
 @Command(
         name = "coordinators",
         description = {
-            "Lists the coordinators, adds one that has been started, or takes one out.",
+            "Lists the coordinators, adds one that has been started, or removes one.",
             "Three coordinators survive the loss of one, five the loss of two."
         },
         footer = {
             "",
-            "  list    shows the coordinators, the leader, and those that are away; without",
+            "  list    shows the coordinators, the leader, and those that are down; without",
             "          a leader, the state of the others is unknown",
             "  add     ID=HOST:PORT, or ID=HOST:PORT/LOGPORT if its --peers name the port",
             "          of its log; start it first, with an empty --data-dir and all --peers",
-            "  remove  ID; refused if the others would be no majority, or if its process",
+            "  remove  ID; refused if the others are not a majority, or if its process",
             "          is also a node that holds data",
             "",
             "Example: kv coordinators add c2=10.0.0.2:5000"

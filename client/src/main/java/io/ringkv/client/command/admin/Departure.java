@@ -14,15 +14,12 @@ import io.ringkv.protocol.Request;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * A node that is to leave the cluster, or to stay after all. The node is found by its id, and watched until its data is
- * elsewhere.
- */
+/** Starts or cancels the drain or removal of a node, and polls until the node's data has moved. */
 final class Departure {
     private final NamedNode node;
     private long epoch;
 
-    /** The state of the node at one time. */
+    /** The node's state at one poll. */
     record Seen(String node, String state, long slots, boolean calledOff, MovesLeft left)
             implements Waiting.Progress {
         boolean removed() {
@@ -53,7 +50,7 @@ final class Departure {
         this.node = NamedNode.of(cluster, id);
     }
 
-    /** Returns the moves that the change would cause, and their result. Nothing is changed. */
+    /** Returns the moves that the change would cause, and the resulting placement. Changes nothing. */
     Report planned(Request.Builder change) {
         return MovesReport.ofPlan(new MovesLeft(plan(change)), -1);
     }
@@ -63,7 +60,7 @@ final class Departure {
         return node.demand(change.option(io.ringkv.protocol.Option.PLAN).build());
     }
 
-    /** @param request names the node */
+    /** @param request the drain or removal request for the node */
     void begin(Request request) {
         epoch = node.demand(request).longField("epoch", 0);
     }
@@ -72,15 +69,17 @@ final class Departure {
         Reply nodes = node.list();
         String state = node.stateIn(nodes);
         MovesLeft left = node.movesLeft();
-        // The server that answers may not know of the request yet. After a cancellation, a DOWN
-        // node stays DOWN, but gets slots again.
+        // The responding server may not know of the request yet. After a cancellation, a DOWN node
+        // stays DOWN, but is assigned slots again.
         boolean isNews =
                 nodes.longField("epoch", 0) >= epoch && left.reply().longField("epoch", 0) >= epoch;
         boolean calledOff = isNews && (state.equals("UP") || left.slotsFor(node.id()) > 0);
         return new Seen(node.id(), state, left.slotsNeeding(node.id()), calledOff, left);
     }
 
-    /** Returns the state once the node has gone. The command fails if another one cancels the departure meanwhile. */
+    /**
+     * Polls until the node is gone, and returns its state. Fails if another command cancels the operation meanwhile.
+     */
     Seen await(Waiting waiting, Predicate<Seen> gone) {
         Seen seen = waiting.until(this::look, now -> gone.test(now) || now.calledOff());
         if (seen.calledOff()) {

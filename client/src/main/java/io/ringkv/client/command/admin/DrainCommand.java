@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "drain",
         description = {
             "Moves everything off a node, so that it can be stopped; waits until that is done.",
-            "It stays a member: kv remove takes it out. Ending the wait does not end the drain."
+            "It stays a member until kv remove. Ctrl-C does not cancel the drain."
         },
         footer = {
             "",

@@ -10,7 +10,7 @@ import io.ringkv.protocol.Request;
 
 import java.util.List;
 
-/** The moves between nodes, under way or planned, with a row for each node and a summary. */
+/** Builds the report of running or planned moves, with a row per node and a summary. */
 final class MovesReport {
     private static final String EPOCH = "epoch";
     private static final List<String> FIELDS =
@@ -26,7 +26,7 @@ final class MovesReport {
                 -1);
     }
 
-    /** Like {@link #of}, for a change that can be made as it was planned. */
+    /** Like {@link #of}, plus a hint on how to apply the planned change. */
     static Report ofPlan(MovesLeft left, long throttle) {
         return of(left, throttle)
                 .draw("--if-epoch=" + left.reply().longField(EPOCH, 0)
@@ -73,7 +73,7 @@ final class MovesReport {
                         : "");
     }
 
-    /** Adds the result of a plan. Other replies have none. */
+    /** Adds the balance and fault tolerance that a plan predicts. Other replies have neither. */
     private static void outlook(MovesLeft left, Report report) {
         String balance = left.reply().field("balance");
         if (balance == null) {

@@ -21,20 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The options for the password that a user gets. It replaces all earlier ones. */
+/** The options that set a user's password. The new password replaces all earlier ones. */
 final class NewPassword {
     private static final String ASKED = "--new-password";
     private static final String FILE = "--new-password-file";
 
     @Option(
             names = ASKED,
-            description = "Asks for the user's new password, or reads it from stdin.")
+            description = "Prompts for the user's new password, or reads it from stdin.")
     private boolean asked;
 
-    @Option(names = FILE, paramLabel = "FILE", description = "Has the user's new password.")
+    @Option(names = FILE, paramLabel = "FILE", description = "Reads the user's new password from a file.")
     private @Nullable Path file;
 
-    /** Refuses the options for an action that sets no password. */
+    /** Rejects these options for an action that sets no password. */
     void refuse() {
         if (asked || file != null) {
             throw new CommandException(
@@ -44,7 +44,7 @@ final class NewPassword {
     }
 
     /**
-     * Returns the words with the rules for the new password, if there is one.
+     * Returns the words plus the ACL rules for the new password, if there is one.
      *
      * @param words the user's name and rules
      */
@@ -80,7 +80,7 @@ final class NewPassword {
             return line(streams);
         }
         String first = String.valueOf(console.readPassword("New password: "));
-        String second = String.valueOf(console.readPassword("Once more: "));
+        String second = String.valueOf(console.readPassword("Repeat it: "));
         if (!first.equals(second)) {
             throw new CommandException(
                     ExitCode.USAGE, "the two passwords differ; nothing was changed");

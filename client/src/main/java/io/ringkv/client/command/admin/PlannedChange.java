@@ -8,10 +8,7 @@ import io.ringkv.protocol.Request;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * The options of a change that moves data: to see it first, to wait for its end or not, and to make it as it was
- * planned.
- */
+/** The options shared by commands that move data: {@code --plan}, {@code --no-wait} and {@code --if-epoch}. */
 final class PlannedChange {
     @Option(names = "--no-wait", description = "Does not wait; the data moves in the background.")
     private boolean noWait;
@@ -22,7 +19,7 @@ final class PlannedChange {
     @Mixin
     private final IfEpoch ifEpoch = new IfEpoch();
 
-    /** Refuses --no-wait for a plan, which has nothing to wait for. */
+    /** Rejects --no-wait with --plan, which has nothing to wait for. */
     void refuseIdle() {
         if (plan && noWait) {
             throw new CommandException(

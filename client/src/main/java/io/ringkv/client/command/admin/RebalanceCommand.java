@@ -19,26 +19,26 @@ import picocli.CommandLine.Parameters;
 
 import java.util.Locale;
 
-/** {@code kv rebalance}: shows the moves between nodes, and steers them. */
+/** {@code kv rebalance}: shows and controls slot moves between nodes. */
 @Command(
         name = "rebalance",
         description = {
-            "Shows the moves of slot copies between nodes; starts, slows, pauses or cancels them.",
-            "Moves begin by themselves when nodes join or leave, unless a coordinator has --manual-moves."
+            "Shows the moves of replicas between nodes; starts, throttles, pauses or cancels them.",
+            "Moves start automatically when nodes join or leave, unless a coordinator has --manual-moves."
         },
         footer = {
             "",
             "  plan    shows what start would move; changes nothing",
-            "  start   spreads the slots over the present nodes",
+            "  start   spreads the slots over the current nodes",
             "  pause   stops the moves where they are, until resume",
-            "  cancel  gives up the moves; nothing moves until start or resume",
+            "  cancel  aborts the moves; nothing moves until start or resume",
             "  status  shows what is left to move",
             "",
             "Example: kv rebalance start --throttle 50MB/s",
             "Example: kv rebalance plan --node n2 --weight 2"
         })
 public final class RebalanceCommand extends InspectCommand {
-    /** The actions as the protocol writes them. */
+    /** The actions, named as in the text protocol. */
     private enum Action {
         plan,
         start,
@@ -57,7 +57,7 @@ public final class RebalanceCommand extends InspectCommand {
             names = "--throttle",
             paramLabel = "SIZE/s|unlimited",
             description = {
-                "The most that each node sends for moves per second: 500KB/s, 50MB/s, 1GiB/s.",
+                "Each node's bandwidth limit for moves: 500KB/s, 50MB/s, 1GiB/s.",
                 "Start and resume keep the limit; plan estimates the time with it."
             })
     private @Nullable String throttle;

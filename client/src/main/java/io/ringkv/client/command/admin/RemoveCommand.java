@@ -22,14 +22,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kv remove}: takes a node out of the cluster for good, once its data is elsewhere. */
+/** {@code kv remove}: permanently removes a node from the cluster, once its data has moved. */
 @Command(
         name = "remove",
         description = {
-            "Moves everything off a node, then removes it for good; waits until that is done.",
-            "A node may be down: its copies then come from others.",
-            "Ending the wait does not end the removal.",
-            "--force: the node is lost for good; slots without a majority go on with what is left."
+            "Moves everything off a node, then removes it permanently; waits until that is done.",
+            "A node may be down: its data then comes from other replicas.",
+            "Ctrl-C does not cancel the removal.",
+            "--force: the node is lost for good; slots without a majority keep the remaining data."
         },
         footer = {
             "",
@@ -47,7 +47,7 @@ public final class RemoveCommand extends InspectCommand {
 
     @Option(
             names = "--yes",
-            description = "Does not ask. Without a terminal, the command never asks.")
+            description = "Skips the confirmation. Without a terminal there is none.")
     private boolean yes;
 
     @Option(
@@ -59,14 +59,14 @@ public final class RemoveCommand extends InspectCommand {
     @Option(
             names = "--losing",
             paramLabel = "SLOTS",
-            description = "With --force, answers its question: the number of slots that may "
+            description = "Confirms --force without a prompt: the number of slots that may "
                     + "lose writes.")
     private @Nullable String losing;
 
     @Mixin
     private final PlannedChange change = new PlannedChange();
 
-    /** Asks before a removal, for the command and for its verb. */
+    /** Asks for confirmation before a removal. Used for both the command and the protocol verb. */
     public static void confirm(Person person, String node, boolean byForce) {
         new Confirmation(person)
                 .askIfPresent(
@@ -165,7 +165,7 @@ public final class RemoveCommand extends InspectCommand {
         return report;
     }
 
-    /** Reads what may be lost, and asks the user to type it back. */
+    /** Shows which slots may lose writes, makes the user type their number, and starts the forced removal. */
     private SlotsAtRisk beginByForce(Departure departure) {
         return OneEpoch.decide(
                 () -> SlotsAtRisk.of(departure.plan(forced(0))),

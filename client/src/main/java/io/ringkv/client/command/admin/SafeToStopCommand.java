@@ -48,13 +48,13 @@ public final class SafeToStopCommand extends InspectCommand {
         return safe ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 
-    /** With one or two copies of each key, every copy is needed, and waiting does not help. */
+    /** With one or two replicas, every replica is needed for a majority, so waiting does not help. */
     private static String advice(Reply status) {
         long copies = Math.min(status.longField("replicas", 0), status.longField("nodes", 0));
         return copies < COPIES_TO_LOSE_ONE
-                ? "a node can be spared only with three copies of each key: start nodes until "
+                ? "a node can be stopped only with three replicas of each key: start nodes until "
                         + "there are three, then: kv set-replicas 3"
-                : "ask again once all replicas are back, in sync, and in their place; see: kv "
+                : "retry once all replicas are up, in sync, and not moving; see: kv "
                         + "status";
     }
 }

@@ -17,12 +17,12 @@ import picocli.CommandLine.Parameters;
 
 import java.util.List;
 
-/** {@code kv set-replicas}: sets how many copies of each key the cluster keeps. */
+/** {@code kv set-replicas}: sets the replication factor. */
 @Command(
         name = "set-replicas",
         description = {
-            "Sets how many copies of each key the cluster keeps, 1 to 7; waits until there are so many.",
-            "Each copy needs a node of its own. Ending the wait does not end the change."
+            "Sets the number of replicas of each key, 1 to 7, and waits for the moves.",
+            "Each replica needs its own node. Ctrl-C does not cancel the change."
         },
         footer = {
             "",
@@ -32,7 +32,7 @@ import java.util.List;
 public final class SetReplicasCommand extends InspectCommand {
     private static final int REPLICAS_MAX = 7;
 
-    @Parameters(paramLabel = "N", description = "Copies of each key.")
+    @Parameters(paramLabel = "N", description = "Replicas of each key.")
     private int replicas;
 
     @Mixin

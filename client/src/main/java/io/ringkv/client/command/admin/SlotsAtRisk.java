@@ -9,16 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The slots that may lose writes when a node is removed by force. They are grouped by the nodes that still have data of
- * them.
+ * The slots that may lose writes when a node is removed by force, grouped by the nodes that still hold their data.
  *
  * @param bytes the approximate size of their data; 0 if unknown
- * @param waiting the number of slots that are blocked by other nodes that are away, before and after the removal
+ * @param waiting the number of slots that are blocked by other down nodes, with or without the removal
  */
 record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group> groups) {
     private static final int SHOWN_MAX = 60;
 
-    /** @param left the nodes that still have data, with commas; {@code -} for none */
+    /** @param left the nodes that still have data, comma-separated; {@code -} for none */
     record Group(String left, String slots) {
         private String text() {
             String which = slots.length() > SHOWN_MAX
@@ -56,7 +55,7 @@ record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group>
         return slots == other.slots && groups.equals(other.groups);
     }
 
-    /** Describes the loss before the user decides. */
+    /** Returns the warning that is shown before the confirmation. */
     String warning(String node) {
         StringBuilder text = new StringBuilder(node + " and its disk are given up for good. "
                 + slots + " slots" + held()
@@ -73,7 +72,7 @@ record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group>
         return bytes == 0 ? "" : " with about " + Sizes.text(bytes);
     }
 
-    /** Adds the slots to a report, as facts and as text. */
+    /** Adds the slots to a report, as fields and as text. */
     void addedTo(Report report) {
         report.fact("at-risk", slots).fact("at-risk-bytes", bytes).fact("waiting", waiting);
         groups.forEach(group -> report.fact("left-" + group.left, group.slots));
@@ -88,7 +87,7 @@ record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group>
         }
     }
 
-    /** Describes slots that wait for other nodes than the removed one. */
+    /** Describes the slots that are blocked by nodes other than the removed one. */
     static String blocked(long slots) {
         return slots + " slots are blocked until other nodes that are away come back, or are "
                 + "removed by force as well";

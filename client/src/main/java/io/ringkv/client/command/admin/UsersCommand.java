@@ -109,7 +109,7 @@ public final class UsersCommand extends InspectCommand {
         String missing = changed.field("missing");
         if (missing != null) {
             warn("the change is made, and these nodes have not confirmed it: " + missing
-                    + ". Until they reach a coordinator, they go on with the users before it");
+                    + ". Until they reach a coordinator, they keep the previous users");
         }
     }
 

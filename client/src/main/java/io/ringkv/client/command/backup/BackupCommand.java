@@ -23,13 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code kv backup}: saves all keys as they are at one moment, and brings them back. */
+/** {@code kv backup}: creates, verifies, restores and lists point-in-time backups. */
 @Command(
         name = "backup",
-        description = "Saves all keys of the cluster as they are at one moment, and restores them.",
+        description = "Creates and restores point-in-time backups of all keys.",
         footer = {
             "",
-            "  create   makes a folder in PATH and prints its name; writers wait for some ms",
+            "  create   makes a folder in PATH and prints its name; pauses writes for a few ms",
             "  verify   compares a backup with its checksums; needs no cluster",
             "  restore  writes a backup into an empty cluster of any size, and compares both",
             "  list     shows the backups in PATH",
@@ -91,7 +91,7 @@ public final class BackupCommand extends InspectCommand {
 
     private int create(Cluster cluster) {
         Transfer transfer = new Transfer(options(), "saved");
-        // Writers wait only once it is certain that the folder can be written.
+        // Create the folder first, so that writes are paused only if the backup can be stored.
         try (NewBackup backup = new NewBackup(Path.of(path), this::warn);
                 Interruption interruption = new Interruption(() -> interrupted(backup));
                 FrozenCluster frozen = new FrozenCluster(options())) {
@@ -175,7 +175,7 @@ public final class BackupCommand extends InspectCommand {
         }
         restoration.write();
         boolean isEqual = restoration.isEqual(this::write);
-        // The users come last, because they may take the rights that this command works with.
+        // Restore the users last, because that may revoke this command's own permissions.
         if (users) {
             restoration.setUsers(cluster);
         }

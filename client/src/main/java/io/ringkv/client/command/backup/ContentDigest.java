@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * The number of some keys, and a digest of these with their values and expiry times. It is a sum, so their order does not
- * matter.
+ * Counts keys, and computes a digest of them with their values and expiry times. The digest is a sum of hashes, so the
+ * order of the keys does not matter.
  */
 final class ContentDigest {
     private static final byte[] NO_VALUE = {};

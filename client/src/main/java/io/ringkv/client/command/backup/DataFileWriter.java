@@ -41,7 +41,9 @@ final class DataFileWriter implements AutoCloseable {
         this.entries = new EntryWriter(FileFormat.jsonl, out, true, false);
     }
 
-    /** Counts what reaches the file, and remembers why nothing does: a PrintStream tells no reasons. */
+    /**
+     * Counts and hashes the bytes written to the file, and records an IOException, which a PrintStream would swallow.
+     */
     private static final class Disk extends OutputStream {
         private final FileChannel channel;
         private final MessageDigest digest = Sha256.create();
@@ -99,7 +101,7 @@ final class DataFileWriter implements AutoCloseable {
         }
     }
 
-    /** Completes the file, and puts it on the disk. */
+    /** Finishes the file and syncs it to disk. */
     Manifest.DataFile finish() throws IOException {
         out.close();
         check();

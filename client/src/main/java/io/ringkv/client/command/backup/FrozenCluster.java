@@ -26,7 +26,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** All keys of a cluster as they were at one moment. The nodes keep them until this is closed, or a minute without a question. */
+/**
+ * A point-in-time snapshot of all keys of a cluster. The nodes keep it until it is closed, or has been idle for a
+ * minute.
+ */
 final class FrozenCluster implements AutoCloseable {
     /** Receives the keys of a page, which all belong to one database. */
     @FunctionalInterface
@@ -34,11 +37,11 @@ final class FrozenCluster implements AutoCloseable {
         void take(int database, List<ListedKey> keys);
     }
 
-    /** The next page of a node. */
+    /** A pending request for a node's next page. */
     private record Part(
             String node, HostAndPort address, CompletableFuture<Reply> page, long number) {}
 
-    /** A page may have a value of 64 MiB, and the memory for pages must not grow with the number of nodes. */
+    /** A page may hold a 64 MiB value, and memory use must not grow with the number of nodes. */
     private static final int PAGES_IN_FLIGHT_MAX = 3;
 
     private final RingKvClient client;
@@ -48,7 +51,7 @@ final class FrozenCluster implements AutoCloseable {
     private final Deque<Part> left = new ArrayDeque<>();
     private final Deque<Supplier<Part>> unsent = new ArrayDeque<>();
 
-    /** Freezes the cluster. Writers wait for some milliseconds. */
+    /** Takes the snapshot, which pauses writes for a few milliseconds. */
     FrozenCluster(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
             pageTimeout = LargeValues.timeout(options.time(), cluster);
@@ -75,12 +78,12 @@ final class FrozenCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the answer, which describes the moment. */
+    /** Returns the reply to BACKUP BEGIN, which has the snapshot's time and epoch. */
     Reply begun() {
         return begun;
     }
 
-    /** Asks a node for a page, which it prepares while others are read. */
+    /** Requests a page from a node, which prepares it while other pages are read. */
     private void ask(String node, HostAndPort address, long page) {
         Request read = Request.builder(Verb.BACKUP)
                 .option(Option.POS, page)
@@ -97,7 +100,7 @@ final class FrozenCluster implements AutoCloseable {
         }
     }
 
-    /** Reads a page of each node in turn, so that no node waits for long. */
+    /** Reads pages from the nodes round-robin, so that no node is idle for long. */
     void forEach(Taker taker) {
         while (!left.isEmpty()) {
             Part part = left.element();
@@ -125,7 +128,7 @@ final class FrozenCluster implements AutoCloseable {
         }
     }
 
-    /** Tells a node that the backup is safe on a disk, for its metrics. The backup is good whatever the answer. */
+    /** Reports to a node, for its metrics, that the backup is on disk. The backup is valid even if this fails. */
     void saved(Consumer<String> warning) {
         Request saved = Request.builder(Verb.BACKUP).argument("SAVED").build();
         try {
@@ -136,7 +139,7 @@ final class FrozenCluster implements AutoCloseable {
         }
     }
 
-    /** The nodes give their old rows up with the connections. */
+    /** Closing the connections makes the nodes release the snapshot. */
     @Override
     public void close() {
         client.close();

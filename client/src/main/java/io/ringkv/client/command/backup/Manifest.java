@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a backup has: {@code manifest.json}, which is written last. Its own last member is the checksum of the text before.
+ * A backup's {@code manifest.json}, which is written last. Its last member is the checksum of the preceding text.
  *
  * @param version the version of the program that took the backup
- * @param atMs the moment of the backup, in milliseconds since 1970
- * @param heldMicros how long writers waited for it
+ * @param atMs the snapshot time, in Unix milliseconds
+ * @param heldMicros how long writes were paused
  */
 record Manifest(
         String version,
@@ -35,10 +35,10 @@ record Manifest(
     private static final long FORMAT = 1;
     private static final String CHECKSUM = ",\"sha256\":\"";
 
-    /** All keys of one database. */
+    /** The key count and content digest of one database. */
     record Database(int number, long keys, String digest) {}
 
-    /** @param database {@link #USERS} for the file of the users */
+    /** @param database {@link #USERS} for the users file */
     record DataFile(String name, int database, long keys, long bytes, String sha256) {
         static final int USERS = -1;
     }

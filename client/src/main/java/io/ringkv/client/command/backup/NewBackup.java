@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The folder of a backup while it is written. It has another name until everything is on the disk, and is removed if it
- * does not come to that. Control-C may end it on another thread.
+ * Writes a backup folder. The folder has a temporary name until everything is synced, and is removed if the backup
+ * fails. Ctrl-C may close it from another thread.
  */
 final class NewBackup implements AutoCloseable {
     static final String PARTIAL = ".partial";
@@ -45,7 +45,7 @@ final class NewBackup implements AutoCloseable {
     /**
      * Creates the folder, and its parent if that is missing.
      *
-     * @param warn is told of what cannot be removed
+     * @param warn receives a message if a failed backup cannot be removed
      */
     NewBackup(Path parent, Consumer<String> warn) {
         this.parent = parent;
@@ -110,9 +110,9 @@ final class NewBackup implements AutoCloseable {
     }
 
     /**
-     * Writes the manifest, and gives the folder its name.
+     * Writes the manifest, and renames the folder to its final name.
      *
-     * @param begun describes the moment of the backup
+     * @param begun the reply to BACKUP BEGIN
      */
     synchronized Manifest finish(Reply begun, String cluster) {
         try {
@@ -148,13 +148,13 @@ final class NewBackup implements AutoCloseable {
         }
     }
 
-    /** Returns the folder's name when the backup is whole. */
+    /** Returns the folder's final path. */
     Path path() {
         String name = String.valueOf(folder.getFileName());
         return parent.resolve(name.substring(0, name.length() - PARTIAL.length()));
     }
 
-    /** Removes everything if the backup has not become whole. */
+    /** Removes the folder if the backup is incomplete. */
     @Override
     public synchronized void close() {
         if (isWhole) {

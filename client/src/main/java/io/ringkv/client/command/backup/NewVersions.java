@@ -15,20 +15,21 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Has a cluster give out versions far above those of the cluster that a backup comes from. Programs and caches still hold
- * versions of that one, also from after the backup. If one came again, a condition on it would hold for another value.
+ * Makes a cluster issue versions far above those of the cluster that a backup came from. Clients and caches still hold
+ * versions of the old cluster, including some from after the backup. If such a version recurred, a condition on it
+ * would match a different value.
  */
 final class NewVersions {
-    /** More than a thousand starts of a coordinator add to an epoch. */
+    /** Larger than what a thousand coordinator restarts add to the epoch. */
     private static final long LEAP = 1L << 30;
 
     private static final long PAUSE_NANOS = 20_000_000;
 
     private NewVersions() {}
 
-    /** Returns once all nodes have the new terms. */
+    /** Raises the epoch, and returns once all nodes have the new terms. */
     static void begin(Cluster cluster, long epochOfBackup, Duration patience) {
-        // The random part keeps two clusters apart that get the same backup.
+        // The random part separates two clusters that restore the same backup.
         long wanted = epochOfBackup + ThreadLocalRandom.current().nextLong(LEAP, 2 * LEAP);
         Request raise = Request.builder(Verb.RAISE_EPOCH)
                 .argument(Long.toString(wanted))

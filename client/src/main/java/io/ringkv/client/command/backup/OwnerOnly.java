@@ -12,7 +12,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Folders and files that only their owner can read, where the system knows that. */
+/** Creates folders and files that only their owner can read, on file systems with POSIX permissions. */
 final class OwnerOnly {
     private OwnerOnly() {}
 
@@ -29,7 +29,7 @@ final class OwnerOnly {
         Path unused = Files.createDirectory(folder, permissions("rwx------"));
     }
 
-    /** Creates a file that must be new. */
+    /** Creates a file; fails if it exists. */
     static FileChannel create(Path file) throws IOException {
         return FileChannel.open(
                 file,
@@ -37,7 +37,7 @@ final class OwnerOnly {
                 permissions("rw-------"));
     }
 
-    /** Writes a whole file. When the call returns, it is on the disk. */
+    /** Writes a whole file and syncs it. */
     static void write(Path file, byte[] bytes) throws IOException {
         try (FileChannel channel = create(file)) {
             ByteBuffer rest = ByteBuffer.wrap(bytes);
@@ -48,7 +48,7 @@ final class OwnerOnly {
         }
     }
 
-    /** Puts the names in a folder on the disk. Windows has no such call, and does not need one. */
+    /** Syncs a directory. Windows has no such call, and does not need one. */
     static void sync(Path folder) throws IOException {
         if (File.separatorChar != '\\') {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {

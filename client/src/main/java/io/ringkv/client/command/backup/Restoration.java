@@ -109,7 +109,7 @@ final class Restoration {
                 folder + " cannot be read any more: " + FileProblem.why(why) + "; " + AGAIN);
     }
 
-    /** Compares all keys of the cluster with those of the backup that have not expired, and reports each database. */
+    /** Compares the cluster's keys with the backup's unexpired keys, and reports the result per database. */
     boolean isEqual(Consumer<Report> reported) {
         Map<Integer, ContentDigest> found = new TreeMap<>();
         long atMs;
@@ -141,7 +141,7 @@ final class Restoration {
         return areEqual;
     }
 
-    /** Sets the users of the backup, {@code default} last: it may be the one that this command works as. */
+    /** Restores the backup's users, {@code default} last, since this command may be running as that user. */
     void setUsers(Cluster cluster) {
         Path file = folder.resolve("users");
         List<String> lines;

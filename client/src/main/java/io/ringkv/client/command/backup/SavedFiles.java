@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
-/** The files of a backup, and whether they are what was written. */
+/** Reads the files of a backup, and verifies them against the manifest. */
 final class SavedFiles {
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -36,7 +36,7 @@ final class SavedFiles {
                 .toList();
     }
 
-    /** Reads the entries of a file, as the requests that write them again. */
+    /** Reads the entries of a file as PUT requests. */
     void forEach(Manifest.DataFile file, Consumer<Request> taker) throws IOException {
         try (InputStream in = Files.newInputStream(folder.resolve(file.name()))) {
             EntryReader entries = EntryReader.ofBackup(
@@ -51,7 +51,7 @@ final class SavedFiles {
         return entry.longOption(Option.UNTIL, Row.NEVER);
     }
 
-    /** Adds up the keys of each database that have not expired at a time. */
+    /** Computes each database's digest over the keys that have not expired at the given time. */
     Map<Integer, ContentDigest> digests(long atMs) throws IOException {
         Map<Integer, ContentDigest> digests = new TreeMap<>();
         for (Manifest.DataFile file : ofKeys()) {
@@ -67,7 +67,7 @@ final class SavedFiles {
         return digests;
     }
 
-    /** Returns which files are missing or have another length, which takes no time. */
+    /** Quickly checks for files that are missing or have the wrong size, and returns the problems. */
     List<String> missing() {
         List<String> problems = new ArrayList<>();
         for (Manifest.DataFile file : manifest.files()) {
@@ -84,7 +84,7 @@ final class SavedFiles {
         return problems;
     }
 
-    /** Reads everything. Returns what is wrong. */
+    /** Reads and verifies all files, and returns the problems. */
     List<String> problems() {
         List<String> problems = new ArrayList<>(missing());
         if (!problems.isEmpty()) {
