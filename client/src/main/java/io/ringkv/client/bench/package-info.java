@@ -1,4 +1,4 @@
-/** Load for servers and its latencies: {@code kv bench}, and the generator that the benchmarks share with it. */
+/** {@code kv bench}, and the load generator that it shares with the benchmarks module. */
 @NullMarked
 package io.ringkv.client.bench;
 

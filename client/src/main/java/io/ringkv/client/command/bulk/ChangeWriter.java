@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes changes as they come, each on a line. */
+/** Writes the events of the change feed, one per line. */
 final class ChangeWriter {
     private static final String EVENT = "event";
     private static final String SLOTS = "slots";
@@ -35,7 +35,7 @@ final class ChangeWriter {
         }
     }
 
-    /** Writes that deletes may have been missed; the present keys of these slots follow. */
+    /** Writes a gap event: deletes may have been missed, and the current keys of these slots follow. */
     void gap(Push push) {
         String slots = String.valueOf(push.field(SLOTS));
         switch (format) {
@@ -48,7 +48,7 @@ final class ChangeWriter {
                 out.print(Json.write(document) + "\n");
             }
             case raw -> {
-                // Only keys belong here.
+                // Raw output has only keys.
             }
         }
     }

@@ -17,7 +17,7 @@ import java.util.List;
 @Command(
         name = "count",
         description =
-                "Counts keys. The number of all keys is known at once; it has expired ones until they are deleted.",
+                "Counts keys. The total needs no scan, and includes expired keys until they are deleted.",
         footer = {"", "Examples:", "  kv count", "  kv count user:"})
 public final class CountCommand extends InspectCommand {
     @Mixin

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Rows with the columns key and value, in any order and among others. */
+/** Reads entries from CSV with the columns {@code key} and {@code value}, in any order and among other columns. */
 final class CsvEntries implements EntryReader {
     private final CsvRows rows;
     private final EntryFields fields;
@@ -80,7 +80,7 @@ final class CsvEntries implements EntryReader {
         return fields.put(row.get(keyColumn), row.get(valueColumn));
     }
 
-    /** Some programs end every row with a separator, or leave the last columns out of every row. */
+    /** Tolerates exports that end every row with a separator, or omit the last columns from every row. */
     private void requireCells(List<byte[]> row) throws IOException {
         firstRowCells = firstRowCells == 0 ? row.size() : firstRowCells;
         boolean fits = row.size() == header.size()

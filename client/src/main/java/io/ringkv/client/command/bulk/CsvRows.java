@@ -28,12 +28,12 @@ import java.util.regex.Pattern;
 final class CsvRows {
     private static final int PEEKED_BYTES = 8_192;
     private static final int CELLS_MAX = 16_384;
-    /** The largest value with every character doubled, as quotes are, and the other cells. */
+    /** The largest value with every character doubled (escaped quotes), plus space for the other cells. */
     private static final int ROW_BYTES_MAX = 2 * Limits.VALUE_BYTES_CEILING + (16 << 10);
 
     /**
-     * The parser accepts a quote that is never closed. So the input gets one more line, with a byte that UTF-8 lacks, and
-     * a cell that ends with this line was left open.
+     * A sentinel line appended to the input, because the parser accepts an unclosed quote. Its byte never occurs in
+     * UTF-8, so a cell that ends with it has an unclosed quote.
      */
     private static final byte[] END = {'\n', -1};
 
@@ -61,7 +61,8 @@ final class CsvRows {
         boolean found = first.lookingAt();
         padded = found && !first.group(2).isEmpty();
         String separator = declared ? declaration.group(1) : found ? first.group(1) : ",";
-        // ISO 8859-1 passes each byte through, so that a wrong one is found with its line.
+        // ISO 8859-1 passes every byte through, so that invalid UTF-8 can be reported with its line
+        // number.
         rows = CsvReader.builder()
                 .fieldSeparator(separator.charAt(0))
                 .allowExtraFields(true)

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where a command goes on when it is started again. The file is replaced as a whole. */
+/** Stores the cursor from which a command resumes after a restart. The file is replaced atomically. */
 final class CursorFile {
     private static final long BYTES_MAX = 1 << 20;
 

@@ -32,7 +32,7 @@ public final class DeleteAllCommand extends InspectCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "PREFIX",
-            description = "How the keys begin (default: all keys).")
+            description = "The key prefix (default: all keys).")
     private @Nullable String prefix;
 
     @Option(names = "--yes", description = "Delete without asking.")

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Interprets the fields that an entry has beside its key and value. Exports of other tools have fields that change what
- * an entry means. Those are applied or refused, and all others are named once.
+ * Interprets an entry's fields other than key and value. Exports of other tools have fields that change an entry's
+ * meaning: these are applied or rejected. Any other field is ignored with one warning.
  */
 final class EntryFields {
     static final String IGNORE = "--ignore-fields";
@@ -32,9 +32,9 @@ final class EntryFields {
     private static final Pattern DATABASE = anyCase("db|database");
     private static final Pattern NUMBER = anyCase("[0-9]{1,9}");
     private static final Pattern OTHER_TYPE = anyCase("hash|list|z?set|sortedset|stream|ReJSON-RL");
-    /** The last four are how Redis stores a string, which says nothing about the file. */
+    /** The last four are Redis object encodings, which say nothing about the file's encoding. */
     private static final Pattern PLAIN = anyCase("utf-?8|text|string|raw|embstr|int");
-    /** As kv follow writes them. */
+    /** Events written by kv follow that are not writes. */
     private static final Pattern NO_WRITE = anyCase("deleted|gap");
 
     private final int database;
@@ -47,8 +47,8 @@ final class EntryFields {
     private boolean valueEncoded;
 
     /**
-     * @param database the database that gets the keys
-     * @param ignored names of fields that the user wants left out
+     * @param database the target database
+     * @param ignored the names of the fields that the user wants ignored
      */
     EntryFields(int database, List<String> ignored, Consumer<String> warn) {
         this.database = database;
@@ -136,7 +136,7 @@ final class EntryFields {
                     "but the keys go to database " + database
                             + "; load each database from a file of its own with --database");
         } else if (EXPIRY.matcher(field).matches()) {
-            // Tools disagree on the unit, and on the time from which it counts.
+            // Tools disagree on the unit, and on whether the time is relative or absolute.
             require(
                     NO_EXPIRY.matcher(text).matches(),
                     field,
@@ -154,7 +154,7 @@ final class EntryFields {
         }
     }
 
-    /** Returns the start of a text from the file, for a message. */
+    /** Truncates and escapes a text from the file, for use in a message. */
     static String shown(String text) {
         return Visible.key(
                 text.length() > SHOWN_CHARS_MAX

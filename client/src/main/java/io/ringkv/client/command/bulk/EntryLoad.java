@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Writes the entries of a file. */
+/** Writes the entries of a file to the cluster. */
 final class EntryLoad implements RequestsUnderWay.Taker {
-    /** In 1973. Every present time in seconds is less, and would make its key vanish. */
+    /** A time in 1973. Any current timestamp in seconds is smaller, and would make its key expire at once. */
     private static final long UNTIL_MS_MIN = 100_000_000_000L;
 
     private final RingKvClient client;
@@ -37,7 +37,8 @@ final class EntryLoad implements RequestsUnderWay.Taker {
                 }
             }
         } catch (IOException malformed) {
-            // The message must say what became of the entries before it.
+            // Wait for the earlier entries, so that the error message can report how many were
+            // written.
             inFlight.finish();
             throw malformed;
         }

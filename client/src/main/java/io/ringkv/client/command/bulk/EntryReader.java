@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** Reads a file of keys and values as the requests that write them. */
+/** Reads a file of keys and values as PUT requests. */
 public interface EntryReader {
     /**
      * Returns the next request; null after the last one.
@@ -18,7 +18,7 @@ public interface EntryReader {
     @Nullable
     Request next() throws IOException;
 
-    /** Reads a data file of a backup, which has no fields to warn of. */
+    /** Reads a data file of a backup, which has no unknown fields. */
     static EntryReader ofBackup(InputStream in) throws IOException {
         return new JsonEntries(in, new EntryFields(0, List.of(), warning -> {}));
     }

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Writes keys with their values in one format. */
+/** Writes keys and their values in one file format. */
 public final class EntryWriter {
     static final String KEY = "key";
     static final String VALUE = "value";
@@ -46,8 +46,8 @@ public final class EntryWriter {
     private long lostExpiries;
 
     /**
-     * @param starts whether this is the start of a file, and not its continuation
-     * @param screen whether a terminal shows the output
+     * @param starts whether the output is a new file, rather than a resumed export
+     * @param screen whether the output goes to a terminal
      */
     public EntryWriter(FileFormat format, PrintStream out, boolean starts, boolean screen) {
         this.format = format;
@@ -77,7 +77,7 @@ public final class EntryWriter {
         }
     }
 
-    /** Returns what the user must know about the entries written so far. */
+    /** Returns a warning about the entries written so far, if any is needed. */
     Optional<String> warning() {
         if (formulas > 0) {
             return Optional.of(formulas + " rows have a cell that starts with =, +, - or @, which a"

@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The formats in which keys with their values leave the cluster, and come back. */
+/** The file formats of {@code kv export} and {@code kv load}. */
 public enum FileFormat {
-    /** A JSON document for each key. Bytes that are not text are in base 64. */
+    /** One JSON document per key. Binary data is in Base64. */
     jsonl,
     /** A header and rows, by RFC 4180. */
     csv,
@@ -23,7 +23,7 @@ public enum FileFormat {
     resp;
 
     private static final int SIGNATURE_BYTES = 10;
-    /** Of gzip, zstd, xz and zip. None of them is text. */
+    /** The magic numbers of gzip, zstd, xz and zip. None of them is valid text. */
     private static final Pattern COMPRESSED = Pattern.compile(
             "\\x1f\\x8b|\\x28\\xb5\\x2f\\xfd|\\xfd7zXZ|PK\\x03\\x04.\\x00", Pattern.DOTALL);
 
@@ -33,7 +33,7 @@ public enum FileFormat {
             "the file is an RDB snapshot of Redis; start redis-server on it,"
                     + " and copy that: kv load --from-redis HOST:PORT";
 
-    /** Returns the format that the end of a file's name tells. */
+    /** Returns the format that a file's extension indicates. */
     static FileFormat ofName(String file) {
         int dot = file.lastIndexOf('.');
         String extension = extension(file);
@@ -75,7 +75,7 @@ public enum FileFormat {
                 + (inner == null ? "FORMAT, which is jsonl, csv, lines or resp" : inner);
     }
 
-    /** Refuses a binary file that is known by its first bytes. The stream must support marks. */
+    /** Rejects an RDB or compressed file, recognized by its magic number. The stream must support marks. */
     void refuseOtherContent(InputStream in) throws IOException {
         in.mark(SIGNATURE_BYTES);
         String start = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);

@@ -25,16 +25,16 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/** {@code kv follow}: prints each change of the cluster. */
+/** {@code kv follow}: prints the cluster's change feed. */
 @Command(
         name = "follow",
         description = "Prints each change of a key, until Ctrl-C.",
         footer = {
             "",
-            "If its node is lost, it goes on at another one and misses nothing. Some changes",
-            "may then be printed twice. Of changes that follow each other at once, only the",
+            "If its node fails, it resumes at another node and misses nothing. Some changes",
+            "may then be printed twice. Of rapid successive changes to a key, only the",
             "newest may be printed.",
-            "GAP means that deletes may be missing. The present keys of these slots follow.",
+            "GAP means that deletes may be missing. The current keys of these slots follow.",
             "",
             "Examples:",
             "  kv follow user:",
@@ -45,13 +45,13 @@ public final class FollowCommand extends InspectCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "PREFIX",
-            description = "How the keys begin (default: all keys).")
+            description = "The key prefix (default: all keys).")
     private @Nullable String prefix;
 
     @Option(
             names = "--cursor-file",
             paramLabel = "FILE",
-            description = "Keeps the place in this file, and goes on from there.")
+            description = "Saves the cursor in this file, and resumes from it.")
     private @Nullable Path path;
 
     private @Nullable CursorFile file;
@@ -64,7 +64,7 @@ public final class FollowCommand extends InspectCommand {
             file = new CursorFile(path);
             cursor = file.read();
         }
-        // Without any server that answers, the error is the usual one.
+        // Fail with the usual connection error if no server is reachable.
         View unused = cluster.view();
         Credentials credentials = options().credentials();
         Request.Builder follow = Request.builder(Verb.FOLLOW);
@@ -88,14 +88,17 @@ public final class FollowCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    /** Prints what comes, and says where it stopped and goes on. */
+    /** Prints the events, and reports disconnects and reconnects. */
     private final class Printed implements ChangeFollower.Listener {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
                 new ChangeWriter(format(), out, options().setting().screen());
         private final long patienceEnds = System.nanoTime() + options().time().toNanos();
         private boolean hasCursor;
-        /** Whether a node has accepted. Without a cursor from it, the next one could not tell what was missed. */
+        /**
+         * Whether a node has accepted the subscription and there is a cursor. Without a cursor, another node could not
+         * resume it.
+         */
         private boolean hasBegun;
 
         private boolean isLost;
@@ -132,7 +135,7 @@ public final class FollowCommand extends InspectCommand {
             }
         }
 
-        /** Goes on, unless that cannot help. A cluster that begins, or changes, may need a moment. */
+        /** Keeps retrying, unless the error is permanent or the subscription has not started within the timeout. */
         private void failed(KvException why) {
             boolean isFinal =
                     why.errorClass() == ErrorClass.AUTH || why.errorClass() == ErrorClass.FATAL;
@@ -159,7 +162,7 @@ public final class FollowCommand extends InspectCommand {
             }
         }
 
-        /** The file may lag behind what was printed, but is never ahead of it. */
+        /** Saves the cursor. The file may lag behind the printed output, but is never ahead of it. */
         private void keep(byte @Nullable [] reached) {
             if (reached != null && !out.checkError()) {
                 hasCursor = true;

@@ -23,12 +23,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** JSON documents with a key and a value, one after the other or in one array. */
+/** Reads entries from JSON objects with a key and a value, either in sequence or in one array. */
 final class JsonEntries implements EntryReader {
     /** The largest value in Base64. */
     private static final int STRING_CHARS_MAX = (Limits.VALUE_BYTES_CEILING / 3 + 1) * 4;
 
-    /** The parser's messages end with advice for programmers. */
+    /** Matches the programming advice at the end of Jackson's messages, which is removed. */
     private static final String PARSER_ADVICE = ": enable `.*| \\(not recognized as one since.*";
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -109,7 +109,7 @@ final class JsonEntries implements EntryReader {
                 : structure();
     }
 
-    /** Returns the bytes of {@code {"b64": ...}}. Any other value stays JSON. */
+    /** Reads a non-string value: decodes {@code {"b64": ...}}, and returns any other value as JSON text. */
     private byte[] structure() throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator copy = JSON.createGenerator(text)) {

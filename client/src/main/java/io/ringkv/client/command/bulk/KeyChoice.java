@@ -13,13 +13,13 @@ import picocli.CommandLine;
 
 import java.nio.charset.StandardCharsets;
 
-/** The options that choose keys: by their beginning, by a pattern, or between two others. */
+/** The options that select keys: by prefix, pattern or range. */
 final class KeyChoice {
     @CommandLine.Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "PREFIX",
-            description = "How the keys begin (default: all keys).")
+            description = "The key prefix (default: all keys).")
     private @Nullable String prefix;
 
     @CommandLine.Option(
@@ -34,16 +34,16 @@ final class KeyChoice {
     @CommandLine.Option(
             names = "--to",
             paramLabel = "KEY",
-            description = "The key after the last one.")
+            description = "The end of the range (exclusive).")
     private @Nullable String to;
 
     @CommandLine.Option(
             names = "--after",
             paramLabel = "KEY",
-            description = "Goes on after this key, where an earlier command ended.")
+            description = "Resumes after this key, where an earlier command stopped.")
     private @Nullable String after;
 
-    /** Returns the key after which to go on, as a cursor; empty for the beginning. */
+    /** Returns the cursor for {@code --after}; empty to start at the first key. */
     String cursor() {
         return after == null ? "" : KeyText.of(KeyText.parse(after));
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/** Reads keys page by page, so that neither side ever holds more than one page. */
+/** Scans keys page by page, so that neither client nor server holds more than one page. */
 final class KeyPages {
     private static final int PAGE_KEYS = 1_000;
     private static final int PATIENCE_SECONDS = 2;
@@ -26,12 +26,12 @@ final class KeyPages {
     private final String goOn;
     private String cursor;
     private long count;
-    /** Held while a page is passed on, so that an interrupted command ends after a whole one. */
+    /** Held while a page is processed, so that an interrupted command stops at a page boundary. */
     private final ReentrantLock page = new ReentrantLock();
 
     /**
-     * @param cursor where to begin; empty for the first key
-     * @param goOn what a command must say to go on after a key; the key follows
+     * @param cursor where to start; empty for the first key
+     * @param goOn the option with which a command resumes; the cursor is appended to it
      */
     KeyPages(Cluster cluster, Request.Builder scan, String cursor, String goOn) {
         this.cluster = cluster;
@@ -46,8 +46,8 @@ final class KeyPages {
     }
 
     /**
-     * Returns what to do after an interruption, which is reported on another thread. No further page is passed on. The
-     * present one is waited for, unless its reader has stopped.
+     * Called by the shutdown hook: stops further pages, and returns a hint on how to resume. Waits for the current
+     * page, unless the output is blocked.
      */
     String interrupted() {
         try {
@@ -66,7 +66,7 @@ final class KeyPages {
                 : count + " keys were read; go on with " + goOn + cursor;
     }
 
-    /** @param limit the most keys to read */
+    /** @param limit the maximum number of keys */
     void forEach(long limit, Consumer<List<ListedKey>> taker) {
         boolean more = limit > 0;
         while (more) {

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Lines with a key, a space and the value. Empty lines are skipped. */
+/** Reads entries from lines with a key, a space and the value. Empty lines are skipped. */
 final class LineEntries implements EntryReader {
     private static final int INSPECTED_BYTES = 2_048;
     private static final Pattern REDIS_COMMAND = Pattern.compile(
@@ -24,7 +24,10 @@ final class LineEntries implements EntryReader {
     private final TextLines lines;
     private final boolean guessed;
 
-    /** @param guessed whether only the file's name suggests this format; lines that look like another one are refused */
+    /**
+     * @param guessed whether the format was inferred from the file name; lines that look like another format are then
+     *     rejected
+     */
     LineEntries(InputStream in, boolean guessed) throws IOException {
         this.lines = new TextLines(in);
         this.guessed = guessed;
@@ -71,7 +74,7 @@ final class LineEntries implements EntryReader {
                 .build();
     }
 
-    /** Whether a line with this key and value is read as the same key and value. */
+    /** Whether this key and value survive a round trip through this format. */
     static boolean canHold(byte[] key, byte[] value) {
         String name = new String(key, StandardCharsets.UTF_8);
         return isOneLine(key)

@@ -26,12 +26,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code kv load}: writes the keys of a file. Many requests are in flight at a time. */
+/** {@code kv load}: writes the keys of a file or a running Redis to the cluster, with pipelined requests. */
 @Command(
         name = "load",
         mixinStandardHelpOptions = true,
         description =
-                "Writes the keys and values of a file or of a running Redis; those that exist are replaced.",
+                "Writes the keys and values of a file or of a running Redis; existing keys are overwritten.",
         footer = {
             "",
             "Formats:",
@@ -64,14 +64,14 @@ public final class LoadCommand implements Callable<Integer> {
     @Option(
             names = "--format",
             paramLabel = "jsonl|csv|lines|resp",
-            description = "Format of the file (default: as its name ends).")
+            description = "Format of the file (default: by its extension).")
     private @Nullable FileFormat given;
 
     @Option(
             names = "--skip",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Passes over the first N keys, which an earlier command has written.")
+            description = "Skips the first N keys, which an earlier command has written.")
     private int skip;
 
     @Option(
@@ -152,7 +152,7 @@ public final class LoadCommand implements Callable<Integer> {
         return format == null ? FileFormat.ofName(file) : format;
     }
 
-    /** A Redis comes without a file, and so without what describes one. */
+    /** Whether the source is a Redis server. That excludes a file, and the options that describe a file. */
     private boolean fromRedis() {
         boolean chosen =
                 redis.chosen(!file.isEmpty() || given != null || skip != 0 || ignored != null);

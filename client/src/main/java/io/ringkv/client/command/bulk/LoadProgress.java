@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what a load has written, and tells the user. The thread that reports an interruption reads it too. */
+/** Tracks and displays the progress of a load. The shutdown hook reads it from another thread. */
 final class LoadProgress {
     private final CommonOptions options;
     private final boolean commands;
@@ -37,7 +37,7 @@ final class LoadProgress {
         return done.get();
     }
 
-    /** Notes that everything up to this entry or command is written or skipped. */
+    /** Records that everything up to this entry or command is written or skipped. */
     void done(long number) {
         done.set(number);
         transfer.show(Math.max(0, number - skipped));
@@ -64,7 +64,7 @@ final class LoadProgress {
         }
     }
 
-    /** Returns the exception that ends the load at an entry or command. */
+    /** Returns the exception that aborts the load at an entry or command. */
     CommandException failure(long number, int exitCode, String problem) {
         transfer.interrupted();
         return new CommandException(
@@ -72,7 +72,10 @@ final class LoadProgress {
                 (commands ? "command " : "entry ") + number + ": " + problem + "; " + whatNext());
     }
 
-    /** Requests are in flight at the same time, so those after the first unfinished one may be written too. */
+    /**
+     * Describes what was written and how to resume. Requests are pipelined, so some after the first unfinished one may
+     * be written too.
+     */
     String whatNext() {
         long finished = done();
         if (sent.get() == 0) {

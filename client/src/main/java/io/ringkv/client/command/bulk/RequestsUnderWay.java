@@ -19,19 +19,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Sends many requests without waiting for each reply, and takes the replies in the order of the requests. */
+/** Pipelines requests, and delivers their replies in request order. */
 public final class RequestsUnderWay {
     private static final int OPEN_MAX = 1_000;
     private static final long OPEN_BYTES_MAX = 16 << 20;
 
     private record Sent(CompletableFuture<Reply> reply, long bytes, List<ByteBuffer> keys) {}
 
-    /** Receives the outcomes. Either method may end the command. */
+    /** Receives the outcomes. Either method may throw to abort the command. */
     public interface Taker {
-        /** Receives a reply, also one that refuses. */
+        /** Receives a reply, which may be an error reply. */
         void answered(Reply reply);
 
-        /** Learns that there is no reply. */
+        /** Called when a request got no reply. */
         void failed(KvException why);
     }
 
@@ -47,8 +47,8 @@ public final class RequestsUnderWay {
     }
 
     /**
-     * Sends a request. If many are in flight, this waits for the oldest. Requests about the same key take effect in
-     * their order: they are never in flight together, because the client may repeat the earlier one.
+     * Sends a request, and waits for the oldest one if the pipeline is full. Requests for the same key are never in
+     * flight together, because a retry of the earlier one could reorder them.
      */
     public void send(RingKvClient client, Request request) {
         boolean aboutAnyKey = !request.hasKey() || request.verb() == Verb.EVAL;

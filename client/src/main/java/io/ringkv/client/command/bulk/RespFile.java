@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits a file of Redis commands into the bytes of each command. It is stricter than a server, which takes any two
- * bytes for the end of a string, and so would store a value whose length is wrong.
+ * Splits a file of Redis commands into the bytes of each command. It is stricter than a server, which accepts any two
+ * bytes as a bulk string's terminator, and so would store a value whose length is wrong.
  */
 final class RespFile {
     private static final int LINE_BYTES_MAX = 64 << 10;
@@ -82,7 +82,7 @@ final class RespFile {
         return new IOException("the file ends in the middle of a command");
     }
 
-    /** Returns a line with its end; empty at the end of the file. */
+    /** Returns a line including its line ending; empty at the end of the file. */
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next >= 0; next = in.read()) {

@@ -20,13 +20,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** {@code kv scan}: lists keys in their order. */
+/** {@code kv scan}: lists keys in sorted order. */
 @Command(
         name = "scan",
-        description = "Lists keys in their order, those of all slots together.",
+        description = "Lists keys in sorted order, across all slots.",
         footer = {
             "",
-            "A key that exists all the time is listed once. Keys that are written or deleted",
+            "A key that exists throughout is listed once. Keys that are written or deleted",
             "meanwhile may be listed or not.",
             "",
             "Examples:",
@@ -38,13 +38,13 @@ public final class ScanCommand extends InspectCommand {
     @Mixin
     private KeyChoice choice = new KeyChoice();
 
-    @picocli.CommandLine.Option(names = "--reverse", description = "The last key comes first.")
+    @picocli.CommandLine.Option(names = "--reverse", description = "Lists in reverse order.")
     private boolean reverse;
 
     @picocli.CommandLine.Option(
             names = "--limit",
             paramLabel = "N",
-            description = "The most keys to list (default: all).")
+            description = "The maximum number of keys (default: all).")
     private int limit = Integer.MAX_VALUE;
 
     @Override

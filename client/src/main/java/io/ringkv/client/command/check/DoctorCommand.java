@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 
 import java.util.List;
 
-/** {@code kv doctor}: looks for problems between this machine and the cluster, and names a fix for each. */
+/** {@code kv doctor}: diagnoses problems between this machine and the cluster, and suggests a fix for each. */
 @Command(
         name = "doctor",
         description = "Checks the cluster from this machine: addresses, clocks, versions, "

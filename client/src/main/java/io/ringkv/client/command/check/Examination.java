@@ -29,13 +29,13 @@ import java.util.function.Function;
 
 /** The checks of {@code kv doctor}: first each server, then a comparison of all servers, then the whole cluster. */
 final class Examination {
-    /** Far above the time of a request on any network that a cluster runs on. */
+    /** Far above the round-trip time of any network that a cluster runs on. */
     private static final long SKEW_MILLIS_MAX = 500;
 
-    /** A server takes 10,000 connections, and its store opens files as well. */
+    /** A server accepts 10,000 connections, and its store opens files as well. */
     private static final long FILES_MIN = 16_384;
 
-    /** A healthy server answers within a few ms. Each of many silent servers costs this much time. */
+    /** A healthy server replies within a few ms, and each unresponsive server costs this much time. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final String COORDINATOR_FIX =
@@ -79,7 +79,7 @@ final class Examination {
                 .count();
     }
 
-    /** @param othersKnown whether there are other servers to ask if none of these answers */
+    /** @param othersKnown whether there are other servers to try if none of these responds */
     void run(List<HostAndPort> servers, boolean othersKnown) {
         for (HostAndPort server : servers) {
             ask(
@@ -99,7 +99,7 @@ final class Examination {
         return "server " + address;
     }
 
-    /** Compares the servers that answered. */
+    /** Compares the servers that responded. */
     void compare() {
         same(
                 "version",
@@ -144,7 +144,7 @@ final class Examination {
                         "start it; if it runs, this machine cannot reach the address that it "
                                 + "advertises: restart it with --advertise HOST:PORT");
             }
-            // A server that does not answer is a finding already.
+            // A server that did not respond already has a finding.
             if (answered.containsKey(about)) {
                 store(node, advertised);
             }
@@ -184,7 +184,7 @@ final class Examination {
         }
     }
 
-    /** Records the largest value that a node accepts, from its greeting. A node of another version may not name it. */
+    /** Records a node's value size limit from its HELLO reply. A node of another version may omit it. */
     void limits(String about, Reply hello) {
         String bytes = hello.field("value");
         if (bytes != null) {
@@ -192,7 +192,7 @@ final class Examination {
         }
     }
 
-    /** Examines a server that answered between these two moments of the local clock. */
+    /** Checks a server that replied between these two local timestamps. */
     void judge(String about, ProcessFacts facts, long before, long after) {
         answered.put(about, facts);
         findings.add(Finding.fine(about, "answers; " + facts.summary()));
@@ -209,8 +209,8 @@ final class Examination {
     }
 
     /**
-     * Compares the server's clock with the local one. The server wrote its answer at some moment between request and
-     * reply, so only a larger difference is certain.
+     * Compares the server's clock with the local one. The server read its clock at some time between request and reply,
+     * so only a difference beyond that interval is certain.
      */
     private void clock(String about, ProcessFacts facts, long before, long after) {
         long skew = Math.max(Math.max(before - facts.clock(), facts.clock() - after), 0);
@@ -243,8 +243,8 @@ final class Examination {
     }
 
     /**
-     * Returns the fix for a problem. A command that one of the reasons names is the fix for all: without it, none of
-     * them ends by itself.
+     * Returns the fix for a reason in the status. If any reason names a command, that command is the fix for all of
+     * them, because none clears without it.
      */
     private static String fix(Reply status, Item about) {
         if (about.field("forming") != null) {
@@ -278,7 +278,7 @@ final class Examination {
         if (health == Health.HEALTHY) {
             findings.add(Finding.fine("health", health.name()));
         }
-        // The status has this note too if other machines reach the ports.
+        // The status already has this note if the ports are reachable from other machines.
         boolean isSaid = status.items().stream()
                 .anyMatch(item -> item.line().text().equals(Users.NOTICE_OF_NONE));
         if ("anybody".equals(status.field("access")) && !isSaid) {

@@ -1,14 +1,15 @@
 package io.ringkv.client.command.check;
 
 /**
- * One result of an examination.
+ * One result of {@code kv doctor}.
  *
- * @param fix what to do about it; empty if there is no problem
+ * @param about the server or topic that was checked
+ * @param fix the suggested fix; empty if there is no problem
  */
 record Finding(Level level, String about, String text, String fix) {
     enum Level {
         FINE,
-        /** There is nothing to fix, but the text matters. */
+        /** Informational; nothing to fix. */
         NOTE,
         WRONG
     }

@@ -3,7 +3,7 @@ package io.ringkv.client.command.check;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Writes an examination for users: one line for each finding, with its fix below. */
+/** Prints the findings of {@code kv doctor} as text: one line each, with the fix below. */
 final class FindingsForPeople {
     private final PrintStream out;
 
@@ -15,7 +15,7 @@ final class FindingsForPeople {
         List<Finding> findings = examination.findings();
         for (int i = 0; i < findings.size(); i++) {
             Finding finding = findings.get(i);
-            // Several findings may share a fix, which stands below the last of them.
+            // Consecutive findings may share a fix, which is printed after the last of them.
             boolean again =
                     i + 1 < findings.size() && findings.get(i + 1).fix().equals(finding.fix());
             boolean wrong = finding.level() == Finding.Level.WRONG;

@@ -16,8 +16,8 @@ import io.ringkv.protocol.view.View;
 import java.util.Set;
 
 /**
- * Copies of slots on nodes where they no longer belong. Nodes drop such copies in the background, and busy nodes do it
- * slowly. Copies stay for good if their number no longer falls.
+ * Counts slot replicas left on nodes that are no longer in the replica set. Nodes drop them in the background, slowly
+ * when busy. They are considered stuck once their number stops falling.
  */
 final class OrphanedCopies implements Waiting.Progress {
     private static final Set<String> HELD = Set.of("slots-held", "databases-held");
@@ -32,7 +32,7 @@ final class OrphanedCopies implements Waiting.Progress {
         this.cluster = cluster;
     }
 
-    /** Counts the copies on all nodes that answer. */
+    /** Counts the orphaned replicas on all reachable nodes. */
     OrphanedCopies look() {
         View view = cluster.view();
         long before = count;
@@ -48,12 +48,12 @@ final class OrphanedCopies implements Waiting.Progress {
         return this;
     }
 
-    /** Whether there is nothing more to wait for. While slots move, there are always some such copies. */
+    /** Whether to stop waiting. While slots move, there are always some orphaned replicas. */
     boolean over() {
         return count == 0 || slotsMove || looksAlike > LOOKS_ALIKE_MAX;
     }
 
-    /** Returns the number of copies that no node drops. */
+    /** Returns the number of stuck replicas. */
     long left() {
         return slotsMove ? 0 : count;
     }
@@ -84,7 +84,7 @@ final class OrphanedCopies implements Waiting.Progress {
                     .mapToLong(OrphanedCopies::number)
                     .sum();
         } catch (KvException e) {
-            // The sweeps have reported this node already.
+            // The scrub has already reported this node as unreachable.
             return 0;
         }
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The facts that a server reports about its process. An older server may report fewer; the others are unknown. */
+/** A server's reply to {@code INFO process}. Fields that an older server omits are unknown. */
 record ProcessFacts(String version, String jvm, String uptime, long clock, long filesMax) {
     static ProcessFacts of(Reply info) {
         Map<String, String> facts = new HashMap<>();

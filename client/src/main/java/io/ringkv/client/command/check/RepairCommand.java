@@ -12,26 +12,26 @@ import picocli.CommandLine.Parameters;
 
 import java.util.List;
 
-/** {@code kv repair}: shows the nodes' sweeps, or starts a sweep at full pace. */
+/** {@code kv repair}: shows the nodes' scrubs (sweeps, in the output), or starts a full-speed scrub. */
 @Command(
         name = "repair",
         description = {
-            "Shows or starts the sweeps in which nodes compare their slots with all replicas.",
-            "Sweeps also run by themselves, slowly. A replica that differs gets a new copy."
+            "Shows or starts sweeps (scrubs), in which nodes compare their slots with all replicas.",
+            "Sweeps also run slowly in the background. A replica that differs gets a full sync."
         },
         footer = {
             "",
             "  status  shows each node's sweep, and what the last one found",
-            "  start   sweeps each node at full pace; refused while a started sweep runs",
+            "  start   sweeps each node at full speed; refused while a started sweep runs",
             "",
             "The read-... counts cover replicas compared after reads with --level all,",
             "over all nodes, each since its start.",
             "",
             "Example: kv repair start --wait",
-            "kv verify starts sweeps, waits for them, and judges their results."
+            "kv verify starts sweeps, waits for them, and checks their results."
         })
 public final class RepairCommand extends InspectCommand {
-    /** The actions as the protocol writes them. */
+    /** The actions, named as in the text protocol. */
     private enum Action {
         status,
         start

@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The sweeps of all nodes, run by {@code REPAIR} on each. In a sweep, a node compares the slots that it is primary of
- * with their replicas. A node that has not answered once is not asked again.
+ * Runs and tracks the scrubs of all nodes with {@code REPAIR}. In a scrub ({@code sweep} in replies), a node compares
+ * its primary slots with their replicas. A node that once failed to respond is not contacted again.
  */
 final class Sweeps implements Waiting.Progress {
     private static final List<String> COUNTS =
@@ -34,7 +34,7 @@ final class Sweeps implements Waiting.Progress {
 
         @Nullable
         Reply seen;
-        /** The number of the awaited sweep; -1 until it has begun. */
+        /** The number of the awaited scrub; -1 until it has started. */
         long number = -1;
 
         String lacks = "";
@@ -48,7 +48,7 @@ final class Sweeps implements Waiting.Progress {
             return seen == null ? 0 : seen.longField(name, 0) + databases(name);
         }
 
-        /** Nodes count databases apart from the other slots. */
+        /** Nodes count databases 1–15 separately from the other slots. */
         private long databases(String name) {
             String apart = name.equals("slots")
                     ? "databases"
@@ -76,7 +76,7 @@ final class Sweeps implements Waiting.Progress {
         return slots;
     }
 
-    /** Returns the sweeps of all members, without asking the nodes yet. */
+    /** Creates the state for all members, without contacting them yet. */
     static Sweeps of(Cluster cluster) {
         View view = cluster.view();
         Sweeps sweeps = new Sweeps(cluster, view.slots().size());
@@ -88,15 +88,15 @@ final class Sweeps implements Waiting.Progress {
         return sweeps;
     }
 
-    /** Asks each node for its progress. */
+    /** Polls each node for its progress. */
     Sweeps look() {
         nodes.forEach(node -> ask(node, "STATUS"));
         return requireAny();
     }
 
     /**
-     * Asks each node to begin a sweep. Returns the refusals, with the nodes' ids. A node refuses if a sweep was started
-     * before, and goes on with that.
+     * Starts a scrub on each node. Returns the refusals, prefixed with the node ids. A node refuses if a manually
+     * started scrub is still running.
      */
     List<String> start() {
         List<String> refused = new ArrayList<>();
@@ -110,7 +110,7 @@ final class Sweeps implements Waiting.Progress {
         return refused;
     }
 
-    /** Asks the nodes whose sweep has not ended. Where another sweep runs, the awaited one begins after it. */
+    /** Polls the nodes whose scrub has not finished. If another scrub is running, the awaited one starts after it. */
     Sweeps advance() {
         for (OfNode node : nodes) {
             if (!node.over && node.number < 0) {
@@ -124,7 +124,7 @@ final class Sweeps implements Waiting.Progress {
         return requireAny();
     }
 
-    /** Waits for the sweeps that already run, instead of starting others after them. */
+    /** Makes the running scrubs the awaited ones, instead of starting new scrubs after them. */
     void joinRunning() {
         look();
         nodes.forEach(node -> node.number = node.count("sweep"));
@@ -136,7 +136,7 @@ final class Sweeps implements Waiting.Progress {
         return refusal;
     }
 
-    /** Returns the node's refusal; empty if it accepted, or cannot be reached. */
+    /** Sends a REPAIR action. Returns the node's refusal; empty if it accepted or is unreachable. */
     private String ask(OfNode node, String action) {
         if (!node.lacks.isEmpty()) {
             return "";
@@ -172,7 +172,7 @@ final class Sweeps implements Waiting.Progress {
         return nodes.stream().mapToLong(node -> node.count(count)).sum();
     }
 
-    /** Returns the ids of nodes whose sweep did not finish, because they ended or restarted. */
+    /** Returns the ids of the nodes whose scrub did not finish, because they stopped or restarted. */
     List<String> brokenOff() {
         return nodes.stream()
                 .filter(node -> node.lacks.isEmpty()
@@ -182,7 +182,7 @@ final class Sweeps implements Waiting.Progress {
                 .toList();
     }
 
-    /** Returns why each unreachable node cannot be reached, with its id first. */
+    /** Returns the error of each unreachable node, prefixed with its id. */
     List<String> unreached() {
         return nodes.stream()
                 .filter(node -> !node.lacks.isEmpty())
@@ -200,7 +200,7 @@ final class Sweeps implements Waiting.Progress {
         return total("slots") - total("checked");
     }
 
-    /** Returns a row for each node that answered. */
+    /** Returns a row for each node that responded. */
     Report report() {
         List<String> columns = new ArrayList<>(List.of("node", "state", "pace", "sweep"));
         columns.addAll(COUNTS);

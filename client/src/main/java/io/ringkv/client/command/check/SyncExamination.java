@@ -10,19 +10,17 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Checks from a node's counters whether its disk is fast enough for the node's work. */
+/** Checks from a node's fsync latency counters whether its disk is fast enough. */
 final class SyncExamination {
-    /** A healthy disk takes a few ms. Far above that, writes and changes of the view wait for the disk. */
+    /** A healthy disk takes a few ms. Far above that, writes and view changes wait for the disk. */
     private static final long P99_MICROS_MAX = 50_000;
 
-    /** With fewer syncs, the slowest hundredth may be a single slow start. */
+    /** With fewer samples, the p99 may be a single slow sync at startup. */
     private static final long COUNT_MIN = 100;
 
     private SyncExamination() {}
 
-    /**
-     * Returns null for a node without syncs, such as one with its store in memory, or if the node does not count them.
-     */
+    /** Returns null if the node reports no syncs, such as with the memory store. */
     static @Nullable Finding of(String about, Reply stats) {
         Map<String, Long> counters = new HashMap<>();
         for (Item item : stats.items()) {

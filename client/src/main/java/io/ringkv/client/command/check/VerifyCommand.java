@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code kv verify}: compares every slot with all of its replicas on disk, and gives scripts a verdict. */
+/** {@code kv verify}: scrubs every slot against all of its replicas on disk, and reports the result as an exit code. */
 @Command(
         name = "verify",
         description = {
@@ -66,7 +66,7 @@ public final class VerifyCommand extends InspectCommand {
                 .until(sweeps::advance, Sweeps::over);
     }
 
-    /** Waits for orphaned copies as long as their number falls, and returns the rest. */
+    /** Waits for orphaned replicas to be dropped while their number falls, and returns how many remain. */
     private long leftBehind(Cluster cluster) {
         OrphanedCopies orphaned = new OrphanedCopies(cluster);
         return new Waiting(options(), "the nodes go on dropping old copies")
@@ -80,7 +80,7 @@ public final class VerifyCommand extends InspectCommand {
                 && sweeps.brokenOff().isEmpty();
     }
 
-    /** Another round may help if moves have ended by then. A node that is away will not be back so soon. */
+    /** Another round may succeed once moves have finished. It does not help while a node is unreachable. */
     private static boolean isWorthAnother(Sweeps sweeps) {
         return !isWhole(sweeps) && sweeps.unreached().isEmpty();
     }

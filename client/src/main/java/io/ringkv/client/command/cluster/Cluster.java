@@ -35,16 +35,16 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * The cluster as a command sees it: the command sends a request and waits for the answer. Everything runs on the
- * command's one thread, which has no other work, so that no network library has to start.
+ * A blocking client for CLI commands: each call sends a request and waits for the reply. All I/O runs on the command's
+ * own thread, which avoids the startup cost of a network library.
  */
 public final class Cluster implements AutoCloseable {
-    /** The longest wait for a coordinator if a node can answer as well. */
+    /** The timeout for a coordinator if a node can serve the request as well. */
     private static final long COORDINATOR_NANOS = 1_000_000_000L;
 
     /**
-     * The loop does not run between two commands. After a long pause, a connection may have broken or a session ended
-     * without notice.
+     * The event loop does not run between commands. After this much idle time, a connection may have broken or a
+     * session expired unnoticed, so the client reconnects.
      */
     private static final long IDLE_NANOS_MAX = 60_000_000_000L;
 
@@ -62,9 +62,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * @param database the database of requests that name none
-     * @param credentials who logs in; null for nobody
-     * @param learnt the servers found by earlier commands, and kept for later ones
+     * @param database the default database
+     * @param credentials null for no login
+     * @param learnt the cache of servers that earlier commands discovered
      */
     private Cluster(
             CallerLoop loop,
@@ -82,7 +82,7 @@ public final class Cluster implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** Returns the cluster that the options name. */
+    /** Connects to the cluster that the options name. */
     public static Cluster of(CommonOptions options) {
         return of(options, options.setting().known().get());
     }
@@ -120,21 +120,24 @@ public final class Cluster implements AutoCloseable {
         return client;
     }
 
-    /** Closes all connections and starts with new ones, so that no request that was under way is sent later. */
+    /** Closes all connections and starts over, so that no pending request is sent later. */
     private void restart() {
         core.close();
         core = client(core.servers());
     }
 
-    /** Returns the reply, even if it is an error. A {@code --timeout} on the request replaces the command's. */
+    /**
+     * Sends a request and returns the reply, even if it is an error. The request's {@code --timeout} overrides the
+     * command's.
+     */
     public Reply ask(Request request) {
         long nanos = Math.max(1, request.nanosOption(Option.TIMEOUT, timeout.toNanos()));
         return await(new ClientRequest(request, Route.of(request), nanos, true));
     }
 
     /**
-     * Sends EXPLAIN to a coordinator, or to a node if no coordinator answers, because nodes know the key's place as
-     * well.
+     * Sends EXPLAIN to a coordinator, or to a node if no coordinator responds, since nodes know the key's placement
+     * too.
      */
     public Reply askWithFallback(Request request) {
         if (request.verb() != Verb.EXPLAIN) {
@@ -147,7 +150,7 @@ public final class Cluster implements AutoCloseable {
                 return reply;
             }
         } catch (CannotConnectException e) {
-            // The key's primary is asked next.
+            // Fall back to the key's primary.
         }
         return await(ClientRequest.of(request, Route.PRIMARY, timeout.toNanos()));
     }
@@ -156,18 +159,18 @@ public final class Cluster implements AutoCloseable {
         return ask(request, to, timeout);
     }
 
-    /** Waits at most this long, even if the command's own timeout is longer. */
+    /** Sends a request to one server, with the given timeout or the command's, whichever is shorter. */
     public Reply ask(Request request, HostAndPort to, Duration most) {
         long nanos = Math.min(timeout.toNanos(), most.toNanos());
         return await(ClientRequest.of(request, Route.to(to), nanos));
     }
 
-    /** Returns the reply. An error ends the command. */
+    /** Sends a request and returns the reply. Throws if the reply is an error. */
     public Reply demand(Request request) {
         return good(ask(request));
     }
 
-    /** Like {@link #demand}, but only a coordinator may answer. */
+    /** Like {@link #demand}, but sends the request only to a coordinator. */
     public Reply demandOfCoordinator(Request request) {
         return good(await(ClientRequest.of(request, Route.COORDINATOR, timeout.toNanos())));
     }
@@ -187,10 +190,7 @@ public final class Cluster implements AutoCloseable {
         return block == null ? View.none() : ViewCodec.decode(block);
     }
 
-    /**
-     * Learns the cluster's members, if that is possible within this time. Later requests then depend on no single
-     * server.
-     */
+    /** Tries to discover the cluster's members within this time, so that later requests depend on no single server. */
     public void learnMembers(Duration most) {
         long end = System.nanoTime() + most.toNanos();
         try {
@@ -203,12 +203,12 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Returns the network for another client, which runs while it is {@linkplain #lend lent} the thread. */
+    /** Returns the network for another client, which is run by {@link #lend}. */
     public Network network() {
         return loop;
     }
 
-    /** Lets another client run on the command's thread until the condition holds. Later requests use new connections. */
+    /** Runs another client on the command's thread until the condition holds. Later requests use new connections. */
     public void lend(Actor other, BooleanSupplier done) {
         core.close();
         try {

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The reply to {@code STATUS} from a coordinator, even if the user named only nodes. A node names its coordinator, but
- * does not itself know of losses or of blocked slots.
+ * The {@code STATUS} reply of a coordinator, fetched even if the user named only nodes. A node knows its coordinator's
+ * address, but nothing of losses or blocked slots.
  *
- * @param coordinator the coordinator that answered, if a node named it; null if the given server is one, or if no
- *     coordinator answers
- * @param lacks why only a node has answered; empty if a coordinator has
- * @param unanswered in that case, which coordinators do not answer
+ * @param coordinator the coordinator that replied, if a node referred to it; null if the given server is a coordinator,
+ *     or if no coordinator replied
+ * @param lacks a warning that the status is only a node's; empty if a coordinator replied
+ * @param unanswered in that case, an error text that lists the unreachable coordinators
  */
 public record CoordinatorStatus(
         Reply status, @Nullable HostAndPort coordinator, String lacks, String unanswered) {
@@ -54,7 +54,7 @@ public record CoordinatorStatus(
                     return new CoordinatorStatus(
                             LeaderlessStatus.orSame(cluster, better), address, "", "");
                 }
-                // The address belongs to another node, which names coordinators in turn.
+                // The address belongs to another node; try the coordinators that it names.
                 left.addAll(named(better));
             } catch (KvException e) {
                 silent.add(address);
@@ -82,7 +82,7 @@ public record CoordinatorStatus(
         return all;
     }
 
-    /** @throws CommandException if only a node has answered */
+    /** @throws CommandException if only a node replied */
     public CoordinatorStatus ofCoordinator() {
         if (!lacks.isEmpty()) {
             throw new CommandException(
@@ -94,7 +94,7 @@ public record CoordinatorStatus(
         return this;
     }
 
-    /** Sends a request to the coordinator that answered. */
+    /** Sends a request to the coordinator that replied, and throws if the reply is an error. */
     public Reply demand(Cluster cluster, Request request) {
         HostAndPort named = coordinator;
         return named == null

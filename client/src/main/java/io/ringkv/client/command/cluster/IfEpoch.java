@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * {@code --if-epoch}, an option of every command with {@code --plan}. The change is made only if that plan still holds.
+ * {@code --if-epoch}, an option of every command with {@code --plan}. The change is applied only if the cluster is
+ * still in the plan's epoch.
  */
 public final class IfEpoch {
     @Option(

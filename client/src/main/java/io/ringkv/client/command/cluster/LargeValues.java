@@ -13,20 +13,20 @@ import java.util.Optional;
 
 /** Extends {@code --timeout}, which is meant for small requests, by the time that large values take to transfer. */
 public final class LargeValues {
-    /** The default limit of a value adds nothing. */
+    /** The assumed minimum bandwidth. A value within the default size limit adds no time. */
     private static final long BYTES_PER_SECOND_MIN = 2 << 20;
 
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(1);
 
     private LargeValues() {}
 
-    /** Returns the timeout for transferring so many bytes. */
+    /** Returns the timeout for transferring the given number of bytes. */
     public static Duration timeout(Duration small, long bytes) {
         return small.plusSeconds(
                 Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
     }
 
-    /** Returns the timeout for a reply that may have the largest value that the cluster stores. */
+    /** Returns the timeout for a reply that may hold the largest value that the cluster accepts. */
     public static Duration timeout(Duration small, Cluster cluster) {
         return timeout(
                 small,

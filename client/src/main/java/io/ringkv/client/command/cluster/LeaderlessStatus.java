@@ -14,13 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The status of a cluster whose coordinators have no leader. They know only how things stood before, so a node says which
- * others it reaches.
+ * Builds the status of a cluster whose coordinators have no leader. Their state is stale, so the status comes from a
+ * node, which reports the peers that it can reach.
  */
 final class LeaderlessStatus {
     private LeaderlessStatus() {}
 
-    /** Returns the same reply if there is a leader, or if the cluster is still forming. */
+    /**
+     * Returns the coordinator's reply unchanged if there is a leader or the cluster is still forming; otherwise a
+     * node's status.
+     */
     static Reply orSame(Cluster cluster, Reply ofCoordinator) {
         if (!"no".equals(ofCoordinator.field("led"))
                 || ofCoordinator.items().stream().anyMatch(item -> item.field("forming") != null)) {
@@ -52,7 +55,7 @@ final class LeaderlessStatus {
                     return status;
                 }
             } catch (KvException e) {
-                // The next node may answer.
+                // Try the next node.
             }
         }
         return null;

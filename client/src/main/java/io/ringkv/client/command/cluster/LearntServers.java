@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The servers that earlier commands found, in a file of this user. The next command asks them if none of its given
- * addresses answers. The file has a line for each list of given addresses, with the cluster's id and its servers.
+ * A per-user cache file of the servers that earlier commands discovered. A command falls back to them if none of its
+ * seed addresses responds. Each line has a list of seed addresses, the cluster's id and its servers.
  */
 public final class LearntServers {
     private static final int LINES_MAX = 100;
     private static final int SERVERS_MAX = 10;
 
-    /** The servers of one cluster. Those of any other cluster refuse a client of this one. */
+    /** The servers of one cluster. The id makes servers of any other cluster refuse the client. */
     record Learnt(String cluster, List<HostAndPort> servers) {}
 
     private final @Nullable Path file;
@@ -33,14 +33,14 @@ public final class LearntServers {
         this.file = file;
     }
 
-    /** Returns the file in this user's cache directory. Without a home directory, nothing is kept. */
+    /** Returns the cache in the user's cache directory. Without a home directory, nothing is cached. */
     public static LearntServers of(Map<String, String> env) {
         String home = env.getOrDefault("HOME", env.getOrDefault("LOCALAPPDATA", ""));
         String caches = env.getOrDefault("XDG_CACHE_HOME", home.isEmpty() ? "" : home + "/.cache");
         return new LearntServers(caches.isEmpty() ? null : Path.of(caches, "ringkv", "servers"));
     }
 
-    /** Returns the servers that were found through these addresses, or null. */
+    /** Returns the servers that were discovered through these seed addresses, or null. */
     @Nullable
     Learnt behind(List<HostAndPort> given) {
         String start = joined(given) + " ";
@@ -57,7 +57,7 @@ public final class LearntServers {
                 .orElse(null);
     }
 
-    /** Keeps the nodes of a view that are UP. The new line stands first, and the oldest lines are dropped. */
+    /** Caches the nodes of a view that are UP. The new line goes first, and the oldest lines are dropped. */
     void keep(List<HostAndPort> given, View view) {
         List<HostAndPort> servers = view.members().stream()
                 .filter(Member::isUp)
@@ -78,7 +78,7 @@ public final class LearntServers {
         write(file, kept);
     }
 
-    /** Forgets each cluster that has one of these servers. */
+    /** Removes each cluster that has one of these servers. */
     public void forget(List<HostAndPort> gone) {
         List<String> names = gone.stream().map(HostAndPort::toString).toList();
         List<String> lines = lines();
@@ -98,7 +98,7 @@ public final class LearntServers {
         try {
             return file == null || !Files.exists(file) ? List.of() : Files.readAllLines(file);
         } catch (IOException e) {
-            // The file only offers more servers. Without it, a command has the given addresses.
+            // The cache is optional; the command still has its seed addresses.
             return List.of();
         }
     }
@@ -111,7 +111,7 @@ public final class LearntServers {
             // Several commands may write the file at once.
             Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            // A command must not fail because the home directory cannot be written to.
+            // A command must not fail because the home directory is read-only.
         }
     }
 }

@@ -8,8 +8,8 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves that are left, or that a plan would cause. Coordinators report them in reply to {@code REBALANCE STATUS}
- * and {@code PLAN}. All commands that show or await moves read these replies here.
+ * The pending moves, or those that a plan would cause, parsed from a coordinator's reply to {@code REBALANCE STATUS} or
+ * {@code PLAN}.
  */
 public record MovesLeft(Reply reply) implements Waiting.Progress {
     public static MovesLeft ask(Cluster cluster, CoordinatorStatus word) {
@@ -20,7 +20,7 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
         return Request.builder(Verb.REBALANCE).argument(action);
     }
 
-    /** Returns the number of slot copies that are not yet where they belong. */
+    /** Returns the number of slot replicas that still have to be transferred. */
     public long copies() {
         return reply.longField("copies", 0);
     }
@@ -30,9 +30,7 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
         return reply.longField("bytes", 0);
     }
 
-    /**
-     * Returns the number of copies that are to be dropped where they are. If {@link #copies} is 0, only these are left.
-     */
+    /** Returns the number of replicas that nodes still have to drop. If {@link #copies} is 0, only these remain. */
     private long goes() {
         return reply.items().stream()
                 .mapToLong(item -> item.longField("goes", 0))
@@ -43,12 +41,12 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
         return remaining() == 0;
     }
 
-    /** Returns how many slots need the node. It has a copy of them, or a take-over may still ask for its data. */
+    /** Returns how many slots still need the node, as a replica or as a source for term recovery. */
     public long slotsNeeding(String node) {
         return sum(node, "needed");
     }
 
-    /** Returns how many slots the node will have in the end; 0 while it leaves. */
+    /** Returns how many slots the node has in the target placement; 0 if it is leaving. */
     public long slotsFor(String node) {
         return sum(node, "then");
     }
@@ -77,7 +75,7 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
                 : copies() + " copies of slots to move, about " + Sizes.text(bytes()) + still();
     }
 
-    /** Returns why nothing moves, and the command that resumes moves; empty while they run. */
+    /** Returns a note that moves are paused or cancelled, with the command that resumes them; empty while they run. */
     public String still() {
         String mode = mode();
         return mode == null || mode.equals("running")

@@ -11,8 +11,8 @@ import io.ringkv.protocol.Verb;
 import java.util.List;
 
 /**
- * A node that the user named, so that the coordinator is asked about it or told to change it. If there is no such node,
- * the error lists the existing ones.
+ * A node that the user named in a command, with the coordinator that handles requests about it. If there is no such
+ * node, the error lists the existing ones.
  */
 public record NamedNode(String id, Cluster cluster, CoordinatorStatus word) {
     public static final String REMOVED = "REMOVED";
@@ -22,7 +22,7 @@ public record NamedNode(String id, Cluster cluster, CoordinatorStatus word) {
         return new NamedNode(id, cluster, CoordinatorStatus.ask(cluster).ofCoordinator());
     }
 
-    /** Throws a CommandException if there is no such node, or no answer. */
+    /** Sends a request to the coordinator. Throws if there is no such node, or the request fails. */
     public Reply demand(Request request) {
         try {
             return word.demand(cluster, request);

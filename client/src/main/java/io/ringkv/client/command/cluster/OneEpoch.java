@@ -10,16 +10,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Makes a decision that coordinators accept only in the epoch in which the user saw the state and agreed. */
+/** Applies a change that coordinators accept only in the epoch in which the user saw the state and confirmed it. */
 public final class OneEpoch {
-    /** A try fails only if the cluster changes between reading and deciding. */
+    /** An attempt fails only if the cluster changes between the read and the change. */
     private static final int TRIES = 20;
 
     private OneEpoch() {}
 
     /**
-     * Reads the state, asks the user to agree, and sends the decision. If anything changes meanwhile, such as slots
-     * that move, the state is read again. The user must agree again only if the state is not the same.
+     * Reads the state, asks the user to confirm, and sends the change. If the epoch has changed meanwhile, as when
+     * slots move, it starts over. The user must confirm again only if the state differs.
      */
     public static <S, R> R decide(
             Supplier<S> read, BiPredicate<S, S> same, Consumer<S> agree, Function<S, R> decision) {

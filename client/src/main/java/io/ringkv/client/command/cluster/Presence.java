@@ -6,8 +6,8 @@ import io.ringkv.transport.process.Address;
 import java.io.IOException;
 
 /**
- * Checks whether a process listens at an address, answering or not. The system accepts connections even for a program
- * that hangs.
+ * Checks whether a process listens at an address, responsive or not. The OS accepts connections even for a hung
+ * process.
  */
 public final class Presence {
     private static final int CONNECT_MILLIS_MAX = 500;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every server that can be asked on its own: the given ones, and all coordinators and nodes of the view. A server's
- * name is its id, or its address if the id is unknown.
+ * Lists the servers that can be contacted directly: the given ones, and all coordinators and nodes of the view. A
+ * server's name is its id, or its address if the id is unknown.
  */
 public final class Servers {
     /** One server with its address. */
@@ -60,10 +60,7 @@ public final class Servers {
         return members(view).stream().map(Servers::node).toList();
     }
 
-    /**
-     * Returns the members without removed ones. Those no longer belong to the cluster, though their processes may still
-     * run.
-     */
+    /** Returns the members, except removed ones, whose processes may still run. */
     public static List<Member> members(View view) {
         return view.members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)

@@ -12,21 +12,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Waits until an operation of the cluster is done, and shows its progress. A user who ends the waiting does not end the
- * operation, and is told so.
+ * Polls until a cluster operation is done, and shows its progress. Interrupting the wait does not cancel the operation,
+ * and the user is told so.
  */
 public final class Waiting {
-    /** The first checks follow each other quickly, because small moves are done soon. */
+    /** The first polls are frequent, because small moves finish quickly. */
     private static final long PAUSE_MILLIS_MIN = 100;
 
     private static final long PAUSE_MILLIS_MAX = 1_000;
 
-    /** After so many checks without progress, there may be a problem. */
+    /** After this many polls without progress, the progress line warns that it is slow. */
     private static final int ALIKE_MAX = 15;
 
-    /** The progress at one moment. */
+    /** The progress at one poll. */
     public interface Progress {
-        /** Returns the progress in words, for one line. */
+        /** Returns the progress as one line of text. */
         String text();
 
         long remaining();
@@ -36,14 +36,14 @@ public final class Waiting {
     private final String goesOn;
     private final ProgressLine line;
 
-    /** @param goesOn says that the operation goes on, and what would end it */
+    /** @param goesOn the message for an interrupted wait: the operation continues, and how to cancel it */
     public Waiting(CommonOptions options, String goesOn) {
         this.options = options;
         this.goesOn = goesOn;
         this.line = new ProgressLine(options.streams().err(), options.setting().screen());
     }
 
-    /** Returns the last progress, for which the condition holds. */
+    /** Polls until the condition holds, and returns the last progress. */
     public <T extends Progress> T until(Supplier<T> look, Predicate<T> done) {
         try (Interruption ignored = new Interruption(this::sayThatItGoesOn)) {
             long pause = PAUSE_MILLIS_MIN;
