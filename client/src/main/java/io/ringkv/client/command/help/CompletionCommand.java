@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code kv completion}: writes a script by which another shell completes the commands and options of this build. */
+/** {@code kv completion}: writes a shell completion script for the commands and options of this build. */
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,

@@ -20,7 +20,7 @@ public final class CompletionTable {
      * One command.
      *
      * @param words the possible arguments, if they are a few fixed words
-     * @param ofNode whether the argument is a node; only a connected shell can list the nodes
+     * @param ofNode whether the argument is a node id, which only a connected shell can complete
      */
     record Entry(
             String name,
@@ -72,9 +72,9 @@ public final class CompletionTable {
     }
 
     /**
-     * Adds another program. An option of several programs has the values of all.
+     * Adds a server program. An option that several programs share gets the values of all.
      *
-     * @param own the options of {@code kv} itself, which keep their values
+     * @param own the options of {@code kv} itself, whose values are not merged
      */
     private void addProgram(String name, ServerPrograms.ServerProgram program, Set<String> own) {
         List<String> options = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class CompletionTable {
             String[] parts = option.split("=", 2);
             options.add(parts[0]);
             if (parts.length > 1 && !own.contains(parts[0])) {
-                // All words of such a label are values, the names of rules in capitals too.
+                // Every alternative of such a label is a value, including upper-case rule names.
                 List<String> listed = parts[1].contains("|")
                         ? Arrays.asList(parts[1].split("\\|", -1))
                         : List.of();
@@ -96,7 +96,7 @@ public final class CompletionTable {
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 
-    /** Returns the entry of help with every command and verb as its words. */
+    /** Returns the entry for {@code help}, with every command and verb as a possible argument. */
     private Entry withHelpTopics(Entry help) {
         List<String> words = new ArrayList<>(commands.stream().map(Entry::name).toList());
         words.add(HelpCommand.ALL);
@@ -152,7 +152,7 @@ public final class CompletionTable {
         return all;
     }
 
-    /** Returns the entry of {@code kv} itself, with its options without a command. */
+    /** Returns the entry for {@code kv} itself, with its top-level options. */
     Entry root() {
         return root;
     }

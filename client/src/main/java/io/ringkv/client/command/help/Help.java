@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The texts of {@code help} in lines and in the shell. They need no server. */
+/** The texts of the {@code help} command in the shell and in piped input. They need no server. */
 public final class Help {
-    /** Commands that make no sense as a line. */
+    /** Commands that cannot be run from within the shell. */
     private static final Set<String> NO_LINES = Set.of("shell", "quickstart", "completion");
 
     private Help() {}
@@ -26,7 +26,7 @@ public final class Help {
         return !NO_LINES.contains(command);
     }
 
-    /** Returns the verbs that users may send. Verbs about keys come before those about the cluster. */
+    /** Returns the verbs that users may send, key verbs before cluster verbs. */
     static List<Verb> verbs() {
         return Arrays.stream(Verb.values())
                 .filter(verb -> verb.role() != Verb.Role.NODE && verb.supported())
@@ -42,7 +42,7 @@ public final class Help {
         return text + "help VERB says more.\n";
     }
 
-    /** Returns what users need first, on one screen. */
+    /** Returns a one-screen overview of the most important commands. */
     public static String first() {
         return """
                 put KEY VALUE     stores a value; @FILE reads it from a file
@@ -58,7 +58,7 @@ public final class Help {
     }
 
     /**
-     * Explains the kinds of lines.
+     * Explains the syntax of shell lines.
      *
      * @param commands the names of all commands of {@code kv}
      */

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** {@code kv help}: explains a command's options, or a verb's syntax, reply and example. It asks no server. */
+/** {@code kv help}: explains a command's options, or a verb's syntax, reply and example. It contacts no server. */
 @Command(
         name = HelpCommand.NAME,
         mixinStandardHelpOptions = true,

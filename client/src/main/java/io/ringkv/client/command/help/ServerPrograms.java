@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The other programs that the name {@code kv} starts, with the options that completion offers for them. They are not
- * part of this program. A test compares the options with each program's {@code --help}.
+ * The other programs that the {@code kv} launcher starts, with their options for completion. They live in other
+ * modules, so a test compares these lists with each program's {@code --help}.
  */
 public final class ServerPrograms {
     /** @param options the options, each with its kind of value, if it has one */
@@ -125,7 +125,7 @@ public final class ServerPrograms {
                             "--version")),
             "migrate-store",
             new ServerProgram(
-                    "Changes what keeps the rows of a stopped node.",
+                    "Changes the storage engine of a stopped node.",
                     List.of("--data-dir=DIR", "--store=log|rocksdb", "--help", "--version")),
             "check-history",
             new ServerProgram(

@@ -75,7 +75,7 @@ public final class ExplainCommand extends InspectCommand {
         return !isWalk(item) && !item.word(0).equals("IF_DIES");
     }
 
-    /** Returns the effect of a node's death, which only a coordinator knows. */
+    /** Returns the effect of a node's failure, which only a coordinator knows. */
     private static String ifItDies(Reply reply, String node) {
         for (Item item : reply.items()) {
             if (item.word(0).equals("IF_DIES") && item.word(1).equals(node)) {
@@ -101,8 +101,8 @@ public final class ExplainCommand extends InspectCommand {
     }
 
     /**
-     * Returns a coordinator's answer. If none can be reached, any server gives the places, and the key's replicas give
-     * the walk.
+     * Returns a coordinator's explanation. If none is reachable, any server supplies the replica set, and the replicas
+     * supply the ring walk.
      */
     private Reply explained(Cluster cluster) {
         try {
@@ -113,7 +113,7 @@ public final class ExplainCommand extends InspectCommand {
         }
     }
 
-    /** Returns what the node at this place says about the key; an empty reply if the node cannot be reached. */
+    /** Returns a replica's state for the key; an empty reply if the node is unreachable. */
     private Reply held(Cluster cluster, Item item) {
         try {
             return Cluster.good(cluster.ask(question(), HostAndPort.parse(item.word(2))));

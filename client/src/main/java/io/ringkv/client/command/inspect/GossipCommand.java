@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code kv gossip}: shows what one node has heard about the others. */
+/** {@code kv gossip}: shows one node's gossip table. */
 @Command(
         name = "gossip",
         description = {
-            "Shows what a node has heard about the others, including suspicions and their sources.",
+            "Shows a node's gossip state for the others, including suspicions and their sources.",
             "Without NODE: asks --server, then the cluster's nodes, until one answers."
         },
         footer = {
@@ -78,14 +78,18 @@ public final class GossipCommand extends InspectCommand {
                 .toList();
     }
 
-    /** @param silent receives the reasons of nodes that did not answer */
+    /**
+     * Returns the report of the first node that replies, or null.
+     *
+     * @param silent receives the errors of the nodes that did not reply
+     */
     private static @Nullable Report firstToTell(
             Cluster cluster, List<Servers.Server> servers, List<String> silent) {
         for (Servers.Server server : servers) {
             try {
                 return report(server.name(), table(cluster, server));
             } catch (KvException e) {
-                // A coordinator has no such table, which is no failure.
+                // A coordinator has no gossip table, which is not an error.
                 if (!e.code().equals(ErrorCode.UNSUPPORTED.name())) {
                     silent.add(server.name() + ": " + Problem.text(e, "another one was asked"));
                 }

@@ -22,14 +22,14 @@ import picocli.CommandLine.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code kv log-level}: sets how much the servers log, without a restart. */
+/** {@code kv log-level}: changes the servers' log level at runtime. */
 @Command(
         name = "log-level",
         description = "Sets the log level of every server, or of one node, and shows the old "
                 + "and the new level.",
         footer = {
             "",
-            "It holds until the server ends. Servers accept it from their own machine only.",
+            "It lasts until the server exits. Servers accept it from their own machine only.",
             "Example: kv log-level debug --logger io.ringkv.transport --node n2"
         })
 public final class LogLevelCommand extends InspectCommand {
@@ -38,7 +38,7 @@ public final class LogLevelCommand extends InspectCommand {
             description = "Events of this level and above are logged.")
     private Level level = Level.info;
 
-    /** The levels as the protocol writes them. */
+    /** The levels, named as in the text protocol. */
     private enum Level {
         off,
         error,
@@ -80,7 +80,7 @@ public final class LogLevelCommand extends InspectCommand {
                         said(reply, "new"));
             } catch (KvException e) {
                 if (e.errorClass() == ErrorClass.FATAL) {
-                    // The request itself is wrong, so every server would refuse it.
+                    // The request itself is invalid, so every server would refuse it.
                     throw e;
                 }
                 silent.add(e);

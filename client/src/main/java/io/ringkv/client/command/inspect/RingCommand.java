@@ -33,10 +33,10 @@ import java.util.Locale;
         footer = {
             "",
             "Example: kv ring --simulate 10",
-            "This asks no server: placement is a pure function."
+            "This needs no server: placement is a pure function."
         })
 public final class RingCommand extends InspectCommand {
-    /** Above every fair share, so that the placement never skips a node. */
+    /** A load bound so high that the placement never skips a node. */
     private static final double UNBOUNDED = 1e6;
 
     @Option(
@@ -49,7 +49,7 @@ public final class RingCommand extends InspectCommand {
     @Option(
             names = "--replicas",
             paramLabel = "N",
-            description = "Copies of each slot, with --simulate (default: 3).")
+            description = "Replicas of each slot, with --simulate (default: 3).")
     private @Nullable Integer replicas;
 
     @Override

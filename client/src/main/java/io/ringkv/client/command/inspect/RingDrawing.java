@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Draws the ring, with the slots of database 0, as a line of letters. Each letter stands for a stretch of slots, and names the node that is primary of
- * most of them.
+ * Draws the slots of database 0 as a line of letters. Each letter stands for a range of slots, and names the node that
+ * is primary of most of them.
  */
 final class RingDrawing {
     private static final int CELLS = 64;
@@ -44,8 +44,8 @@ final class RingDrawing {
     }
 
     /**
-     * Returns the index of the member that is primary of the most slots in a stretch, or -1. Also adds the stretch's
-     * slots to the counts of their primaries.
+     * Returns the index of the member that is primary of the most slots in a cell, or -1. Also adds the cell's slots to
+     * the counts of their primaries.
      */
     private static int count(View view, int cell, int[] primaries) {
         int[] here = new int[primaries.length];

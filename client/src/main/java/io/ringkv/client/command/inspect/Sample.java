@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The counters of the whole cluster at one time. A node that does not answer is left out.
+ * A sample of all nodes' counters. Unreachable nodes are omitted.
  *
- * @param nanos the time, by this process' clock
- * @param nodes the counts and latencies of each node, by name
- * @param health null if no server could tell
- * @param left the moves that are left; null if no coordinator could tell
+ * @param nanos the sample time, by this process's monotonic clock
+ * @param nodes the counters and latencies of each node, by name
+ * @param health null if no server reported it
+ * @param left the pending moves; null if no coordinator reported them
  */
 record Sample(
         long nanos,
@@ -36,7 +36,7 @@ record Sample(
             try {
                 nodes.put(server.name(), counts(cluster, server));
             } catch (KvException e) {
-                // The node's row shows that it is away.
+                // The node's row shows it as "away".
             }
         }
         return new Sample(System.nanoTime(), nodes, health(cluster), left(cluster));

@@ -27,24 +27,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code kv slowlog}: lists the last slow requests of all servers, in the order of time. */
+/** {@code kv slowlog}: lists the recent slow requests of all servers, newest first. */
 @Command(
         name = "slowlog",
         description = "Lists the last slow requests of every server, the newest first.",
         footer = {
             "",
-            "Each server's option --slow-after says what is slow (default: 100ms).",
+            "Each server's option --slow-after sets the threshold (default: 100ms).",
             "A forwarded request appears twice, at both servers that handled it."
         })
 public final class SlowlogCommand extends InspectCommand {
-    /** More than any number of servers remembers. */
+    /** More entries than any cluster retains. */
     private static final int COUNT_MAX = 1_000_000;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /** One line of the list. Its place is approximate, because the clocks of different machines may differ. */
+    /** One slow request. The sort order is approximate, because the servers' clocks may differ. */
     private record Entry(String server, Item item) {
         long atMillis() {
             return item.longField("at-ms", 0);

@@ -51,7 +51,7 @@ public final class StatusCommand extends InspectCommand {
         return health.exitCode();
     }
 
-    /** Returns the moves in words; empty if nothing moves, or no coordinator can tell. */
+    /** Describes the pending moves; empty if there are none, or no coordinator reports them. */
     private static String moves(Cluster cluster, CoordinatorStatus word) {
         try {
             MovesLeft left = MovesLeft.ask(cluster, word);

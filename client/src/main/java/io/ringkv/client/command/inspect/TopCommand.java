@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** {@code kv top}: shows live what every node does. */
+/** {@code kv top}: shows the live load of every node. */
 @Command(
         name = "top",
         description = {
@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
         },
         footer = {
             "",
-            "Latencies of the last 10 to 20 s, from request to answer at the receiving node.",
+            "Latencies of the last 10 to 20 s, from request to reply at the receiving node.",
             "unacked: bytes that replicas have not acknowledged yet",
             "behind: replicas that are not in sync"
         })
@@ -58,7 +58,7 @@ public final class TopCommand extends InspectCommand {
             description = "Time between two updates: 500ms, 5s (default: 1s).")
     private String interval = "1s";
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many updates.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after this many updates.")
     private @Nullable Integer count;
 
     @Override
@@ -144,7 +144,7 @@ public final class TopCommand extends InspectCommand {
         return moves(report, before, now, seconds);
     }
 
-    /** A node that was restarted in between counts from 0 again. */
+    /** Returns a counter's rate per second. The counters of a node that restarted between the samples start from 0. */
     private static long rate(Sample before, Sample now, String node, String name, double seconds) {
         long then = before.count(node, name);
         long more = now.count(node, name) - then;

@@ -2,11 +2,11 @@ package io.ringkv.client.command.invocation;
 
 import org.jspecify.annotations.Nullable;
 
-/** Checks the values of options and arguments beyond their type, with one form of refusal for all. */
+/** Validates the values of options and arguments, with uniform error messages. */
 public final class Bounds {
     private Bounds() {}
 
-    /** Refuses a number outside of the bounds; both bounds are allowed. */
+    /** Rejects a number outside the inclusive bounds. */
     public static void number(String option, int value, int min, int max) {
         if (value < min || value > max) {
             throw new CommandException(
@@ -22,7 +22,7 @@ public final class Bounds {
         }
     }
 
-    /** Refuses a word that cannot be a node's id. The node need not exist. */
+    /** Rejects a malformed node id. The node need not exist. */
     public static void node(String id) {
         if (!id.matches("[A-Za-z0-9._-]{1,64}")) {
             throw new CommandException(

@@ -1,6 +1,6 @@
 package io.ringkv.client.command.invocation;
 
-/** Ends a command with a message for stderr and an exit code. */
+/** Aborts a command with a message for stderr and an exit code. */
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The options of every {@code kv} command, with the streams and the setting of its run. */
+/** The options of every {@code kv} command, with the streams and the context of its run. */
 public abstract class CommonOptions {
     public static final String DATABASE = "--database";
 
@@ -70,7 +70,7 @@ public abstract class CommonOptions {
         return given == null ? orElse : given;
     }
 
-    /** Returns these options as words for another command line. */
+    /** Returns these options as arguments for another command line. */
     public final List<String> words() {
         List<String> all = new ArrayList<>();
         all.add("--timeout=" + timeout);
@@ -84,13 +84,15 @@ public abstract class CommonOptions {
         return all;
     }
 
-    /** Writes a message to stderr, apart from the data. It may quote files and replies, so control characters are escaped. */
+    /** Writes a message to stderr. It may quote files and replies, so control characters are escaped. */
     public final void say(String text) {
         streams.err().print("kv: " + setting.place().get() + Visible.of(text) + "\n");
         streams.err().flush();
     }
 
-    /** Refuses a malformed option even if the command does not use it, because the user expects an effect. */
+    /**
+     * Rejects a malformed option even if the command does not use it, because the user expects it to have an effect.
+     */
     public final void refuseMalformed() {
         time();
         database();
@@ -108,7 +110,7 @@ public abstract class CommonOptions {
         return Duration.ofNanos(nanos);
     }
 
-    /** Returns the database of the keys. */
+    /** Returns the selected database. */
     public final int database() {
         String given = database;
         if (given == null) {
@@ -128,7 +130,7 @@ public abstract class CommonOptions {
         return connection.credentials(streams.env());
     }
 
-    /** Returns what protects the connections; null for nothing. */
+    /** Returns the TLS configuration; null for plaintext. */
     public final @Nullable Tls tls() {
         return connection.tls(streams.env());
     }

@@ -11,11 +11,11 @@ public final class Confirmation {
     }
 
     /**
-     * Returns if the action is confirmed. No answer means no.
+     * Returns normally if the action is confirmed, and throws otherwise. No answer means no.
      *
      * @param yes whether an option has confirmed the action
      * @param what describes the effect of the action
-     * @param otherwise describes the result of a refusal
+     * @param otherwise the message if the user declines
      */
     public void demand(boolean yes, String what, String otherwise) {
         if (!yes && !person.there()) {
@@ -28,7 +28,7 @@ public final class Confirmation {
         }
     }
 
-    /** Asks only if there is a user. Unlike with {@link #demand}, a script needs no option. */
+    /** Prompts only in an interactive session. Unlike with {@link #demand}, a script needs no option. */
     public void askIfPresent(String what, String otherwise) {
         if (person.there()) {
             ask(what, otherwise);
@@ -36,10 +36,10 @@ public final class Confirmation {
     }
 
     /**
-     * Asks the user to type what would be lost, because a yes may be a habit.
+     * Makes the user type the size of the loss, because answering yes can be a habit.
      *
-     * @param said the text given by the option, or null
-     * @param option the option that gives the text
+     * @param said the value of the confirming option, or null
+     * @param option the name of that option
      */
     public void demandTyped(
             @Nullable String said, String option, String expected, String what, String otherwise) {

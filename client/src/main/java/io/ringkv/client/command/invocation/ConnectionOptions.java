@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The options that say which cluster a program speaks to, as which user, and what protects its connections. */
+/** The connection options: servers, credentials and TLS. */
 public final class ConnectionOptions {
     private static final String SERVER_DEFAULT = Address.LOOPBACK + ":" + Address.FIRST_PORT;
     private static final String USER = "--user";
@@ -32,7 +32,7 @@ public final class ConnectionOptions {
             names = "--server",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT[,...]",
-            description = "Coordinators or nodes to ask (default: $KV_SERVER, or " + SERVER_DEFAULT
+            description = "Coordinators or nodes to connect to (default: $KV_SERVER, or " + SERVER_DEFAULT
                     + ").")
     private @Nullable String server;
 
@@ -47,13 +47,13 @@ public final class ConnectionOptions {
             names = PASSWORD_FILE,
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "Has the user's password (default: $" + PASSWORD_VARIABLE + ").")
+            description = "A file with the user's password (default: $" + PASSWORD_VARIABLE + ").")
     private @Nullable Path passwordFile;
 
     @Mixin
     private final TlsOptions tls = new TlsOptions();
 
-    /** Returns these options as words for another command line. */
+    /** Returns these options as arguments for another command line. */
     List<String> words() {
         List<String> all = new ArrayList<>();
         if (server != null) {
@@ -69,7 +69,7 @@ public final class ConnectionOptions {
         return all;
     }
 
-    /** Refuses a malformed option. What the environment says of the servers is left to those who need it. */
+    /** Rejects a malformed option. {@code KV_SERVER} is validated only by the commands that connect. */
     public void refuseMalformed(Map<String, String> environment) {
         Credentials unused = credentials(environment);
         Tls unusedToo = tls(environment);
@@ -94,17 +94,17 @@ public final class ConnectionOptions {
                 : new Credentials(given.isEmpty() ? DEFAULT_USER : given, password);
     }
 
-    /** Returns what protects the connections; null for nothing. */
+    /** Returns the TLS configuration; null for plaintext. */
     @Nullable
     Tls tls(Map<String, String> environment) {
         return tls.read(environment);
     }
 
-    /** Returns the servers that the options name, or else the environment. */
+    /** Returns the servers from the option, or else from the environment. */
     public List<HostAndPort> servers(Map<String, String> environment) {
         String given = server;
         String variable = WhiteSpace.strip(environment.getOrDefault("KV_SERVER", ""));
-        // Compose files may set the variable to nothing, which counts as unset.
+        // Compose files may set the variable to an empty string, which counts as unset.
         String text = given != null ? given : variable.isEmpty() ? SERVER_DEFAULT : variable;
         try {
             return Arrays.stream(text.split(",", -1))

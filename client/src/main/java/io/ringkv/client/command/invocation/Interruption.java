@@ -2,12 +2,15 @@ package io.ringkv.client.command.invocation;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Reports an unknown outcome if the command is ended while it waits for the reply to a write. */
+/**
+ * A shutdown hook that runs if the command is interrupted, as by Ctrl-C, before this is closed. Commands use it to
+ * report an unknown outcome or to clean up.
+ */
 public final class Interruption implements AutoCloseable {
     private final AtomicBoolean waiting = new AtomicBoolean(true);
     private final Thread hook;
 
-    /** @param say writes the report, on the thread that ends the process */
+    /** @param say runs on the shutdown hook's thread */
     public Interruption(Runnable say) {
         hook = new Thread(
                 () -> {
@@ -25,7 +28,7 @@ public final class Interruption implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The process is ending already.
+            // The JVM is already shutting down.
         }
     }
 }

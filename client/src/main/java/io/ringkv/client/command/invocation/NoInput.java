@@ -3,9 +3,7 @@ package io.ringkv.client.command.invocation;
 import java.io.IOException;
 import java.io.InputStream;
 
-/**
- * Stands in for a standard input that does not exist. Every read fails, so that no reader takes it for an empty input.
- */
+/** Replaces a standard input that does not exist. Every read fails, so that no reader mistakes it for empty input. */
 public final class NoInput extends InputStream {
     private final String why;
 

@@ -12,9 +12,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Where commands get passwords from: a file or the environment. Arguments can be seen by other users of a machine. */
+/** Reads a password from a file or the environment. Arguments are not used, since other local users can see them. */
 public final class PasswordSource {
-    /** A pipe can be read only once, while a command asks for its password several times, and a shell with each line. */
+    /**
+     * Caches passwords read from pipes, which can be read only once. A command needs its password several times, and a
+     * shell for each line.
+     */
     private static final Map<Path, String> OF_PIPES = new ConcurrentHashMap<>();
 
     private PasswordSource() {}
@@ -22,8 +25,8 @@ public final class PasswordSource {
     /**
      * Returns the password; empty if there is none.
      *
-     * @param option names the file
-     * @param variable is taken without a file
+     * @param option the option that names the file, for error messages
+     * @param variable the environment variable to use if there is no file
      */
     public static String read(
             String option, @Nullable Path file, String variable, Map<String, String> environment) {

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The user at the terminal, who can be asked. A script has none. */
+/** Prompts the user at the terminal. In a script there is no user to prompt. */
 public interface Person {
     boolean there();
 
-    /** Returns the user's answer, or null without one. */
+    /** Shows a prompt and returns the user's answer, or null without one. */
     @Nullable
     String answer(String question);
 

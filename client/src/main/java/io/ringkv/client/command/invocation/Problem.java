@@ -16,7 +16,7 @@ public final class Problem {
         return failure instanceof CannotConnectException && !saysWhatNext ? text + ELSEWHERE : text;
     }
 
-    /** Returns the message for a failure that did not end the command. */
+    /** Returns the message for a failure that the command continued after. */
     public static String text(Throwable failure, String meanwhile) {
         return failure.getMessage() + "; " + meanwhile + NEXT;
     }

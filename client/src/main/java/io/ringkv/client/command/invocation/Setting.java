@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * The way in which a command runs: on a command line of its own, or as one line among others.
+ * The context in which a command runs: as its own process, or as one line of a shell or script.
  *
- * @param shared sends a request over a shared connection, writes the answer, and returns the exit code; null if the
- *     command connects by itself
- * @param screen whether a terminal shows the output
- * @param known returns servers that were learnt from the cluster, besides the named ones
- * @param place returns the line's place, which stands before its errors; empty on a command line
+ * @param shared sends a request over the shell's connection, prints the reply, and returns the exit code; null if the
+ *     command opens its own connection
+ * @param screen whether the output goes to a terminal
+ * @param known supplies the servers discovered from the cluster, in addition to the configured ones
+ * @param place supplies the line number prefix for error messages; empty for a standalone command
  */
 public record Setting(
         Person person,

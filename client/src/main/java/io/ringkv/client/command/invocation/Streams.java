@@ -12,9 +12,9 @@ import java.io.PrintStream;
 import java.util.Map;
 
 /**
- * The streams and the environment of a command. Stdout carries data only, and messages for users go to stderr.
+ * The streams and the environment of a command. Stdout carries only data; messages go to stderr.
  *
- * @param terminal whether a terminal is at both ends
+ * @param terminal whether both stdin and stdout are a terminal
  */
 public record Streams(
         InputStream in,
@@ -24,7 +24,7 @@ public record Streams(
         Map<String, String> env) {
     private static final String SCREEN = "terminal";
 
-    /** Whether a terminal shows the output, even if the input comes from elsewhere. */
+    /** Whether stdout is a terminal, even if stdin is not. */
     public boolean screen() {
         return terminal || out instanceof Output && SCREEN.equals(System.getProperty("kv.stdout"));
     }
@@ -51,7 +51,10 @@ public record Streams(
         return Output.to(new FileOutputStream(descriptor));
     }
 
-    /** Whether a terminal is at both ends. Newer JDKs have a console without a terminal, and a method that tells. */
+    /**
+     * Whether both stdin and stdout are a terminal. Newer JDKs have a console even without one, and {@code
+     * Console.isTerminal} to tell.
+     */
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal() {
         Console console = System.console();

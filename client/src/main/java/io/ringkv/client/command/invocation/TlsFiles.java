@@ -7,16 +7,16 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
-/** Reads the certificates that options name. What is wrong with a file is told with its option. */
+/** Reads the certificate files that options name, and reports errors with the option's name. */
 public final class TlsFiles {
     private TlsFiles() {}
 
-    /** Reads something from files. */
+    /** Loads a TLS configuration from files. */
     interface Reading {
         Tls read() throws IOException;
     }
 
-    /** Returns connections that trust the certificates in a file. */
+    /** Returns a TLS configuration that trusts the CAs in a file. */
     public static Tls trusting(String option, Path authorities) {
         return read(option + "=" + authorities, () -> Tls.trusting(authorities));
     }

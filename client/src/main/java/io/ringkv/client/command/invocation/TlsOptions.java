@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The options of every {@code kv} command that protect its connections. */
+/** The TLS options of every {@code kv} command. */
 final class TlsOptions {
     private static final Tls SYSTEM = Tls.system();
     private static final String TLS = "--tls";
@@ -27,14 +27,14 @@ final class TlsOptions {
     @Option(
             names = TLS,
             scope = ScopeType.INHERIT,
-            description = "Speaks TLS with all servers (default: if $" + VARIABLE + " is true).")
+            description = "Uses TLS with all servers (default: if $" + VARIABLE + " is true).")
     private boolean on;
 
     @Option(
             names = AUTHORITIES,
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "The same, and trusts the certificates in this PEM file instead of the"
+            description = "Uses TLS, and trusts the CAs in this PEM file instead of the"
                     + " system's (default: $" + AUTHORITIES_VARIABLE + ").")
     private @Nullable Path authorities;
 
@@ -43,18 +43,17 @@ final class TlsOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             description =
-                    "The same, and shows this certificate (PEM), by which servers may know the"
-                            + " user (default: $" + CERTIFICATE_VARIABLE + ").")
+                    "Uses TLS, and presents this client certificate (PEM), which servers may map to a user (default: $" + CERTIFICATE_VARIABLE + ").")
     private @Nullable Path certificate;
 
     @Option(
             names = KEY,
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "Its key (PEM, PKCS #8, not encrypted; default: $" + KEY_VARIABLE + ").")
+            description = "The client certificate's key (PEM, PKCS #8, not encrypted; default: $" + KEY_VARIABLE + ").")
     private @Nullable Path key;
 
-    /** Returns these options as words for another command line. */
+    /** Returns these options as arguments for another command line. */
     List<String> words() {
         List<String> all = new ArrayList<>();
         if (on) {
@@ -102,7 +101,7 @@ final class TlsOptions {
         return given != null || text.isEmpty() ? given : Path.of(text);
     }
 
-    /** Refuses what it does not know, because whoever sets the variable expects protection. */
+    /** Rejects unknown values, because a user who sets the variable expects encryption. */
     private static boolean isOn(String text) {
         return switch (text) {
             case "true", "1" -> true;

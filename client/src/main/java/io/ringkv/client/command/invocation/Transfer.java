@@ -4,7 +4,7 @@ import io.ringkv.client.command.output.ProgressLine;
 
 import java.util.Locale;
 
-/** Tells a user how many keys were transferred, and how fast. */
+/** Shows how many keys have been transferred, and how fast. */
 public final class Transfer {
     private static final long EVERY_NANOS = 500_000_000L;
 
@@ -15,7 +15,7 @@ public final class Transfer {
     private final long began = System.nanoTime();
     private long shownAt = began;
 
-    /** @param doing such as {@code loaded} */
+    /** @param doing a past-tense verb, such as {@code loaded} */
     public Transfer(CommonOptions options, String doing) {
         this(options, doing, "keys");
     }
@@ -28,7 +28,7 @@ public final class Transfer {
         this.line = new ProgressLine(options.streams().err(), true);
     }
 
-    /** Shows the progress to a user who watches; logs get the sum alone. */
+    /** Shows progress in an interactive session; otherwise only the final total is printed. */
     public void show(long keys) {
         long now = System.nanoTime();
         if (now - shownAt > EVERY_NANOS && options.setting().person().there()) {

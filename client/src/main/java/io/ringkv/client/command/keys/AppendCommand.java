@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code kv append}: writes text at the end of a value, and writes the receipt with the value's length. */
+/** {@code kv append}: appends to a value, and prints the result with the new length. */
 @Command(
         name = "append",
-        description = "Writes text at the end of a value; bytes= in the receipt is its new length.",
+        description = "Appends text to a value; bytes= in the result is its new length.",
         footer = {"", "Example: kv append log 'one more line'"})
 public final class AppendCommand extends DataCommand {
     @Mixin
