@@ -77,10 +77,10 @@ class KvMovesTest extends KvWhileSlotsMove {
         assertThat(kvWhere(no, "safe-to-stop", "n1")).isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out())
                 .contains("without n1 the slots 0-1,7 would have no majority in sync")
-                .contains("ask again once all replicas are back,");
+                .contains("retry once all replicas are up,");
         replicas = 2;
         assertThat(kvWhere(no, "safe-to-stop", "n1")).isEqualTo(ExitCode.FOUND_PROBLEMS);
-        assertThat(out()).contains("three copies of each key", "kv set-replicas 3");
+        assertThat(out()).contains("three replicas of each key", "kv set-replicas 3");
         assertThat(kvWhere(no, "safe-to-stop", "n1", "--output=json"))
                 .isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out()).contains("\"slots-at-risk\":3,\"slots\":\"0-1,7\"");

@@ -1,4 +1,4 @@
-/** Commands about many keys: lists, counts, exports and loads. */
+/** Bulk commands: scan, count, export, load, follow and delete-all. */
 @NullMarked
 package io.ringkv.client.command.bulk;
 

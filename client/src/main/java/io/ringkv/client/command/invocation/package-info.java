@@ -1,4 +1,4 @@
-/** One run of a command: its streams, common options, questions to the user, and exit codes. */
+/** One run of a command: its streams, common options, prompts and exit codes. */
 @NullMarked
 package io.ringkv.client.command.invocation;
 

@@ -28,16 +28,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code kv batch}: carries out several requests as one. */
+/** {@code kv batch}: executes several requests atomically. */
 @Command(
         name = "batch",
         mixinStandardHelpOptions = true,
-        description = "Carries out several requests as one, or none of them.",
+        description = "Executes several requests atomically.",
         footer = {
             "",
-            "The keys share a {tag}, so that the same nodes have them, or are in a database",
-            "from 1 on. If a condition does not hold, nothing is written and the exit code",
-            "is 1; at= counts the request.",
+            "The keys must be in one slot: they share a {tag}, or are in one of databases",
+            "1-15. If a condition does not hold, nothing is written and the exit code",
+            "is 1; at= is the index of that request.",
             "",
             "Example: kv batch 'PUT --if=absent {user:1}mail a@b.c' 'INCR {user:1}changes'"
         })
@@ -48,10 +48,10 @@ public final class BatchCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "REQUEST",
-            description = "A request as the protocol has it, in quotes.")
+            description = "A text protocol request, in quotes.")
     private List<String> requests = new ArrayList<>();
 
-    @Option(names = "--each", description = "A request that fails stops no other.")
+    @Option(names = "--each", description = "A failed request does not abort the others.")
     private boolean each;
 
     private CommonOptions options() {

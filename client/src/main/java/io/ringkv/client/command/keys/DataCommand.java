@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
 
-/** A command about one key. It sends one request, writes the receipt, and exits by the status of the reply. */
+/** A single-key command. It sends one request, prints the reply, and derives the exit code from the reply's status. */
 @Command(mixinStandardHelpOptions = true)
 public abstract class DataCommand implements Callable<Integer> {
     @ParentCommand
@@ -44,7 +44,7 @@ public abstract class DataCommand implements Callable<Integer> {
     /** Returns the request for the given arguments. */
     abstract Request request();
 
-    /** Returns the format without {@code --output}. */
+    /** Returns the default format, used without {@code --output}. */
     OutputFormat format() {
         return OutputFormat.table;
     }
@@ -85,10 +85,10 @@ public abstract class DataCommand implements Callable<Integer> {
             writer.write(request, reply, format);
             return;
         }
-        // The user asked for no format.
+        // The user did not choose a format.
         writer.value(value);
         boolean open = value.length == 0 || value[value.length - 1] != '\n';
-        // The line end only keeps the prompt off the value's line; it is not part of the value.
+        // The newline only keeps the prompt off the value's line; it is not part of the value.
         boolean person =
                 options().setting().person().there() && options().setting().screen();
         streams.out().print(person && open ? "\n" : "");
@@ -101,7 +101,7 @@ public abstract class DataCommand implements Callable<Integer> {
         if (reply.status() == Status.NOT_FOUND) {
             return "there is no " + key;
         }
-        // Without a condition, only a request that was refused before gets this reply.
+        // Without a condition, only the retry of a refused request gets CONFLICT.
         String what = request.has(Option.IF)
                 ? "the condition does not hold: "
                 : "the first request with this id was refused, and nothing was written: ";

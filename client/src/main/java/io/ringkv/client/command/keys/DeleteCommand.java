@@ -6,7 +6,7 @@ import io.ringkv.protocol.Verb;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code kv delete}: removes a key. An absent key is no error, and causes no write. */
+/** {@code kv delete}: removes a key. An absent key is not an error, and causes no write. */
 @Command(
         name = "delete",
         description = "Removes a key; existed=0 says that it was absent.",

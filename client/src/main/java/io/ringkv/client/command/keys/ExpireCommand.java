@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code kv expire}: sets how long a key has to live. */
+/** {@code kv expire}: sets a key's TTL. */
 @Command(
         name = "expire",
-        description = "Sets how long a key has to live; exit code 1 if it is absent.",
+        description = "Sets the TTL of a key; exit code 1 if it is absent.",
         footer = {"", "Example: kv expire session:7 30m"})
 public final class ExpireCommand extends DataCommand {
     @Mixin

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 
 import java.nio.charset.StandardCharsets;
 
-/** {@code kv incr}: adds to the number under a key, and writes the receipt with the sum. */
+/** {@code kv incr}: increments a counter, and prints the result with the new value. */
 @Command(
         name = "incr",
-        description = "Adds to a number; value= in the receipt is the sum.",
+        description = "Increments a number; value= in the result is the new value.",
         footer = {"", "Example: kv incr visits --by 5"})
 public final class IncrCommand extends DataCommand {
     private static final byte[] ZERO = {'0'};

@@ -10,10 +10,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kv put}: stores a value from the command line, stdin or a file, and writes the receipt to stdout. */
+/** {@code kv put}: stores a value from the command line, stdin or a file, and prints the result. */
 @Command(
         name = "put",
-        description = "Stores a value and prints the receipt: version and replicas that have it.",
+        description = "Stores a value and prints its version and the number of acknowledgements.",
         footer = {
             "",
             "Examples:",

@@ -5,18 +5,18 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 
-/** How long a key has to live, as commands take it: a number with its unit. */
+/** Parses a TTL argument: a number with its unit. */
 final class TimeToLive {
-    /** The longest time whose nanoseconds fit a long. */
+    /** The longest duration whose nanoseconds fit in a long. */
     private static final String LARGEST = "2562047h";
 
     private TimeToLive() {}
 
     /**
-     * Adds the time to a request.
+     * Adds the TTL to a request.
      *
-     * @param given the time as the user wrote it, with its option if it has one
-     * @param advice says what to write instead of a malformed time
+     * @param given the TTL as the user wrote it, with its option name if any, for the error message
+     * @param advice says what to write instead of a malformed TTL
      */
     static void set(Request.Builder request, String time, String given, String advice) {
         if (!Option.TTL.kind().accepts(time) || time.matches("0+[a-z]+")) {

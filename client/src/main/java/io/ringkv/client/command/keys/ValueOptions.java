@@ -29,14 +29,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The source and the encoding of a value. The bytes come from the command line, stdin or a file, as they are or encoded
- * as text.
- */
+/** Reads a value from the command line, stdin or a file, either raw or encoded as hex or Base64. */
 public final class ValueOptions {
     private static final int PIECE_BYTES = 1 << 20;
 
-    /** The command with these options; messages name it. */
+    /** The command that uses this mixin; error messages name it. */
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
@@ -113,8 +110,7 @@ public final class ValueOptions {
     }
 
     private static byte[] file(Path path) throws IOException {
-        // A size of 0 may mean that it is unknown. Devices have it, and files that the system
-        // generates while they are read.
+        // A size of 0 may mean unknown, as for devices and generated files such as those in /proc.
         long size = Files.isRegularFile(path) ? Files.size(path) : 0;
         if (size > Limits.VALUE_BYTES_CEILING) {
             throw tooLarge();
@@ -123,14 +119,14 @@ public final class ValueOptions {
         if (size > 0 || !Files.isReadable(path) || Files.isDirectory(path)) {
             return Files.readAllBytes(path);
         }
-        // The stream of Files, and this one without a buffer, query their position, which a pipe
-        // does not have.
+        // Files.newInputStream and an unbuffered FileInputStream query their position, which fails
+        // on a pipe.
         try (InputStream in = new BufferedInputStream(new FileInputStream(path.toFile()))) {
             return bounded(in);
         }
     }
 
-    /** Reads in pieces, so that a value above the limit is refused before the pieces are joined. */
+    /** Reads in chunks, so that an oversized value is rejected before the chunks are joined. */
     private static byte[] bounded(InputStream in) throws IOException {
         List<byte[]> pieces = new ArrayList<>();
         int length = 0;
@@ -142,7 +138,7 @@ public final class ValueOptions {
             if (length > Limits.VALUE_BYTES_CEILING) {
                 throw tooLarge();
             }
-            // A short piece is the last. A terminal would deliver more input after its end.
+            // A short chunk is the last. Do not read on: a terminal delivers more input after EOF.
         } while (piece.length == PIECE_BYTES);
         return pieces.size() == 1 ? pieces.get(0) : joined(pieces, length);
     }

@@ -18,7 +18,7 @@ final class WriteFlags {
     @CommandLine.Option(
             names = "--request-id",
             paramLabel = "ID",
-            description = "Repeat an earlier write with an unknown outcome, without applying it "
+            description = "Retry an earlier write with an unknown outcome, without applying it "
                     + "twice.")
     private @Nullable String requestId;
 

@@ -24,7 +24,7 @@ public final class Csv {
         return text.toString();
     }
 
-    /** Writes a line without its end, and without copying its cells. */
+    /** Writes a line without its line ending, and without copying its cells. */
     public static void write(Collection<?> cells, Writer out) throws IOException {
         String separator = "";
         for (Object cell : cells) {
@@ -45,7 +45,7 @@ public final class Csv {
         out.write('"');
         int from = 0;
         for (int quote = cell.indexOf('"'); quote >= 0; quote = cell.indexOf('"', quote + 1)) {
-            // The quote is written again with the next piece.
+            // The next segment starts with this quote again, which doubles it.
             out.write(cell, from, quote + 1 - from);
             from = quote;
         }

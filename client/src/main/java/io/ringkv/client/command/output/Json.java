@@ -34,7 +34,7 @@ public final class Json {
                 : Map.of("b64", Base64.getEncoder().encodeToString(bytes));
     }
 
-    /** Writes piece by piece, because escapes can make a value six times as long. */
+    /** Streams the output, because escapes can make a value six times as long. */
     public static void write(Object value, Writer out) throws IOException {
         if (value instanceof Map<?, ?> map) {
             writeMap(map, out);
@@ -66,7 +66,7 @@ public final class Json {
     }
 
     private static void writeText(String text, Writer out) throws IOException {
-        // A call of the writer for each character would take several times as long.
+        // Buffered, because one writer call per character is several times slower.
         StringBuilder piece = new StringBuilder().append('"');
         for (int i = 0; i < text.length(); i++) {
             append(piece, text.charAt(i));

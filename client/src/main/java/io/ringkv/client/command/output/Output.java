@@ -8,9 +8,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** Standard output that knows why it failed. A reader that closed the pipe is no failure, but a full disk is. */
+/** Standard output that records why a write failed. A closed pipe is not an error, but a full disk is. */
 public final class Output extends PrintStream {
-    /** Keeps the cause of a failure, which {@link PrintStream} drops. */
+    /** Records the cause of a failure, which {@link PrintStream} discards. */
     private static final class Watched extends FilterOutputStream {
         private @Nullable String problem;
 
@@ -40,14 +40,14 @@ public final class Output extends PrintStream {
         return new Output(new Watched(stream));
     }
 
-    /** Whether the reader closed the pipe. False for a stream that does not know why it failed. */
+    /** Whether the reader closed the pipe. False for a stream that does not record its errors. */
     public static boolean readerLeft(PrintStream stream) {
         return stream instanceof Output output && output.readerLeft();
     }
 
     /**
-     * True if the reader closed the pipe, as in {@code kv ... | head}. The launcher says when stdout is a pipe, because
-     * the system's error text may be in any language. Otherwise the English texts of Unix and Windows tell.
+     * Whether the reader closed the pipe, as in {@code kv ... | head}. The launcher script reports when stdout is a
+     * pipe, because the OS error text may be localized. The fallback matches the English texts of Unix and Windows.
      */
     private boolean readerLeft() {
         String problem = watched.problem;
@@ -55,7 +55,7 @@ public final class Output extends PrintStream {
                 && ("pipe".equals(System.getProperty("kv.stdout"))
                         || problem.contains("Broken pipe")
                         || problem.contains("pipe is being closed")
-                        // A shell may build a pipe from two sockets.
+                        // A shell may implement a pipe as a socket pair.
                         || problem.contains("Connection reset"));
     }
 }

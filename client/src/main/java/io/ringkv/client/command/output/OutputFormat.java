@@ -10,15 +10,15 @@ public enum OutputFormat {
     jsonl,
     /** A header and rows, by RFC 4180. */
     csv,
-    /** The data alone: cells with tabs between them, or the bytes of a value. */
+    /** Only the data: tab-separated cells, or the bytes of a value. */
     raw;
 
-    /** Whether a report is written as rows alone, without its facts. */
+    /** Whether a report is written as rows only, without its summary fields. */
     public boolean rowsAlone() {
         return this == jsonl || this == csv || this == raw;
     }
 
-    /** Whether the format itself shows an empty result, so that no sentence has to. */
+    /** Whether the format is machine-readable, so that an empty result needs no explanatory message. */
     public boolean forPrograms() {
         return this == json || this == jsonl || this == csv;
     }

@@ -2,7 +2,7 @@ package io.ringkv.client.command.output;
 
 import java.io.PrintStream;
 
-/** Shows progress to users. A screen gets one line that is rewritten; any other output gets a line for each change. */
+/** Shows progress. On a terminal one line is rewritten; any other output gets a line for each change. */
 public final class ProgressLine {
     private final PrintStream err;
     private final boolean screen;

@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes replies in each of the formats. Values appear as they are, or as text that programs can read. CSV has a header
- * before the first row, and again where the columns change.
+ * Writes replies in each output format. Values are written raw, or encoded for machine-readable formats. CSV has a
+ * header before the first row, and again whenever the columns change.
  */
 public final class ReplyWriter {
     private final PrintStream out;
     private final boolean screen;
     private String csvHeader = "";
 
-    /** @param screen whether a terminal shows the output; it would obey control characters in a value */
+    /** @param screen whether the output goes to a terminal, which would interpret control characters in a value */
     public ReplyWriter(PrintStream out, boolean screen) {
         this.out = out;
         this.screen = screen;
@@ -39,7 +39,7 @@ public final class ReplyWriter {
         out.flush();
     }
 
-    /** Writes a reply as the protocol does, but only the bytes of a value and a line end. */
+    /** Writes a reply as in the text protocol, except that a VALUE reply is only its bytes and a newline. */
     private void table(Reply reply) {
         reply.items().forEach(this::item);
         if (reply.status() != Status.VALUE) {
@@ -64,7 +64,7 @@ public final class ReplyWriter {
         out.print("\n");
     }
 
-    /** Writes a value for a user who asked for no format. */
+    /** Writes a value when no format was chosen: escaped on a terminal, raw otherwise. */
     public void value(byte[] block) {
         if (screen) {
             out.print(Visible.of(block));

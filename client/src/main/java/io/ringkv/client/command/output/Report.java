@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a command, before it is written in one of the formats. It has a few facts, and rows with named columns.
- * Cells are text, numbers, or lists of them.
+ * The result of a command, independent of the output format: a few summary fields, and rows with named columns. Cells
+ * are text, numbers, or lists of them.
  */
 public final class Report {
     private final String rowsName;
@@ -34,8 +34,8 @@ public final class Report {
     }
 
     /**
-     * Returns the report with rows as columns, for a few rows of many cells. The first cells of the rows become the
-     * columns' names.
+     * Returns the report with rows and columns swapped, for a few rows with many cells. Each row's first cell becomes a
+     * column name.
      */
     public Report turned(String firstColumn) {
         List<String> names = new ArrayList<>(List.of(firstColumn));
@@ -52,7 +52,7 @@ public final class Report {
         return turned;
     }
 
-    /** Adds a line under the table, which no other format has. */
+    /** Adds a line below the table. Other formats omit it. */
     public Report draw(String line) {
         drawing.add(line);
         return this;
@@ -78,7 +78,7 @@ public final class Report {
         return rows;
     }
 
-    /** Returns a number if the text is a short whole number, else the text. */
+    /** Returns a number if the text is a short integer, else the text. */
     public static Object cell(String text) {
         boolean number = !text.isEmpty()
                 && text.length() < 16

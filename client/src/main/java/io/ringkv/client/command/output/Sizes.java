@@ -34,7 +34,7 @@ public final class Sizes {
         return each == 0 ? -1 : number * each;
     }
 
-    /** Returns the size in two or three digits, which is as exact as an estimate is. */
+    /** Formats a size with two or three significant digits, which is enough for an estimate. */
     public static String text(long bytes) {
         if (bytes < 1_000) {
             return bytes + " B";

@@ -10,13 +10,13 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Locale;
 
 /**
- * Makes text safe for a terminal. Control characters could move the cursor, change colours or rename the window, so
- * they are escaped as in the protocol's quotes. Line ends and tabs stay.
+ * Makes text safe for a terminal. Control characters could move the cursor, change colours or set the window title, so
+ * they are escaped as in the text protocol's quoted strings. Newlines and tabs are kept.
  */
 public final class Visible {
     private Visible() {}
 
-    /** Returns bytes as text. Bytes that are not text are shown one by one. */
+    /** Returns bytes as escaped text. If they are not valid UTF-8, each non-ASCII byte is escaped. */
     public static String of(byte[] bytes) {
         try {
             return of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
@@ -39,10 +39,7 @@ public final class Visible {
         return shown.toString();
     }
 
-    /**
-     * Returns a key for a message. The key is quoted if white space at its ends would be invisible, or look like spaces
-     * within it.
-     */
+    /** Formats a key for a message. The key is quoted if it has escapes, or leading or trailing white space. */
     public static String key(String key) {
         String shown = of(key).replace("\t", "\\t").replace("\n", "\\n");
         return shown.equals(key) && key.equals(WhiteSpace.strip(key)) ? key : '"' + shown + '"';

@@ -44,7 +44,7 @@ final class CopiedKeys implements AutoCloseable {
                 file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
-    /** Opens the list for another load, or begins it. What an interrupted load wrote half is dropped. */
+    /** Opens or creates the list. A partial entry left by an interrupted load is truncated. */
     static CopiedKeys open(Path file) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -96,7 +96,7 @@ final class CopiedKeys implements AutoCloseable {
         return added;
     }
 
-    /** Forgets all keys, because the cluster has none. */
+    /** Removes all keys; called when the cluster is empty. */
     void clear() {
         flush();
         try {
@@ -106,7 +106,7 @@ final class CopiedKeys implements AutoCloseable {
         }
     }
 
-    /** Whether the list has a key, of this load or an earlier one. */
+    /** Whether the list has any key, from this load or an earlier one. */
     boolean any() {
         flush();
         try {
@@ -129,7 +129,7 @@ final class CopiedKeys implements AutoCloseable {
         }
     }
 
-    /** A key that was copied again comes again, with its newer version. */
+    /** Visits all entries in order. A key that was copied more than once appears again with its newer version. */
     void forEach(BiConsumer<byte[], Version> each) {
         flush();
         try {
@@ -139,7 +139,7 @@ final class CopiedKeys implements AutoCloseable {
         }
     }
 
-    /** Returns the bytes of all whole entries. */
+    /** Reads all complete entries, and returns their total size. */
     private long read(BiConsumer<byte[], Version> each) throws IOException {
         long whole = 0;
         channel.position(0);

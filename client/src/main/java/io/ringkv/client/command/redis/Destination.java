@@ -11,18 +11,18 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What a load must know of the cluster before it begins.
+ * The properties of the target cluster that a load needs.
  *
- * @param cluster the cluster's id: versions of one cluster say nothing in another
- * @param database the database that gets the keys
- * @param valueBytesMax the longest value that every node takes
+ * @param cluster the cluster's id; versions are only meaningful within one cluster
+ * @param database the target database
+ * @param valueBytesMax the largest value that every node accepts
  */
 record Destination(String cluster, int database, long valueBytesMax) {
     static Destination of(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
             View view = cluster.view();
-            // A node that does not reply may be reached through others, which then refuse a long
-            // value.
+            // Ignore a node that does not reply. If it is reached through another node, it refuses
+            // an oversized value then.
             long least = view.members().stream()
                     .filter(Member::isUp)
                     .mapToLong(node ->

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * A value and when it expires, by the clock of this process alone: both servers tell how long a key has to live, and
- * their clocks may differ.
+ * A value and its expiry time on this process's clock. Both servers report a relative TTL, so their own clocks may
+ * differ.
  */
 record Entry(byte[] value, long expiryMs) {
     static final String ONLY_HERE = "only in RingKV";
@@ -18,7 +18,7 @@ record Entry(byte[] value, long expiryMs) {
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long NEAR_MS = 1_000;
-    /** About three centuries, the most that a key of RingKV has to live. */
+    /** About three centuries, RingKV's maximum TTL. */
     private static final long LIVES_MS_MAX = Duration.ofDays(106_751).toMillis();
 
     private static final int HYPERLOGLOG_HEADER_BYTES = 16;
@@ -26,7 +26,7 @@ record Entry(byte[] value, long expiryMs) {
 
     private static final long START = System.nanoTime();
 
-    /** @param livesMs how long the key has to live; negative for a key that does not expire */
+    /** @param livesMs the TTL; negative for a key that does not expire */
     static Entry of(byte[] value, long livesMs) {
         return new Entry(value, livesMs < 0 ? NEVER : now() + Math.min(livesMs, LIVES_MS_MAX));
     }
@@ -35,7 +35,7 @@ record Entry(byte[] value, long expiryMs) {
         return (System.nanoTime() - START) / 1_000_000;
     }
 
-    /** Redis keeps a HyperLogLog in a string, whose header has one of two encodings and three zeros. */
+    /** Redis stores a HyperLogLog as a string whose header is "HYLL", one of two encodings, and three zeros. */
     boolean isHyperLogLog() {
         return value.length >= HYPERLOGLOG_HEADER_BYTES
                 && HYPERLOGLOG
@@ -47,13 +47,13 @@ record Entry(byte[] value, long expiryMs) {
         return expiryMs != NEVER;
     }
 
-    /** How long the key has to live, at most as long as RingKV allows. */
+    /** Returns the remaining TTL, capped at RingKV's maximum. */
     long livesMs() {
         return expiryMs - now();
     }
 
     /**
-     * Returns what differs; empty if nothing does. A key that expires within a second may be gone on one side.
+     * Returns what differs; empty if nothing does. A key that expires within a second may be missing on one side.
      *
      * @param there null if Redis does not have the key
      * @param here null if RingKV does not have the key

@@ -3,16 +3,16 @@ package io.ringkv.client.command.redis;
 import io.ringkv.protocol.Limits;
 
 /**
- * What Redis says of a key without its value.
+ * The type and length of a Redis key.
  *
- * @param type such as {@code string}, or {@code none} for a key that is gone
- * @param length the bytes of a string
+ * @param type such as {@code string}, or {@code none} for a key that no longer exists
+ * @param length the length of a string in bytes
  */
 record Kind(String type, long length) {
     static final String STRING = "string";
     private static final String NONE = "none";
 
-    /** Returns why RingKV cannot take the key; empty if it can, or if the key is gone. */
+    /** Returns why RingKV cannot store the key; empty if it can, or if the key no longer exists. */
     String obstacle(byte[] key, long valueBytesMax) {
         if (type.equals(NONE)) {
             return "";

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The keys that RingKV has and Redis has not: copied ones are deleted, and those of others are named. */
+/** Handles the keys that RingKV has and Redis does not: deletes those that a load copied, and reports the others. */
 final class Leftovers {
     private static final int BATCH_KEYS = 20_000;
 
     private enum Fate {
         DELETED,
         STAYS,
-        /** It expired meanwhile. */
+        /** The key expired meanwhile. */
         GONE
     }
 
@@ -29,8 +29,8 @@ final class Leftovers {
     private final Target target;
     private final CopiedKeys copied;
     /**
-     * Keys that Redis has not, their bytes as characters, with the version that they were copied with; NONE for keys of
-     * others.
+     * The keys missing in Redis (as ISO 8859-1 strings), each with the version that it was copied with; NONE if no load
+     * copied it.
      */
     private final Map<String, Version> batch = new HashMap<>();
 
@@ -53,7 +53,7 @@ final class Leftovers {
         return otherKeys;
     }
 
-    /** Returns the first of these keys. */
+    /** Returns the first of the keys that only RingKV has. */
     List<Difference> others() {
         return others;
     }

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Goes through the keys of Redis once, and writes those that differ in RingKV. */
+/** Scans the keys of Redis once, and writes those that differ in RingKV. */
 final class Pass {
-    /** What a pass did with one key: what differed, and the version that the key got. */
+    /** The result for one key: what differed, and the version that was written. */
     private record Copied(byte[] key, String difference, Version version, boolean hyperLogLog) {}
 
     private final RedisSource redis;
@@ -59,7 +59,7 @@ final class Pass {
         return leftOut;
     }
 
-    /** Returns what the first keys that differed had different. */
+    /** Returns the first differences that were found. */
     List<Difference> differences() {
         return differences;
     }
@@ -95,7 +95,7 @@ final class Pass {
         try {
             redis.forEachPage(page -> copy(page, compares, window));
         } finally {
-            // What was sent has an outcome, which the list of copied keys needs.
+            // Await the writes already sent, so that they are recorded in the list of copied keys.
             window.finish();
         }
     }
@@ -106,7 +106,7 @@ final class Pass {
             byte[] key = page.get(i);
             Kind kind = Window.await(kinds.get(i));
             if (kind.obstacle(key, valueBytesMax).isEmpty()) {
-                // Both sides have the value.
+                // The value is read from both sides, so it takes twice its length.
                 window.add(copy(key, compares), 2 * kind.length());
             } else {
                 leftOut++;
@@ -126,7 +126,8 @@ final class Pass {
             byte[] key, @Nullable Entry there, @Nullable Entry here) {
         String difference = Entry.difference(there, here);
         boolean hyperLogLog = there != null && there.isHyperLogLog();
-        // Keys that are gone in Redis are for the end: another pass may find them again.
+        // Keys that vanished from Redis are deleted only at the end, since a later pass may find
+        // them again.
         return there == null || difference.isEmpty()
                 ? CompletableFuture.completedFuture(new Copied(key, "", Version.NONE, hyperLogLog))
                 : target.put(key, there)

@@ -8,15 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a Redis is, and who asks it. The text form has no password.
+ * The address and credentials of a Redis server. The text form omits the password.
  *
- * @param secure whether it speaks TLS
- * @param user empty for the default one
+ * @param secure whether to use TLS
+ * @param user empty for the default user
  * @param password empty for none
  */
 record RedisAddress(
         HostAndPort server, boolean secure, int database, String user, String password) {
-    /** With TLS, there is an {@code s} more. */
+    /** A trailing {@code s} in the scheme means TLS. */
     private static final Pattern SCHEME = Pattern.compile("(?i)(?:redis|valkey)(s?)://");
 
     private static final Pattern DATABASE_SETTING = Pattern.compile("/?\\?db=([0-9]+)$");
@@ -37,7 +37,7 @@ record RedisAddress(
         String given = url ? text.substring(scheme.end()) : text;
         given = DATABASE_SETTING.matcher(given).replaceFirst("/$1");
         int at = given.lastIndexOf('@');
-        // Settings may have a password, of which no message may repeat a part.
+        // Reject connection settings without echoing them, since they may include a password.
         if (SETTINGS.matcher(given.substring(at + 1)).find()
                 || PASSWORD_SETTING.matcher(given).find()) {
             throw new IllegalArgumentException(
@@ -63,7 +63,7 @@ record RedisAddress(
         return Integer.parseInt(text);
     }
 
-    /** A plus sign stands for itself, unlike in a form. */
+    /** Percent-decodes a text. A plus sign is literal, unlike in form encoding. */
     private static String decoded(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -73,7 +73,7 @@ record RedisAddress(
         }
     }
 
-    /** Whether a text begins like an address, which may have a password. */
+    /** Whether a text starts like a Redis URL, and so may contain a password. */
     static boolean isUrl(String text) {
         return SCHEME.matcher(text).lookingAt();
     }

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The requests of one connection that wait for their answers, which come in the same order. */
+/** Matches the replies on a Redis connection to the pending requests, in order. */
 final class RedisCalls extends ChannelDuplexHandler {
-    /** One request, from its sending to its answer. */
+    /** One pending request. */
     static final class Call {
         private final byte[][] words;
         private final CompletableFuture<RedisReply> reply = new CompletableFuture<>();
@@ -51,7 +51,7 @@ final class RedisCalls extends ChannelDuplexHandler {
     private final Deque<Call> open = new ArrayDeque<>();
     private String end;
 
-    /** @param patience how long Redis may take for an answer */
+    /** @param patience the timeout for each reply */
     RedisCalls(String server, Duration patience) {
         this.server = server;
         this.patience = patience;
@@ -110,7 +110,7 @@ final class RedisCalls extends ChannelDuplexHandler {
         }
     }
 
-    /** Fails a request that has no answer. */
+    /** Fails a request that got no reply. */
     void fail(Call call, @Nullable Throwable cause) {
         CommandException gone = new CommandException(ExitCode.CANNOT_CONNECT, end);
         if (cause != null) {

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** A connection to a Redis, for many requests at a time. Its thread completes the futures. */
+/** A pipelined connection to a Redis server. Its I/O thread completes the futures. */
 final class RedisConnection implements AutoCloseable {
     private static final int FLUSH_AFTER = 256;
-    /** A page of SCAN has a few keys more than it was asked for. */
+    /** The limit on array elements. A SCAN page may have more keys than requested. */
     private static final int ELEMENTS_MAX = 1 << 20;
 
     private static final int DEPTH_MAX = 4;
@@ -41,8 +41,8 @@ final class RedisConnection implements AutoCloseable {
     private final Channel channel;
 
     /**
-     * @param tls null for none
-     * @param patience how long Redis may take to accept the connection, and for each answer
+     * @param tls null for plaintext
+     * @param patience the timeout for connecting, and for each reply
      */
     RedisConnection(HostAndPort server, @Nullable Tls tls, Duration patience) {
         SslHandler secure = tls == null

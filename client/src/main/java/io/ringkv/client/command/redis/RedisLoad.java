@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Copies a Redis in passes, until little changes. Before the last passes, all programs stop writing to Redis. */
+/** Copies a Redis in passes, until few keys change. Before the final passes, all writers to Redis must be stopped. */
 final class RedisLoad {
-    /** With fewer changes than one key in so many, another pass gains little. */
+    /** Stop once at most one key in this many has changed, since another pass gains little. */
     private static final int FEW = 100;
 
     private final CommonOptions options;
@@ -97,7 +97,7 @@ final class RedisLoad {
         }
     }
 
-    /** A Redis may have up to 16 databases in use, and each is copied by itself. */
+    /** Points out other Redis databases that have keys, since each must be copied separately. */
     private void tellDatabases() {
         Optional<List<String>> known = redis.otherDatabases();
         if (known.isEmpty()) {
@@ -114,7 +114,10 @@ final class RedisLoad {
         }
     }
 
-    /** The list is found by the address, and among other keys nothing else tells which ones were copied. */
+    /**
+     * Warns if there is no list of copied keys for this address. With --among-others, nothing else identifies the keys
+     * to delete.
+     */
     private void tellIfNoList() {
         if (chosen.amongOthers() && !copied.any() && !target.isEmpty()) {
             options.say("no keys are known to have been copied from " + redis
@@ -163,7 +166,7 @@ final class RedisLoad {
         return pass;
     }
 
-    /** Once a pass finds every key equal, it has compared them all. */
+    /** Runs the final passes. A pass that writes nothing has verified every key. */
     private int finish() {
         int most = passes + Math.max(2, chosen.passes());
         Pass pass = pass();

@@ -8,7 +8,7 @@ import io.ringkv.client.command.output.ReportWriter;
 
 import java.util.List;
 
-/** Says what a load has done, and whether both sides are equal. */
+/** Reports what a load has done, and whether Redis and RingKV are equal. */
 final class RedisLoadReport {
     private final CommonOptions options;
     private final int passes;
@@ -20,13 +20,17 @@ final class RedisLoadReport {
         this.written = copied.added();
     }
 
-    /** Reports passes during which others wrote, so that nothing can be said of both sides. */
+    /** Reports passes that ran while Redis was still written to, so equality is unknown. */
     int copied(Pass pass) {
         write(report("copied", pass));
         return ExitCode.OK;
     }
 
-    /** @param amongOthers whether RingKV may have keys that Redis has not */
+    /**
+     * Reports the final comparison.
+     *
+     * @param amongOthers whether RingKV may have keys that Redis does not
+     */
     int compared(Pass pass, Leftovers leftovers, boolean amongOthers) {
         boolean strange = leftovers.otherKeys() > 0 && !amongOthers;
         boolean equal = pass.written() == 0 && !strange;

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 
 /** The options of {@code kv load} that copy a running Redis. */
 public final class RedisOptions {
-    /** As for {@code redis-cli}. */
+    /** The same variable that {@code redis-cli} reads. */
     static final String PASSWORD = "REDISCLI_AUTH";
 
     static final String AUTHORITIES = "--redis-tls-ca";
@@ -34,7 +34,7 @@ public final class RedisOptions {
     @Option(
             names = PASSWORD_FILE,
             paramLabel = "FILE",
-            description = "Has the password of Redis (default: $" + PASSWORD + ").")
+            description = "A file with the Redis password (default: $" + PASSWORD + ").")
     private @Nullable Path passwordFile;
 
     @Option(
@@ -52,22 +52,22 @@ public final class RedisOptions {
     @Option(
             names = "--passes",
             paramLabel = "N",
-            description = "The most passes through all keys (default: " + PASSES + ").")
+            description = "The maximum number of passes (default: " + PASSES + ").")
     private @Nullable Integer passes;
 
     @Option(
             names = "--final",
             description =
-                    "All programs stopped writing to Redis: deletes what is gone, and compares.")
+                    "Use after all writers have stopped: deletes removed keys, and verifies.")
     private boolean last;
 
-    @Option(names = "--among-others", description = "Keys that only RingKV has are no difference.")
+    @Option(names = "--among-others", description = "Does not count keys that only RingKV has as differences.")
     private boolean amongOthers;
 
     /**
-     * Whether a Redis is to be copied, and no file.
+     * Validates the options, and returns whether the source is a Redis server.
      *
-     * @param file whether the command has words about a file
+     * @param file whether a file or a file option was given
      */
     public boolean chosen(boolean file) {
         if (from != null && file) {
@@ -86,7 +86,7 @@ public final class RedisOptions {
         return from != null;
     }
 
-    /** Returns an option that was given beside the address; empty for none. */
+    /** Returns the name of any Redis option that was given besides the address; empty for none. */
     private String anyOption() {
         if (passwordFile != null) {
             return PASSWORD_FILE;
@@ -106,7 +106,7 @@ public final class RedisOptions {
         return amongOthers ? "--among-others" : "";
     }
 
-    /** Refuses the address of a Redis in the place of a file, without showing its password. */
+    /** Rejects a Redis URL given as the file, without echoing its password. */
     public static void refuseAsFile(String file) {
         if (RedisAddress.isUrl(file)) {
             throw new CommandException(
@@ -114,7 +114,7 @@ public final class RedisOptions {
         }
     }
 
-    /** Returns a message that repeats what was typed, without the passwords in addresses. */
+    /** Masks the passwords of addresses in a message that echoes the command line. */
     public static String discreet(String message) {
         return message.replaceAll("(\\w+://)\\S*@", "$1...@")
                 .replaceAll("(?i)([,;?&](password|pass|pwd|auth)=)\\S*", "$1...");

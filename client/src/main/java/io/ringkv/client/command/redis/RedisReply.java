@@ -53,12 +53,12 @@ record RedisReply(ReplyType type, byte[] bytes, long number, List<RedisReply> li
         return new RedisReply(type, bytes, 0, List.of());
     }
 
-    /** Whether this is an error that starts with these words. */
+    /** Whether this is an error with the given prefix. */
     boolean isError(String start) {
         return type == ReplyType.ERROR && text().startsWith(start);
     }
 
-    /** Whether this is a cursor and a list of keys. */
+    /** Whether this is a valid SCAN reply: a cursor and a list of keys. */
     boolean isPage() {
         return list.size() == 2
                 && list.get(0).text().matches("[0-9]+")

@@ -15,14 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The Redis that is copied. Nothing in it is changed. */
+/** Read-only access to the Redis server that is being copied. */
 final class RedisSource implements AutoCloseable {
     private static final String PAGE_KEYS = "500";
     private static final String FIRST = "0";
     private static final String WRONG_TYPE = "WRONGTYPE";
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]+):");
 
-    /** The answer of PTTL for a key that does not exist. */
+    /** PTTL's reply for a key that does not exist. */
     private static final int GONE = -2;
 
     private final RedisAddress address;
@@ -77,7 +77,7 @@ final class RedisSource implements AutoCloseable {
                 : Optional.of(require(ReplyType.STRING, "INFO", reply).text());
     }
 
-    /** Returns the numbers of the other databases that have keys; empty if Redis does not tell. */
+    /** Returns the numbers of the other databases that have keys; empty if INFO is unavailable. */
     Optional<List<String>> otherDatabases() {
         return info("keyspace")
                 .map(text -> DATABASE.matcher(text)
@@ -87,7 +87,7 @@ final class RedisSource implements AutoCloseable {
                         .toList());
     }
 
-    /** Passes the keys on page by page. The next page is in flight meanwhile. */
+    /** Passes the keys to the consumer page by page, while prefetching the next page. */
     void forEachPage(Consumer<List<byte[]>> page) {
         CompletableFuture<RedisReply> next = scan(FIRST);
         boolean more = true;
@@ -110,7 +110,7 @@ final class RedisSource implements AutoCloseable {
         return ask(ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
     }
 
-    /** Completes with the key's type and length; a key that is gone looks like an empty string. */
+    /** Completes with the key's type and length. A missing key looks like an empty string. */
     CompletableFuture<Kind> kind(byte[] key) {
         return send("STRLEN", key)
                 .thenCompose(length -> length.isError(WRONG_TYPE)
@@ -128,7 +128,7 @@ final class RedisSource implements AutoCloseable {
         return ask(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
     }
 
-    /** Completes with the string under a key; empty if there is none any more. */
+    /** Completes with a key's value and TTL; empty if the key is no longer a string. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
         CompletableFuture<RedisReply> value = send("GET", key);
         return ask(ReplyType.NUMBER, "PTTL", key).thenCombine(value, (lives, found) -> {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the keys that RingKV cannot take, before anything is written. */
+/** Finds the keys that RingKV cannot store, before anything is written. */
 final class Survey {
     private static final int EXAMPLES = 3;
 
-    /** Keys with the same obstacle. */
+    /** The keys that are unsupported for the same reason. */
     private static final class Left {
         private final List<String> examples = new ArrayList<>();
         private long keys;
@@ -58,7 +58,7 @@ final class Survey {
         return left.values().stream().mapToLong(one -> one.keys).sum();
     }
 
-    /** Returns a line for each obstacle, with how many keys have it and a few of them. */
+    /** Returns a line for each reason, with the number of keys and a few examples. */
     List<String> lines() {
         return left.entrySet().stream()
                 .map(one -> String.format(

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** The cluster that gets the keys. */
+/** The RingKV cluster that a Redis is copied into. */
 final class Target {
     private final RingKvClient client;
     private final ReadOptions reads;
@@ -56,7 +56,7 @@ final class Target {
         return client.put(key, entry.value(), options).thenApply(Written::version);
     }
 
-    /** Deletes the key if it is still at this version. Completes with whether there was one to delete. */
+    /** Deletes the key if it is still at this version. Completes with whether it was deleted. */
     CompletableFuture<Boolean> delete(byte[] key, Version version) {
         return client.delete(key, writes.ifVersion(version)).exceptionally(failure -> {
             if (failure instanceof ConflictException
@@ -67,7 +67,7 @@ final class Target {
         });
     }
 
-    /** Passes the keys on page by page. The next page is under way meanwhile. */
+    /** Passes the keys to the consumer page by page, while prefetching the next page. */
     void forEachPage(Consumer<List<byte[]>> each) {
         Optional<CompletableFuture<KeyPage>> next = Optional.of(client.scan(all));
         while (next.isPresent()) {

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Results that are under way: so many that no side waits, and so few that memory stays small. */
+/** A sliding window of in-flight results: large enough to keep both servers busy, and small enough to bound memory. */
 public final class Window<T> {
     private static final int OPEN_MAX = 1_000;
     private static final long OPEN_BYTES_MAX = 16 << 20;
@@ -20,12 +20,16 @@ public final class Window<T> {
     private long openBytes;
     private @Nullable RuntimeException failure;
 
-    /** @param taken receives each result, in the order of the calls, on the thread that adds them */
+    /** @param taken receives the results in the order in which they were added, on the adding thread */
     public Window(Consumer<T> taken) {
         this.taken = taken;
     }
 
-    /** @param bytes about what the result holds in memory */
+    /**
+     * Adds a result, and waits for the oldest while the window is full.
+     *
+     * @param bytes the approximate memory that the result holds
+     */
     public void add(CompletableFuture<T> result, long bytes) {
         open.add(new Open<>(result, bytes));
         openBytes += bytes;
@@ -37,7 +41,7 @@ public final class Window<T> {
         }
     }
 
-    /** Waits for the rest, also after a failure, and then throws the first one. */
+    /** Waits for all remaining results, even after a failure, and then throws the first failure. */
     public void finish() {
         while (!open.isEmpty()) {
             takeOldest();
