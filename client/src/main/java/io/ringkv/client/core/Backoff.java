@@ -2,7 +2,10 @@ package io.ringkv.client.core;
 
 import java.util.random.RandomGenerator;
 
-/** The time to wait before the next try. It doubles up to a limit, and half of it is random, so that clients spread. */
+/**
+ * Exponential backoff with jitter: the delay doubles up to a limit, and half of it is random, so that clients do not
+ * retry in step.
+ */
 final class Backoff {
     private final RandomGenerator random;
     private final long firstNanos;

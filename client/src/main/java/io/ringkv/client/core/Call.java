@@ -8,21 +8,21 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way: its deadline, its tries, and what is known of its effect. The call first waits, then joins
- * the queue of a link, and is then sent, with a new tag for each try, until it has its outcome.
+ * One pending request: its deadline, its attempts, and what is known of its effect. A call waits for a route, is queued
+ * on a link, and is then sent, with a new tag for each attempt, until it has an outcome.
  */
 final class Call {
     private static final long MARGIN_NANOS_MAX = 100_000_000L;
     private static final long PATIENCE_NANOS_MIN = 500_000_000L;
 
-    /** In practice no limit, yet small enough that a clock value plus it does not overflow. */
+    /** Effectively unlimited, yet small enough that adding it to a clock value does not overflow. */
     private static final long TIMEOUT_NANOS_MAX = 1L << 59;
 
     private final ClientRequest asked;
     private final ClientCallback callback;
     private final long deadline;
     private Request request;
-    /** The request's number within its session; 0 without a request id. */
+    /** The request's sequence number within its session; 0 without a request id. */
     private long number;
 
     private int tries;
@@ -74,7 +74,7 @@ final class Call {
         return Verdict.changes(request);
     }
 
-    /** Whether another try does no harm, even if this one was applied. */
+    /** Whether a retry is safe even if an earlier attempt was applied. */
     boolean repeatable() {
         return !changes() || request.has(Option.REQUEST_ID);
     }
@@ -94,7 +94,7 @@ final class Call {
         return link;
     }
 
-    /** Returns the last server's reason for the refusal. */
+    /** Returns the last error reply, or null. */
     @Nullable
     Reply refusal() {
         return refusal;
@@ -132,7 +132,12 @@ final class Call {
                 && !request.has(Option.REQUEST_ID);
     }
 
-    /** @param settled the number up to which the session's writes are settled; the request carries it to the servers */
+    /**
+     * Assigns the request id.
+     *
+     * @param settled the sequence number up to which the client acknowledges the session's writes; the request carries
+     *     it to the servers
+     */
     void identify(long newNumber, String id, long settled) {
         number = newNumber;
         Request.Builder identified = request.toBuilder().option(Option.REQUEST_ID, id);
@@ -146,7 +151,7 @@ final class Call {
         return number;
     }
 
-    /** Returns the request of the next try, with a tag, the remaining time and the known epoch. */
+    /** Returns the request for the next attempt, with a tag, the remaining time and the known epoch. */
     Request nextTry(long now, String tag, long epoch) {
         tries++;
         triedAt = now;
@@ -156,8 +161,8 @@ final class Call {
         Verb verb = request.verb();
         Request.Builder next = request.toBuilder().tag(tag);
         if (verb.supports(Option.TIMEOUT)) {
-            // The server gets a little less time than the client waits, so that the server's answer
-            // arrives in time.
+            // The server gets a slightly shorter timeout than the client, so that its reply arrives
+            // in time.
             long given = Math.min(patience, left);
             given -= Math.min(MARGIN_NANOS_MAX, given / 10);
             next.option(Option.TIMEOUT, Math.max(1, given / 1_000_000) + "ms");
@@ -168,7 +173,9 @@ final class Call {
         return next.build();
     }
 
-    /** Directs the next try to this address. Returns false if the call has been redirected too often. */
+    /**
+     * Redirects the next attempt to this address. Returns false on every fourth redirect, so that the caller backs off.
+     */
     boolean follow(HostAndPort address) {
         redirect = address;
         return ++redirects % 4 != 0;
@@ -178,7 +185,7 @@ final class Call {
         refusal = reply;
     }
 
-    /** Records that the try ended without an answer, so the request may have been applied. */
+    /** Records that the attempt ended without a reply, so the request may have been applied. */
     void lost(HostAndPort address) {
         mayBeApplied |= changes();
         avoided = address;
@@ -212,7 +219,7 @@ final class Call {
         String ofKey = id == null
                 ? "; read the key before you decide to write again"
                 : "; read the key, or repeat it with --request-id=" + id;
-        // An operator's request has the same effect when it is repeated.
+        // Admin requests are idempotent, so they can simply be retried.
         finish().unknown(text + (request.hasKey() ? ofKey : "; ask again, which does no harm"));
     }
 

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Every open call, from submission to outcome. A call is sent where {@link Routing} says, and repeated as {@link
- * Verdict} and its deadline allow.
+ * Tracks every pending call from submission to outcome. A call is sent where {@link Routing} says, and retried as
+ * {@link Verdict} and its deadline allow.
  */
 final class Calls implements Links.Listener {
     private static final long RETRY_FIRST_NANOS = 20_000_000L;
@@ -81,7 +81,7 @@ final class Calls implements Links.Listener {
         settle(now);
     }
 
-    /** Refuses a key that is too long. A server would close the connection, which other calls share. */
+    /** Rejects an oversized key locally. A server would close the connection, which other calls share. */
     private static @Nullable Reply tooLong(Request request) {
         int most = Limits.DEFAULT.keyBytesMax();
         return request.hasKey() && request.key().length > most
@@ -105,7 +105,7 @@ final class Calls implements Links.Listener {
         }
     }
 
-    /** Asks for the view when that is due, and resumes the calls that waited for a newer one. */
+    /** Requests the view if a refresh is due, and resumes the calls that waited for a newer view. */
     void settle(long now) {
         ClientRequest question = refresh.nextRequest(now);
         if (question != null) {
@@ -140,7 +140,10 @@ final class Calls implements Links.Listener {
         settle(now);
     }
 
-    /** Without a view, calls to nodes cannot leave. If no server shows it to this client, they end with the reason. */
+    /**
+     * Calls to nodes cannot be routed without a view. If the servers deny this client the view, fails the waiting calls
+     * with that error.
+     */
     private void refuseWaiting(Reply why) {
         for (Call call : new ArrayList<>(waiting)) {
             if (!routing.viewKnown() && !call.mayBeApplied()) {
@@ -219,7 +222,8 @@ final class Calls implements Links.Listener {
     public void misplaced(long now, Call call) {
         call.waitUntil(now);
         if (placing) {
-            // The next server is of the wrong kind as well. The next tick tries another one.
+            // The next server has the wrong role too. Avoid recursion; the next tick tries another
+            // server.
             waiting.add(call);
             return;
         }
@@ -264,7 +268,7 @@ final class Calls implements Links.Listener {
         settle(now);
     }
 
-    /** Ends every open call with the outcome known so far. */
+    /** Completes every pending call with the outcome known so far. */
     void close() {
         for (Call call : new ArrayList<>(open)) {
             if (!call.done()) {
@@ -281,7 +285,7 @@ final class Calls implements Links.Listener {
         end(call);
     }
 
-    /** Stops waiting for a reply. A request that was sent may be applied all the same. */
+    /** Stops waiting for a reply. A request that was already sent may still be applied. */
     private static void leaveLink(Call call) {
         Link link = call.link();
         if (link != null && link.forget(call)) {
@@ -289,7 +293,7 @@ final class Calls implements Links.Listener {
         }
     }
 
-    /** Ends a try that got no reply in time. If the server has been silent altogether, its connection is closed. */
+    /** Abandons an attempt that timed out. If the server has sent nothing at all since, its connection is closed. */
     private void abandonTry(long now, Call call) {
         Link link = call.link();
         if (link == null) {

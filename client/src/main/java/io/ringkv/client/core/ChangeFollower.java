@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Follows the changes of a cluster at any of its nodes, and goes on at another one when that is lost. Before each node, it
- * asks some server which nodes there are.
+ * Subscribes to a cluster's change feed at any node, and resumes at another node if that one fails. Before each
+ * attempt, it fetches the view from some server to pick a node.
  */
 public final class ChangeFollower implements ClientActor {
     private static final String VIEW_TAG = "v";
@@ -29,18 +29,18 @@ public final class ChangeFollower implements ClientActor {
     private static final long PING_NANOS = 1_000_000_000L;
     private static final long SILENCE_NANOS_MAX = 5_000_000_000L;
 
-    /** Is told how it goes. */
+    /** Receives the events and state changes of the subscription. */
     public interface Listener {
-        /** A change, a gap or a cursor came. */
+        /** A change, gap or cursor event arrived. */
         void pushed(Push push);
 
-        /** A node has accepted. */
+        /** A node has accepted the subscription. */
         void follows(String node);
 
-        /** This attempt is over, and the next one follows soon. */
+        /** This attempt failed; the next one starts soon. */
         void failed(String why);
 
-        /** A server has refused, and the next attempt follows soon. */
+        /** A server refused the request; the next attempt starts soon. */
         void refused(Reply refusal);
     }
 
@@ -51,7 +51,7 @@ public final class ChangeFollower implements ClientActor {
     private final Listener listener;
 
     private List<Member> known = List.of();
-    /** The node to follow; null while some server is asked for the nodes. */
+    /** The node to subscribe at; null while the view is being fetched. */
     private @Nullable Member node;
 
     private byte @Nullable [] cursor;
@@ -62,8 +62,8 @@ public final class ChangeFollower implements ClientActor {
     private long pingedAt;
 
     /**
-     * @param follow the request, with its prefix and database
-     * @param cursor where to begin; null for now
+     * @param follow the FOLLOW request, with its prefix and database
+     * @param cursor where to resume; null to start now
      */
     public ChangeFollower(
             ClientSettings settings,
@@ -88,7 +88,7 @@ public final class ChangeFollower implements ClientActor {
                 : KeyText.parse(bytes);
     }
 
-    /** Ends the connection, and begins no other one before the next tick. */
+    /** Closes the connection. No new one is opened before the next tick. */
     public void close() {
         if (connection != NONE) {
             network.close(connection);
@@ -105,7 +105,7 @@ public final class ChangeFollower implements ClientActor {
         } else if (now - heardAt > SILENCE_NANOS_MAX) {
             giveUp(now, "it does not answer");
         } else if (isOpen && now - pingedAt > PING_NANOS) {
-            // A node without changes says nothing, so it has to be asked whether it is still there.
+            // A node sends nothing while there are no changes, so ping it to detect a failure.
             pingedAt = now;
             network.request(connection, Request.of(Verb.PING));
         }

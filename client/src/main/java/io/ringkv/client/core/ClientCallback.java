@@ -4,12 +4,12 @@ import io.ringkv.protocol.Reply;
 
 /** Receives the outcome of one request. Exactly one of these methods is called, once. */
 public interface ClientCallback {
-    /** The server's final answer. If it is an error, nothing was applied. */
+    /** Called with the server's reply. If it is an error, nothing was applied. */
     void answered(Reply reply);
 
-    /** The change may have been applied, or may still be. */
+    /** Called if the outcome is unknown: the write may have been applied, or may still be. */
     void unknown(String text);
 
-    /** No server that could answer was reached, so nothing was applied. */
+    /** Called if no suitable server was reachable, so nothing was applied. */
     void unreachable(String text);
 }

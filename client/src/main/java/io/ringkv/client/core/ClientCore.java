@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A client that knows the view. It sends each data request to the primary of its key, over one pipelined connection for
- * each server. Every request gets exactly one outcome within its deadline. Callbacks run inside the calls made here,
- * and may submit more requests.
+ * A cluster-aware client. It sends each data request to the primary of its key, over one pipelined connection per
+ * server. Every request gets exactly one outcome within its deadline. Callbacks run inside this class's methods, and
+ * may submit more requests.
  */
 public final class ClientCore implements ClientActor {
     private final Calls calls;
@@ -30,25 +30,25 @@ public final class ClientCore implements ClientActor {
         return calls.view();
     }
 
-    /** Returns the given servers, and those learnt since. */
+    /** Returns the seed servers, and those discovered since. */
     public List<HostAndPort> servers() {
         return calls.servers();
     }
 
     /**
-     * Adds servers that were found earlier. The client asks them if it cannot reach the given ones. Each must still
-     * belong to the named cluster.
+     * Adds servers that were discovered earlier, as a fallback for the seeds. Each must still belong to the named
+     * cluster.
      */
     public void remember(String cluster, List<HostAndPort> servers) {
         calls.remember(cluster, servers);
     }
 
-    /** Returns the number of requests without an outcome, including the client's own requests for the view. */
+    /** Returns the number of pending requests, including the client's own view requests. */
     public int open() {
         return calls.openCount();
     }
 
-    /** Ends every open request with the outcome known so far, and closes the connections. */
+    /** Completes every pending request with the outcome known so far, and closes the connections. */
     public void close() {
         calls.close();
     }

@@ -8,9 +8,9 @@ import io.ringkv.protocol.record.RequestId;
  * One request of the application, with its destination and its timeout.
  *
  * @param request a request without a tag
- * @param timeoutNanos the longest time from the submission to the callback
- * @param identified whether a write without a request id gets one of this client's session; the client can then repeat
- *     it until its outcome is known
+ * @param timeoutNanos the maximum time from submission to the callback
+ * @param identified whether a write without a request id gets one from this client's session, so that it can be retried
+ *     until its outcome is known
  */
 public record ClientRequest(Request request, Route route, long timeoutNanos, boolean identified) {
     public ClientRequest {

@@ -10,11 +10,11 @@ import java.util.List;
  * The settings of a client.
  *
  * @param name the client's name, shown to the servers
- * @param seeds the known coordinators or nodes; the client learns the others from the view
+ * @param seeds the known coordinators or nodes; the client discovers the others from the view
  * @param connectTimeoutNanos the timeout of one connection attempt, including HELLO
- * @param openRequestsMax the limit of open requests; more are refused as BUSY
- * @param pipelineMax the limit of unanswered requests on one connection; more wait in the client
- * @param login the {@code AUTH} with which each connection begins; null for none
+ * @param openRequestsMax the limit of pending requests; more are refused as BUSY
+ * @param pipelineMax the limit of in-flight requests on one connection; more are queued in the client
+ * @param login the {@code AUTH} request that each connection sends first; null for none
  */
 public record ClientSettings(
         String name,
@@ -27,8 +27,8 @@ public record ClientSettings(
     private static final long CONNECT_NANOS_MIN = 500_000_000L;
 
     /**
-     * The time for all seeds, one after the other. It is less than a command's timeout, so that seeds after silent ones
-     * get a turn.
+     * The total time for trying all seeds in sequence. It is less than a command's timeout, so that seeds after
+     * unresponsive ones are still tried.
      */
     private static final long ALL_SEEDS_NANOS = 4_000_000_000L;
 
@@ -45,7 +45,7 @@ public record ClientSettings(
         return new ClientSettings(name, seeds, connect, 65_536, 512, null);
     }
 
-    /** Returns these settings for a client that logs in so, or not at all. */
+    /** Returns these settings with the given AUTH request; null for no login. */
     public ClientSettings withLogin(@Nullable Request auth) {
         return new ClientSettings(
                 name, seeds, connectTimeoutNanos, openRequestsMax, pipelineMax, auth);

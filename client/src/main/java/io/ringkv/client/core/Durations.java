@@ -2,7 +2,7 @@ package io.ringkv.client.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** Durations as the protocol writes them: {@code 50ms}, {@code 30s}, {@code 5m}, {@code 2h}. */
+/** Parses durations in the text protocol's format: {@code 50ms}, {@code 30s}, {@code 5m}, {@code 2h}. */
 public final class Durations {
     /** The largest duration. Its sum with a clock value still fits into a long. */
     public static final String LARGEST = "10000h";

@@ -7,7 +7,7 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
-/** Ends a call that gets no other try, with the outcome known so far. */
+/** Completes a call that will not be retried, with the outcome known so far. */
 final class Ending {
     private static final String CLOSED = "the client was closed before ";
 
@@ -32,7 +32,7 @@ final class Ending {
         }
     }
 
-    /** Ends a call because its client was closed. A server's refusal is still the better reason. */
+    /** Completes a call because its client was closed. If a server refused it, that error is reported instead. */
     void endClosed(Call call) {
         if (call.refusal() != null) {
             end(call);
@@ -46,7 +46,7 @@ final class Ending {
         }
     }
 
-    /** A refusal speaks only for the last try. An earlier try may have been applied. */
+    /** Describes an unknown outcome. A refusal covers only the last attempt; an earlier one may have been applied. */
     private static String unknown(@Nullable Reply refusal) {
         String what = "it is not known whether this was applied: ";
         if (refusal == null) {
@@ -61,7 +61,7 @@ final class Ending {
         return what + "to an earlier try no reply came, and the last one " + last;
     }
 
-    /** Leaves out that nothing was applied, which is no news for a read. */
+    /** Removes "nothing was applied" from an error, since that is meaningless for a read. */
     private static Reply ofRead(Reply refusal) {
         return refusal.withText(refusal.text().replace("; nothing was applied", ""));
     }

@@ -34,7 +34,7 @@ public record HostAndPort(String host, int port) implements Comparable<HostAndPo
         }
     }
 
-    /** Parses an address that a server named. Returns null if there is none, or if it is malformed. */
+    /** Parses an address from a server's reply. Returns null if it is absent or malformed. */
     public static @Nullable HostAndPort orNull(@Nullable String text) {
         try {
             return text == null ? null : parse(text);

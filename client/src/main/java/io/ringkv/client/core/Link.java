@@ -11,16 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The one connection to one address, with its queue and the requests sent on it. {@link Links} drives it. */
+/** The connection to one address, with its queued and in-flight calls. {@link Links} drives it. */
 final class Link {
     enum State {
         /** There is no connection, and no new attempt before {@link #retryAt}. */
         CLOSED,
         /** The connection was requested. */
         CONNECTING,
-        /** HELLO was sent, and is not answered yet. */
+        /** HELLO was sent, and its reply is pending. */
         GREETING,
-        /** The connection takes requests. */
+        /** The connection accepts requests. */
         READY
     }
 
@@ -50,7 +50,7 @@ final class Link {
         return address;
     }
 
-    /** Whether the server may only be slow: it has not refused or broken the last connection. */
+    /** Whether the server may merely be slow: it has neither refused nor closed the last connection. */
     boolean maybeSlow() {
         return failures == 0 ? state != State.CLOSED : problem.equals(Network.NO_ANSWER);
     }
@@ -83,7 +83,10 @@ final class Link {
         sent.put(tag, call);
     }
 
-    /** Returns the call that this tag was sent for; null if the call has its outcome or is tried elsewhere. */
+    /**
+     * Removes and returns the call that was sent with this tag; null if the call has completed or is being retried
+     * elsewhere.
+     */
     @Nullable
     Call answered(@Nullable String tag) {
         return tag == null ? null : sent.remove(tag);

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * All connections of a client. They are opened when there is a request to send. When a connection breaks, its calls go
- * back to the listener, which learns whether each had been sent. The listener decides where a call goes next.
+ * All connections of a client. They are opened on demand. When a connection breaks, its calls are returned to the
+ * listener, which learns whether each had been sent, and decides where it goes next.
  */
 final class Links {
     /** Receives the calls that a connection could not finish. */
@@ -25,19 +25,19 @@ final class Links {
         /** The request was not sent, so no server has seen it. */
         void notSent(long now, Call call);
 
-        /** The process at this address cannot serve this call. */
+        /** The server at this address has the wrong role (node or coordinator) for this call. */
         void misplaced(long now, Call call);
 
         /** The request was sent, but no reply will come. */
         void lost(long now, Call call, HostAndPort address);
 
-        /** The connection failed. All its calls have been returned before. */
+        /** The connection failed. All its calls have already been returned. */
         void failed(long now, Link link);
 
-        /** The server does not admit the client's user. */
+        /** The server rejected the client's login. */
         void refused(long now, Call call, Reply why);
 
-        /** A server named its epoch. */
+        /** A server reported its epoch. */
         void heardOf(long now, long epoch, HostAndPort from);
     }
 
@@ -74,8 +74,8 @@ final class Links {
     }
 
     /**
-     * Adds servers that must belong to that cluster until the client knows its own. The given servers are exempt,
-     * because they may have begun a new cluster.
+     * Adds cached servers, which must belong to the given cluster until the client has its own view. The seeds are
+     * exempt, because they may have started a new cluster.
      */
     void remember(String cluster, List<HostAndPort> servers) {
         rememberedCluster = cluster;
@@ -118,7 +118,7 @@ final class Links {
         pump(now, link);
     }
 
-    /** Opens the connection, unless it is open, being opened, or must not be tried yet. */
+    /** Opens the connection, unless it is open, connecting, or backing off. */
     void open(long now, Link link) {
         if (link.state == Link.State.CLOSED && link.retryAt <= now) {
             link.state = Link.State.CONNECTING;
@@ -137,7 +137,7 @@ final class Links {
         link.state = Link.State.GREETING;
         Request login = settings.login();
         if (login != null) {
-            // The first login on a server takes a while on purpose.
+            // The first login on a server is deliberately slow (password hashing).
             link.giveUpAt = now + LOGIN_NANOS;
             network.request(connection, login.withTag(AUTH_TAG));
         }
@@ -160,7 +160,7 @@ final class Links {
         return hello.argument("1").build();
     }
 
-    /** Returns the call that was answered; null if the reply belongs to no open call. */
+    /** Handles a reply, and returns its call; null if it belongs to no pending call. */
     @Nullable
     Call reply(long now, long connection, Reply reply) {
         Link link = byConnection.get(connection);
@@ -191,7 +191,10 @@ final class Links {
         return link.answered(reply.tag());
     }
 
-    /** Another server would not admit the user either, so the calls end. A busy one is tried again. */
+    /**
+     * Handles a rejected login. Other servers would reject it too, so the queued calls fail, unless the server was only
+     * BUSY.
+     */
     private void refused(long now, Link link, Reply why) {
         List<Call> queued = why.errorClass() == ErrorClass.BUSY ? List.of() : link.takeQueue();
         fail(now, link, why.text());
@@ -209,7 +212,7 @@ final class Links {
         pump(now, link);
     }
 
-    /** Sends as many queued requests as the pipeline has room for. */
+    /** Sends queued requests until the pipeline is full. */
     void pump(long now, Link link) {
         while (link.hasRoom(settings.pipelineMax())) {
             Call call = link.next();
@@ -226,7 +229,7 @@ final class Links {
         }
     }
 
-    /** Ends the call's request id. The call has its outcome, or gets it next. */
+    /** Releases the call's request id in the session. The call has its outcome, or is about to. */
     void ended(Call call) {
         session.ended(call.number(), !call.mayBeApplied());
     }
@@ -265,7 +268,7 @@ final class Links {
         }
     }
 
-    /** Asks any connected node, because every node issues sessions. */
+    /** Requests a new session from any connected node. */
     private void renewSession() {
         for (Link link : links.values()) {
             if (link.state == Link.State.READY && link.role == Link.Role.NODE) {

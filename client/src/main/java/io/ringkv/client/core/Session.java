@@ -9,21 +9,21 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The newest session that a server issued to this client. The session numbers the client's writes, and knows up to
- * which number they are settled. Servers recognise its ids for a limited time only. The client therefore renews the
- * session early, and never uses it near its end.
+ * The newest session that a server issued to this client. It numbers the client's writes, and tracks the sequence
+ * number up to which the client can acknowledge them ({@code --settled}). Servers recognise a session's ids only for a
+ * limited time, so the client renews it early, and never uses it near its expiry.
  */
 final class Session {
     private static final long DEFAULT_LIFE_MS = 600_000;
     private static final long ASK_AGAIN_NANOS = 1_000_000_000L;
 
     private @Nullable String name;
-    /** Grows over all sessions, so that each number belongs to one session. */
+    /** The last sequence number. It grows across sessions, so that each number belongs to one session. */
     private long number;
 
-    /** The open writes of this session, the lowest number first. */
+    /** The sequence numbers of this session's in-flight writes, in ascending order. */
     private final Set<Long> open = new LinkedHashSet<>();
-    /** The first write of this session that ended without being settled. It never will be settled. */
+    /** The first write of this session that ended with an unknown outcome. It can never be acknowledged. */
     private long unsettled = Long.MAX_VALUE;
 
     private long renewAt = Long.MAX_VALUE;
@@ -43,8 +43,7 @@ final class Session {
     }
 
     /**
-     * Returns true if it is time to ask for another session. The next true comes a second later, if no session was
-     * issued.
+     * Returns true if a new session should be requested now. If none is issued, it returns true again a second later.
      */
     boolean claimRenewal(long now) {
         boolean due = now >= renewAt;
@@ -52,7 +51,7 @@ final class Session {
         return due;
     }
 
-    /** Gives a write an unused id, if there is a session that lasts long enough. */
+    /** Assigns a write an unused request id, if the session is still valid for long enough. */
     void identify(long now, Call call) {
         if (name != null && now < usableUntil) {
             long settled = settled();
@@ -64,7 +63,7 @@ final class Session {
     /**
      * Records that a write has its outcome.
      *
-     * @param settled whether every server that was asked has answered, so that no copy of the write is under way
+     * @param settled whether every attempt got a definite reply, so that none is still in flight
      */
     void ended(long ofNumber, boolean settled) {
         if (open.remove(ofNumber) && !settled) {
@@ -72,7 +71,7 @@ final class Session {
         }
     }
 
-    /** Returns the number up to which all writes of this session are settled. */
+    /** Returns the sequence number up to which all writes of this session can be acknowledged. */
     private long settled() {
         long firstOpen = open.isEmpty() ? number + 1 : open.iterator().next();
         return Math.min(firstOpen, unsettled) - 1;

@@ -8,22 +8,22 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 
 /**
- * The meaning of a reply for a request that an earlier try may already have applied. All of the client's safety is
- * here. An unknown outcome is never reported as a failure, and never repeated without a request id.
+ * Classifies the reply to a request that an earlier attempt may already have applied. The client's safety depends on
+ * this class: an unknown outcome is never reported as a failure, and never retried without a request id.
  */
 enum Verdict {
     /** The reply is the outcome. */
     FINAL,
-    /** This try was not applied. The call is tried again while there is time. */
+    /** This attempt was not applied. The call is retried until its deadline. */
     RETRY,
-    /** Another process serves this request. */
+    /** Another server handles this request. */
     REDIRECT,
-    /** This try may have been applied. The call is repeated if that is harmless. */
+    /** This attempt may have been applied. The call is retried if that is safe. */
     MAYBE,
-    /** The outcome stays unknown, whatever the client tries. */
+    /** The outcome is unknown, and no retry can resolve it. */
     UNKNOWN;
 
-    /** @param mayBeApplied whether an earlier try of the same request may have been applied, or may still be */
+    /** @param mayBeApplied whether an earlier attempt of the same request may have been applied, or may still be */
     static Verdict of(Request request, Reply reply, boolean mayBeApplied) {
         ErrorClass errorClass = reply.errorClass();
         if (errorClass == null) {
@@ -37,14 +37,12 @@ enum Verdict {
         };
     }
 
-    /**
-     * Whether a repeated request may do more than a single one. A coordinator is added once, however often it is sent.
-     */
+    /** Whether the request is a write whose retry may have a further effect. Adding a coordinator is idempotent. */
     static boolean changes(Request request) {
         return request.changes() && request.verb() != Verb.ADD_COORDINATOR;
     }
 
-    /** Whether this try changed nothing. An earlier try that is still under way may yet change something. */
+    /** Whether this attempt changed nothing. An earlier attempt that is still in flight may yet change something. */
     private static boolean deniesEffect(Request request, Reply reply) {
         boolean foundNothing = switch (request.verb()) {
             case DELETE -> "0".equals(reply.field("existed"));

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 
 /**
- * Decides when to ask for the view, and which server. A server that named a newer epoch is asked first; after a
- * failure, any server. Only one request is under way at a time. Failures alone cause at most one request every {@link
- * #PAUSE_NANOS}.
+ * Decides when to request the view, and from which server: one that reported a newer epoch or, after a failure, any
+ * server. At most one request is in flight. Failures alone cause at most one request every {@link #PAUSE_NANOS}.
  */
 final class ViewRefresh implements ClientCallback {
     private static final long PAUSE_NANOS = 100_000_000L;
@@ -33,7 +32,7 @@ final class ViewRefresh implements ClientCallback {
 
     /**
      * @param changed runs after a newer view was adopted
-     * @param refused receives the answer of a server that shows nothing to this client
+     * @param refused receives the error of a server that denies this client the view
      */
     ViewRefresh(Routing routing, Links links, Runnable changed, Consumer<Reply> refused) {
         this.routing = routing;
@@ -47,7 +46,7 @@ final class ViewRefresh implements ClientCallback {
         wanted = true;
     }
 
-    /** Records the epoch that a server named. */
+    /** Records the epoch that a server reported. */
     void heardOf(long epoch, HostAndPort from) {
         if (epoch > Math.max(informedOf, routing.view().epoch())) {
             informedOf = epoch;

@@ -1,7 +1,4 @@
-/**
- * The client's decisions: where a request goes, when it is repeated, and what its outcome is. This package uses no
- * clock and no IO.
- */
+/** The client's deterministic core: routing, retries and outcomes of requests. This package uses no clock and no IO. */
 @NullMarked
 package io.ringkv.client.core;
 

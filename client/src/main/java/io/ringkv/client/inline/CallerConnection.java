@@ -58,7 +58,7 @@ final class CallerConnection {
         return id;
     }
 
-    /** Looks up the host name while the loop waits. That is harmless, because the loop serves a single caller. */
+    /** Resolves the host name, which blocks the loop. That is harmless, because the loop serves a single caller. */
     void connect(String toHost, int toPort) {
         host = toHost;
         port = toPort;
@@ -97,7 +97,7 @@ final class CallerConnection {
         tryNext();
     }
 
-    /** The system has made the connection. It counts as open once it is protected, if it is to be. */
+    /** Called when the TCP connection is established. With TLS, the actor is notified only after the handshake. */
     private void greet(Actor actor) {
         ClientTls tls = loop.tls();
         if (tls == null) {
@@ -115,7 +115,8 @@ final class CallerConnection {
         if (problem instanceof NoRouteToHostException) {
             return "there is no route to it";
         }
-        // Java reports every other cause with another class, whatever the system's language.
+        // Java uses other exception classes for all other causes, so this does not depend on the OS
+        // language.
         return problem instanceof ConnectException
                 ? "it refuses connections"
                 : "the system says: " + problem.getMessage();
@@ -136,7 +137,7 @@ final class CallerConnection {
     }
 
     /**
-     * Writes as much as the system takes now, and the rest when it takes more. Only reading detects a broken
+     * Writes as much as the socket accepts now, and the rest once it is writable. Only reading detects a broken
      * connection.
      */
     void flush() {
@@ -210,7 +211,7 @@ final class CallerConnection {
         }
     }
 
-    /** Returns false if nothing more will come. */
+    /** Returns false at the end of the stream. */
     private boolean readSecure(Actor actor, SecureBytes bytes, SocketChannel from)
             throws IOException {
         boolean wasOpen = bytes.protects();

@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Runs one client on the thread of its caller, with the JDK's own sockets. Between two waits the loop does nothing, and
- * the next wait handles whatever arrived meanwhile. It suits programs that send one request at a time.
+ * An event loop that runs one client on the caller's thread, with the JDK's own sockets. It runs only while the caller
+ * waits, and then handles whatever arrived meanwhile. It suits programs that send one request at a time.
  */
 public final class CallerLoop implements Network, AutoCloseable {
     private static final long TICK_MILLIS = Actor.TICK_NANOS / 1_000_000;
@@ -46,7 +46,7 @@ public final class CallerLoop implements Network, AutoCloseable {
         this.limits = limits;
     }
 
-    /** @param tls protects all connections; null for connections without TLS */
+    /** @param tls used for all connections; null for plaintext */
     public static CallerLoop create(Limits limits, @Nullable ClientTls tls) {
         try {
             return new CallerLoop(Selector.open(), limits, tls);
@@ -55,7 +55,7 @@ public final class CallerLoop implements Network, AutoCloseable {
         }
     }
 
-    /** Runs one turn after the other until the condition holds. */
+    /** Runs event loop turns until the condition holds. */
     public void turnUntil(Actor actor, BooleanSupplier done) throws InterruptedException {
         while (!done.getAsBoolean()) {
             if (Thread.interrupted()) {
@@ -116,8 +116,8 @@ public final class CallerLoop implements Network, AutoCloseable {
     }
 
     /**
-     * Notifies the actor in a later turn, never within the call that caused the event. A connection that was given up
-     * meanwhile causes no notice.
+     * Notifies the actor in a later turn, never within the call that caused the event. Skipped if the connection was
+     * closed meanwhile.
      */
     void tellLater(CallerConnection connection, Consumer<Actor> what) {
         pending.add(actor -> {
@@ -127,7 +127,7 @@ public final class CallerLoop implements Network, AutoCloseable {
         });
     }
 
-    /** Notifies the actor now, for the last time about this connection, unless the actor itself gave it up. */
+    /** Unregisters the connection and notifies the actor now, unless the actor itself has closed it. */
     void tellLast(Actor actor, CallerConnection connection, Consumer<Actor> what) {
         if (byId.remove(connection.id(), connection)) {
             what.accept(actor);

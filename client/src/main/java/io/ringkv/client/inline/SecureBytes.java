@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
-/** One connection's bytes as they travel under TLS, on the thread of its caller. */
+/** Runs TLS for one connection on the caller's thread, and holds its encrypted input and output. */
 public final class SecureBytes {
     private final ByteBuf received = Unpooled.buffer();
     private final ByteBuf sent = Unpooled.buffer();
@@ -24,27 +24,27 @@ public final class SecureBytes {
         engine.beginHandshake();
     }
 
-    /** Returns what the system has delivered. */
+    /** Returns the encrypted bytes read from the socket. */
     public ByteBuf received() {
         return received;
     }
 
-    /** Returns what the system is to send. */
+    /** Returns the encrypted bytes to write to the socket. */
     public ByteBuf sent() {
         return sent;
     }
 
-    /** Whether the handshake is over. Nothing else leaves before. */
+    /** Whether the handshake has finished. No application data is sent before. */
     public boolean protects() {
         return protects;
     }
 
-    /** Whether the other side has said that it sends nothing more. */
+    /** Whether the peer has closed the TLS stream. */
     public boolean ended() {
         return ended;
     }
 
-    /** Encrypts and decrypts everything that is there, and takes the steps of the handshake that are due. */
+    /** Advances the handshake, and encrypts and decrypts all available data. */
     public void exchange(ByteBuf toSend, ByteBuf arrived) throws SSLException {
         boolean moves = true;
         while (moves) {

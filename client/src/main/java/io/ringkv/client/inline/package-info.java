@@ -1,4 +1,4 @@
-/** The network of a client without threads of its own. It has few classes, so that a single command starts fast. */
+/** A client transport without its own threads. It loads few classes, so that a single command starts quickly. */
 @NullMarked
 package io.ringkv.client.inline;
 
