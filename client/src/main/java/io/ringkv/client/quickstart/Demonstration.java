@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows what the cluster is for: a write that survives the node that accepted it. */
+/** The quickstart's demo: shows that a write survives the failure of the node that accepted it. */
 final class Demonstration {
     private static final String FIRST = "demo:first";
     private static final int KEYS_MAX = 1_000;
@@ -66,7 +66,7 @@ final class Demonstration {
     }
 
     /**
-     * Returns a key whose primary is one of these nodes. A node that was added by hand cannot be killed and restarted
+     * Returns a key whose primary was started by the quickstart. A manually added node cannot be killed and restarted
      * from here.
      */
     private String keyServedByOneOfThese() throws IOException {

@@ -28,7 +28,7 @@ final class FirstStart {
         this.ports = new Ports(basePort);
     }
 
-    /** Returns when every process listens, or has ended for another reason than its port. */
+    /** Returns when every process is listening, or has exited for a reason other than a port conflict. */
     void run(int coordinators, int nodes) throws IOException {
         int replicas = Math.min(REPLICAS_MAX, nodes);
         List<ServerProcess> started = startCoordinators(coordinators, replicas);
@@ -49,15 +49,13 @@ final class FirstStart {
                 (name, all) -> launcher.coordinator(name, all, replicas));
     }
 
-    /** Starts one of the processes with these names and ports. */
+    /** Starts the named process of a group, given the names and ports of all. */
     @FunctionalInterface
     private interface Start {
         ServerProcess start(String name, Map<String, Integer> all) throws IOException;
     }
 
-    /**
-     * Starts processes that know each other's ports. If one of them loses its port, all of them move to other ports.
-     */
+    /** Starts processes that know each other's ports. If one has a port conflict, all are restarted on other ports. */
     private List<ServerProcess> startTogether(int count, String names, Start start)
             throws IOException {
         Map<String, Integer> all = new TreeMap<>();

@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
  * @param own the user's {@code KV_JAVA_OPTS}
  */
 record JvmOptions(List<String> table, List<String> facts, String own) {
-    /** Others, such as a debugger with its port, cannot be given to several processes. */
+    /**
+     * The user options that are passed on. Others, such as a debugger with its port, cannot be shared by several
+     * processes.
+     */
     private static final Pattern SHARED = Pattern.compile("-Xm.*|-XX:.*|-D.*");
 
     private static final Pattern SPACE = Pattern.compile("\\s+");

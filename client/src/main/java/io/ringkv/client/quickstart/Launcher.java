@@ -27,8 +27,8 @@ final class Launcher {
     private static final String READY = "ready ";
 
     /**
-     * The log has one of these texts if the server cannot use its port. The second comes from the metadata log, if it
-     * loses its port after the check.
+     * The log has one of these texts if the server cannot bind its port. The second comes from the metadata log, if its
+     * port is taken after the check.
      */
     private static final List<String> CANNOT_LISTEN =
             List.of("cannot listen on ", "Failed to bind to address");
@@ -39,7 +39,7 @@ final class Launcher {
     static final String DATA = "data";
 
     private final Path dir;
-    /** The length of each log when its server was started from here. */
+    /** The length of each log when this launcher started its server. */
     private final Map<String, Long> logBegins = new TreeMap<>();
 
     Launcher(Path dir) {
@@ -51,7 +51,7 @@ final class Launcher {
     }
 
     /**
-     * Starts one of these coordinators. Several coordinators are told of each other.
+     * Starts one coordinator of a group, with the others as its peers.
      *
      * @param all the names and ports of all coordinators
      */
@@ -67,7 +67,7 @@ final class Launcher {
     }
 
     /**
-     * Starts one of these processes with both roles.
+     * Starts one process with both roles, with the others as its peers.
      *
      * @param all the names and ports of all processes
      */
@@ -79,7 +79,7 @@ final class Launcher {
         return start(name, all.getOrDefault(name, 0), SERVER_MAIN, options);
     }
 
-    /** Starts a process with a node again, with the same options as before. */
+    /** Restarts a node, or a process with both roles, with its previous options. */
     ServerProcess restart(ServerProcess stopped, List<ServerProcess> all) throws IOException {
         List<ServerProcess> coordinators =
                 all.stream().filter(ServerProcess::coordinates).toList();
@@ -112,7 +112,7 @@ final class Launcher {
         return start(name, port, NODE_MAIN, List.of("--id", name, "--coordinator", coordinators));
     }
 
-    /** Returns when the server has reported that it is ready, or has ended. */
+    /** Waits until the server has reported that it is ready, or has exited. */
     void awaitStarted(ServerProcess server) {
         LocalCluster.await(() -> !server.runs() || isReady(server.name()), START_MILLIS_MAX);
     }
@@ -128,18 +128,18 @@ final class Launcher {
                 .reduce("", (earlier, later) -> later);
     }
 
-    /** Whether a server ended because it could not listen. */
+    /** Whether a server exited because it could not bind its port. */
     boolean portWasTaken(String name) {
         return logged(name).stream()
                 .anyMatch(line -> CANNOT_LISTEN.stream().anyMatch(line::contains));
     }
 
-    /** Returns what the server has logged since it was started from here. */
+    /** Returns what the server has logged since this launcher started it. */
     private List<String> logged(String name) {
         return ServerLog.end(log(name), logBegins.getOrDefault(name, 0L));
     }
 
-    /** Removes the files of a server that has ended. */
+    /** Deletes the files of a server that has exited. */
     void forget(String name) throws IOException {
         Trees.delete(dir.resolve(name));
     }
@@ -198,9 +198,9 @@ final class Launcher {
     }
 
     /**
-     * Returns the words before the command that detach the server from this terminal. Then neither Ctrl-C here nor the
-     * end of this terminal stops it. The server ignores the hangup signal, and gets a session of its own if there is
-     * setsid. Its process id stays the same.
+     * Returns the command prefix that detaches the server from this terminal, so that neither Ctrl-C nor closing the
+     * terminal stops it. The server ignores SIGHUP, and gets its own session if setsid exists. Its process id stays the
+     * same.
      */
     private static List<String> detached() {
         if (File.separatorChar == '\\') {

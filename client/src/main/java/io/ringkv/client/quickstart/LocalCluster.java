@@ -40,13 +40,13 @@ final class LocalCluster implements AutoCloseable {
         return client;
     }
 
-    /** Returns any server's reply to STATUS, or null while none answers. A node's reply may be outdated. */
+    /** Returns any server's reply to STATUS, or null if none responds. A node's reply may be stale. */
     @Nullable
     Reply status() {
         return replied(client.request(Request.of(Verb.STATUS), STATUS_PATIENCE));
     }
 
-    /** Returns the reply of the coordinator in this process. */
+    /** Returns the STATUS reply of the coordinator in the given server process. */
     @Nullable
     Reply status(ServerProcess server) {
         return replied(
@@ -54,8 +54,8 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the nodes that were removed from the cluster, as the coordinator with the newest epoch lists them. The
-     * list is empty if no coordinator replies in time. Nodes are not asked, because their reply may be outdated.
+     * Returns the removed nodes, as listed by the coordinator with the newest epoch; empty if no coordinator replies in
+     * time. Nodes are not queried, because their reply may be stale.
      */
     List<String> removed(List<ServerProcess> coordinators, Duration patience) {
         return coordinators.stream()
@@ -80,7 +80,7 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the result, or throws the reason why there is none. */
+    /** Waits for the result, and converts a failure to an IOException. */
     static <T> T get(CompletableFuture<T> future) throws IOException {
         try {
             return future.join();

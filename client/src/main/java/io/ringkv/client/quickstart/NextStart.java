@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Starts an existing cluster again: the servers that do not run, each in its old place. */
+/** Restarts the stopped servers of an existing cluster, each with its previous port and directory. */
 final class NextStart {
     private final Launcher launcher;
     private final Consumer<String> say;
@@ -41,14 +41,15 @@ final class NextStart {
                                         server.name(), coordinators, replicas, rebuild));
             }
         }
-        // Until then, another program on the same port could be asked instead.
+        // Wait until they listen; before that, another program on the same port could respond
+        // instead.
         started.forEach(launcher::awaitStarted);
     }
 
     /**
-     * Whether all coordinators have lost their data, while nodes still have theirs. Empty coordinators would begin a
-     * new cluster, to which the nodes' data does not belong. If one of several coordinators still has its data, it
-     * takes the others in again.
+     * Whether all coordinators have lost their data, while nodes still have theirs. Empty coordinators would form a new
+     * cluster, to which the nodes' data does not belong. If one of several coordinators still has its data, it readmits
+     * the others.
      */
     private boolean coordinatorsLostTheirData(StartedServers known) throws IOException {
         if (!known.withBothRoles().isEmpty()) {

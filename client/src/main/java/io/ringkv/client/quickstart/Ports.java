@@ -25,7 +25,7 @@ final class Ports {
         return nextWith();
     }
 
-    /** Returns a port for which the ports at these distances above it are free as well. */
+    /** Returns a free port for which the ports at these offsets are free as well. */
     int nextWith(int... behind) throws IOException {
         while (next <= Port.MAX) {
             int port = next++;
@@ -38,8 +38,8 @@ final class Ports {
     }
 
     /**
-     * Whether a program accepts connections on this port. On macOS, a server could bind 127.0.0.1 beside one that listens on
-     * all addresses, and would take its local clients.
+     * Whether a program accepts connections on this port. On macOS, a server could bind 127.0.0.1 beside one that
+     * listens on all addresses, and would steal its local clients.
      */
     static boolean answers(int port) {
         try (Socket socket = new Socket()) {

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Starts, shows, stops and removes a cluster of coordinators and nodes on this machine. It asks no questions. Each
- * action returns an exit code, and may be repeated.
+ * Starts, shows, stops and removes a cluster of coordinators and nodes on this machine, without prompts. Each action
+ * returns an exit code, and is idempotent.
  */
 public final class Quickstart {
     public static final int NODES_MAX = 50;
@@ -122,7 +122,7 @@ public final class Quickstart {
         say("they have " + StartedServers.ports(servers().all()));
     }
 
-    /** Warns if the files lie in an unpacked archive, because they would be removed with this version. */
+    /** Warns if the files are inside an unpacked release archive, because they would be removed with that version. */
     private void sayWhoseFiles() {
         if (Launcher.isInArchive(dir)) {
             say("these files are in the directory of this version, and are removed with it; to "
@@ -180,7 +180,7 @@ public final class Quickstart {
         return new StatusInquiry(dir, suggestedCommands).of(present().all());
     }
 
-    /** Stops the nodes first, so that they can sign off from the coordinators. */
+    /** Stops the nodes first, so that they can hand off their slots while the coordinators run. */
     public int stop() throws IOException {
         return alone(this::stopAlone);
     }
@@ -258,13 +258,13 @@ public final class Quickstart {
         }
     }
 
-    /** A change of the cluster, which must not run beside another one. */
+    /** An action on the cluster that must run under the lock. */
     @FunctionalInterface
     private interface Change {
         int run() throws IOException;
     }
 
-    /** Runs a change under the lock. Without a directory there is no other change to wait for, and none is created. */
+    /** Runs an action under the lock. If the directory does not exist, it is not created, and no lock is needed. */
     private int alone(Change change) throws IOException {
         if (!Files.isDirectory(dir)) {
             return change.run();

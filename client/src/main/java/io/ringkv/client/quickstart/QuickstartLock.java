@@ -13,8 +13,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.function.Consumer;
 
 /**
- * A lock on the cluster in a directory. If two processes start or stop the same cluster, the second waits, and then
- * finds what the first did.
+ * A file lock on a quickstart directory. If two processes start or stop the same cluster, the second waits, and then
+ * sees the result of the first.
  */
 final class QuickstartLock implements AutoCloseable {
     static final String FILE = "quickstart.lock";

@@ -3,7 +3,8 @@ package io.ringkv.client.quickstart;
 import java.util.List;
 
 /**
- * How {@code redis-cli} reaches the quickstart's cluster: its first node has the default port of Redis if that is free.
+ * How {@code redis-cli} reaches the quickstart's cluster: the first node listens on the default Redis port if that is
+ * free.
  *
  * @param node the first node
  * @param hasDefaultPort whether it got that port
@@ -11,7 +12,7 @@ import java.util.List;
 record RedisAccess(ServerProcess node, boolean hasDefaultPort) {
     private static final int DEFAULT_PORT = 6379;
 
-    /** Returns what to add to the options of this server. */
+    /** Returns the extra command-line options for this server. */
     static List<String> optionsOf(String name) {
         return name.matches("[ns]1") && !Ports.answers(DEFAULT_PORT)
                 ? List.of("--redis-port=" + DEFAULT_PORT, "--redis-port-if-free")

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds servers that run in a directory, by the command lines of all processes. If a record is missing, or names a
- * process that has ended, another process may still use the data. Windows does not show command lines.
+ * Finds the servers that run in a directory by inspecting the command lines of all processes. This covers a pid file
+ * that is missing or stale while another process uses the data. Windows does not expose command lines.
  */
 final class RunningServers {
     private RunningServers() {}
@@ -31,14 +31,14 @@ final class RunningServers {
         return running;
     }
 
-    /** Returns false for a process that has its data elsewhere, as far as the system tells. */
+    /** Returns false if the OS shows that the process has another data directory. */
     static boolean mayBeIn(Path dir, ServerProcess server) {
         String data = ProcessHandle.of(server.pid())
                 .map(process -> dataDir(process, commandLine(process)))
                 .orElse("");
         Path here = dir.resolve(server.name()).resolve(Launcher.DATA).toAbsolutePath();
         try {
-            // A link may lead to the same directory.
+            // A symbolic link may lead to the same directory.
             return data.isEmpty()
                     || Path.of(data).equals(here.normalize())
                     || Files.isSameFile(Path.of(data), here);
@@ -50,8 +50,8 @@ final class RunningServers {
     /**
      * Returns the name of the server with this data directory.
      *
-     * @param dataDir a word of any process, which may not be a valid path here
-     * @return empty if the data is elsewhere
+     * @param dataDir an argument of an arbitrary process, which may not be a valid path
+     * @return empty if the data directory is elsewhere
      */
     static String nameIn(Path home, String dataDir) {
         Path data;
@@ -72,7 +72,7 @@ final class RunningServers {
         return new ServerProcess(name, isPort ? Integer.parseInt(port) : 0, process.pid(), started);
     }
 
-    /** On Linux, Java cuts a command line off after a page, which a long class path fills. */
+    /** Reads /proc directly, because on Linux Java truncates a command line at 4 KiB, which a long class path fills. */
     private static List<String> commandLine(ProcessHandle process) {
         try {
             Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
@@ -84,8 +84,8 @@ final class RunningServers {
     }
 
     /**
-     * Returns the data directory; empty if the words name none. A relative one begins in the working directory of its
-     * process, which Linux tells.
+     * Returns the data directory; empty if the arguments name none. On Linux, a relative path is resolved against the
+     * process's working directory.
      */
     private static String dataDir(ProcessHandle process, List<String> words) {
         String given = option(words, "--data-dir");

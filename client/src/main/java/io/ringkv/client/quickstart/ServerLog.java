@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The end of a server's log. After months, the whole log may be larger than the memory of this process. */
+/** Reads the tail of a server's log. After months, the whole log may not fit in this process's memory. */
 final class ServerLog {
     private static final int BYTES_MAX = 64 << 10;
 

@@ -16,21 +16,21 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * One server that was started in the background, as its record in {@code DIR/<name>/process} names it. The record has
- * the process id and the start time. A later process with the same id is therefore not mistaken for the server.
+ * A background server, as recorded in its pid file {@code DIR/<name>/process}. The file also has the start time, so a
+ * later process with a reused pid is not mistaken for the server.
  */
 record ServerProcess(String name, int port, long pid, long startedMs) {
     static final String HOST = Address.LOOPBACK;
     private static final long CLOCK_ERROR_MS = 2_000;
 
-    /** Returns a server whose record was removed. Its port follows from the other records. */
+    /** Returns a placeholder for a server whose pid file is gone. Its port is inferred from the other servers. */
     static ServerProcess lost(String name, int port) {
         return new ServerProcess(name, port, 0, 0);
     }
 
     /**
-     * Whether the process has a node. Nodes are called n1, n2 and so on, and processes with both roles s1, s2. All
-     * others are coordinators.
+     * Whether the process runs a storage node. Nodes are named n1, n2 and so on, and processes with both roles s1, s2.
+     * All others are coordinators.
      */
     boolean isNode() {
         return name.matches("[ns][0-9]+");
@@ -44,7 +44,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
         return isNode() && coordinates();
     }
 
-    /** Returns the address of the coordinator in this process. */
+    /** Returns the address of this server's coordinator role. */
     HostAndPort coordinator() {
         return new HostAndPort(HOST, hasBothRoles() ? port + Port.COORDINATOR_BEHIND : port);
     }
@@ -57,7 +57,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
         return dir.resolve(name).resolve("process");
     }
 
-    /** Returns null if there is no record, or if it cannot be read. */
+    /** Returns null if the pid file is missing or malformed. */
     static @Nullable ServerProcess read(Path dir, String name) throws IOException {
         Path file = file(dir, name);
         if (!Files.exists(file)) {
@@ -71,7 +71,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
                     Integer.parseInt(properties.getProperty("port", "")),
                     Long.parseLong(properties.getProperty("pid", "")),
                     Long.parseLong(properties.getProperty("started", "")));
-            // In a copied directory, the record names a process of the original.
+            // In a copied directory, the pid file names a process of the original.
             boolean isOurs = RunningServers.mayBeIn(dir, recorded);
             return isOurs ? recorded : lost(name, recorded.port);
         } catch (IllegalArgumentException e) {
@@ -112,8 +112,8 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
     }
 
     /**
-     * Whether the process has ended, but its parent has not noticed. That may take seconds in a container, and Java
-     * calls such a process alive. Only Linux shows the difference.
+     * Whether the process has exited but has not been reaped. That may take seconds in a container, and Java reports
+     * such a process as alive. Only Linux shows the difference.
      */
     private static boolean isZombie(ProcessHandle process) {
         try {

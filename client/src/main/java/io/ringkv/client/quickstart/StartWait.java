@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Waits for a cluster that was just started. Reports where the cluster is, or why it does not serve. */
+/** Waits for a cluster that was just started. Prints its address, or why it is not healthy. */
 final class StartWait {
     private static final int LOG_LINES = 20;
     private static final long START_MILLIS_MAX = 90_000;
     /**
-     * The cluster must be healthy this many times in a row. Slots move back to a node that has just joined, with a
-     * short take-over.
+     * The cluster must be healthy in this many consecutive polls, because slots move back to a node that has just
+     * joined, with a brief handoff.
      */
     private static final int HEALTHY_LOOKS = 6;
 
@@ -39,8 +39,8 @@ final class StartWait {
     }
 
     /**
-     * Waits until every server is a healthy member. If a server ends or the time is up, reports the reason and returns
-     * false.
+     * Waits until every server is a healthy member. If a server exits or the timeout expires, prints the reason and
+     * returns false.
      */
     boolean await() throws IOException {
         StartedServers known = StartedServers.in(dir);
@@ -56,7 +56,7 @@ final class StartWait {
                                 : explain(server.name() + " has ended", server);
                     }
                 }
-                // A node's reply may be outdated, so the coordinator is asked.
+                // Query the coordinator, since a node's reply may be stale.
                 Reply status = localCluster.status(all.get(0));
                 healthy = isHealthy(status, known.nodes().size()) ? healthy + 1 : 0;
                 if (status != null && healthy == HEALTHY_LOOKS) {
@@ -77,11 +77,11 @@ final class StartWait {
         return status != null
                 && Health.of(status) == Health.HEALTHY
                 && status.longField("nodes", 0) >= nodes
-                // A node that is still joining has a note.
+                // The status has a note for a node that is still joining.
                 && status.items().stream().allMatch(item -> item.field("node") == null);
     }
 
-    /** Reports the address. Other commands ask the usual port, where another program may listen, or none any more. */
+    /** Prints the addresses. Other commands use the default port, where another program or none may be listening. */
     private void sayWhere(List<ServerProcess> all) {
         int port = all.get(0).port();
         if (port != Address.FIRST_PORT) {

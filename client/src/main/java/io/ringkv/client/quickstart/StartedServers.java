@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The servers that were started in a directory: first the coordinators, then the nodes, by number. A server whose whole
- * directory was removed still counts, because ports are given out in ascending order.
+ * The servers that were started in a directory: first the coordinators, then the nodes, by number. A server whose
+ * directory was deleted still counts; its port is inferred, since ports are assigned in ascending order.
  */
 record StartedServers(List<ServerProcess> all) {
     /** The name of a single coordinator; several are called c1, c2 and so on. */
@@ -21,7 +21,7 @@ record StartedServers(List<ServerProcess> all) {
         all = List.copyOf(all);
     }
 
-    /** Returns the servers without nodes that were removed from the cluster. */
+    /** Returns the servers, except nodes that are marked as removed from the cluster. */
     static StartedServers in(Path dir) throws IOException {
         return new StartedServers(ever(dir).all.stream()
                 .filter(one -> !ServerProcess.wasRemoved(dir, one.name()))
@@ -29,10 +29,9 @@ record StartedServers(List<ServerProcess> all) {
     }
 
     /**
-     * Returns the servers that belong to the cluster. Its coordinators are asked if they run, and nodes that were
-     * removed meanwhile are marked.
+     * Returns the current members. Queries the running coordinators, and marks nodes that were removed meanwhile.
      *
-     * @param patience the longest wait for each coordinator
+     * @param patience the timeout for each coordinator
      */
     static StartedServers present(Path dir, Duration patience) throws IOException {
         StartedServers known = in(dir);
@@ -56,8 +55,8 @@ record StartedServers(List<ServerProcess> all) {
     }
 
     /**
-     * Returns the servers by their records in the directory. If a record is gone or wrong, a process that runs there
-     * counts instead.
+     * Returns all servers ever started here, from their pid files. If a pid file is missing or stale, a process that
+     * runs in that directory is used instead.
      */
     static StartedServers ever(Path dir) throws IOException {
         Map<String, ServerProcess> running = RunningServers.in(dir);
@@ -121,7 +120,9 @@ record StartedServers(List<ServerProcess> all) {
         return found;
     }
 
-    /** Returns the servers with this letter, up to the highest known number. Some in between may have port 0. */
+    /**
+     * Returns the servers with this name prefix, up to the highest known number. Missing ones in between have port 0.
+     */
     private static List<ServerProcess> find(
             Path dir, Map<String, ServerProcess> running, String letter, int max)
             throws IOException {
@@ -137,7 +138,7 @@ record StartedServers(List<ServerProcess> all) {
         return all;
     }
 
-    /** Returns null for a server that left nothing. */
+    /** Returns null for a server with neither a pid file nor a running process. */
     private static @Nullable ServerProcess find(
             Path dir, Map<String, ServerProcess> running, String name) throws IOException {
         ServerProcess recorded = ServerProcess.read(dir, name);

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the status of the cluster on this machine. The coordinator's reply counts; if the coordinator is stopped, a
- * node's. The status also names the stopped servers, and the command that starts them.
+ * Determines the status of the local cluster from a coordinator's reply, or a node's if no coordinator responds. The
+ * status also lists the stopped servers, and the command that starts them.
  */
 final class StatusInquiry {
     private final Path dir;
@@ -84,7 +84,7 @@ final class StatusInquiry {
                 reasons.add("no server answers within 2 seconds");
                 return Health.UNAVAILABLE;
             }
-            // Notes in the reply of a healthy cluster do not make it degraded.
+            // Only problems found locally degrade a healthy cluster; notes in its reply do not.
             boolean seenHere = !reasons.isEmpty();
             reasons.addAll(Health.reasons(reply));
             Health said = Health.of(reply);

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Commands that a user is told to type next. They work as they are shown, with the program as it was called this time,
- * and with the given directory.
+ * Builds the commands that the quickstart suggests. They can be pasted as shown, since they use the program's
+ * invocation path and the given directory.
  */
 final class SuggestedCommands {
-    /** The property in which a launcher passes the name that it was called by. */
+    /** The system property in which the launcher script passes the path that it was invoked by. */
     private static final String CALLED = "kv.command";
 
     private static final String PROGRAM = "kv";

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A shell history that leaves out lines with a secret. The protocol's tables say which words are secret. */
+/** A shell history that omits lines with a secret. The protocol's tables define which verbs and options are secret. */
 final class DiscreetHistory extends DefaultHistory {
-    /** The address of a Redis may have a password before an at sign. */
+    /** A Redis URL may have a password before the at sign. */
     private static final Pattern REDIS = Pattern.compile("(--from-redis|rediss?://).*@");
 
-    /** Rules may have a password. */
+    /** ACL rules may include a password. */
     private static final Pattern USERS = Pattern.compile("^\\s*(kv\\s+)?users\\s+set\\b");
 
     @Override

@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A prompt that shows the cluster's recent health. A background thread asks for it, so the prompt shows the last answer
- * and does not wait for the next.
+ * A prompt that shows the cluster's recent health. A background thread fetches the health, so the prompt shows the last
+ * result without waiting.
  */
 public final class HealthPrompt implements AutoCloseable {
-    /** An answer; the health is null if no server answered. */
+    /** The result of a health check; the health is null if no server responded. */
     private record Heard(@Nullable Health health) {}
 
-    /** Short enough not to disturb the user. */
+    /** The longest wait for a forced refresh; short enough not to disturb the user. */
     private static final long RENEW_MILLIS = 1_500;
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -33,7 +33,7 @@ public final class HealthPrompt implements AutoCloseable {
     private volatile @Nullable Heard heard;
     private volatile long heardAt;
 
-    /** @param question runs on another thread, and returns null if no server answers */
+    /** @param question runs on another thread, and returns null if no server responds */
     public HealthPrompt(Supplier<@Nullable Health> question) {
         this.question = question;
         this.aside = Executors.newSingleThreadExecutor(task -> {
@@ -44,7 +44,7 @@ public final class HealthPrompt implements AutoCloseable {
         refresh();
     }
 
-    /** Asks again, unless a request is already under way. */
+    /** Starts a health check, unless one is in flight. */
     public void refresh() {
         if (asking.compareAndSet(false, true)) {
             aside.execute(this::ask);
@@ -60,18 +60,18 @@ public final class HealthPrompt implements AutoCloseable {
         }
     }
 
-    /** Asks again in any case, and waits briefly for the answer. */
+    /** Always starts a health check, and waits briefly for its result. */
     public void renew() {
         try {
             CompletableFuture.runAsync(this::ask, aside).get(RENEW_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            // The next prompt shows the answer.
+            // The next prompt shows the result.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Waits for the answer that is under way; for tests. */
+    /** Waits for the check in flight; for tests. */
     void awaitAnswer() {
         CompletableFuture.runAsync(() -> {}, aside).join();
     }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Shows the arguments that may follow, in grey after the cursor, while the user types. */
 final class Hints {
-    /** The editor's actions that change the line to the left of the cursor. */
+    /** The JLine widgets that edit the line, after which the hint is updated. */
     private static final List<String> EDITS = List.of(
             LineReader.SELF_INSERT,
             LineReader.BACKWARD_DELETE_CHAR,

@@ -11,8 +11,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 
 /**
- * The shell's history file, with a time before each line. A full disk, a kill or an editor may leave malformed lines in
- * the file. The line reader would then read no line at all.
+ * Repairs the shell's history file, which has a timestamp before each line. A full disk, a kill or an editor may leave
+ * malformed lines, and JLine would then load no history at all.
  */
 final class HistoryLines {
     private HistoryLines() {}
@@ -41,7 +41,7 @@ final class HistoryLines {
                         good.append(line).append('\n');
                     }
                 } catch (NoTextException e) {
-                    // The line ends within a character, so it is dropped. The next line is
+                    // Drop a line that ends within a multi-byte character. The next line is
                     // readable.
                 }
             }

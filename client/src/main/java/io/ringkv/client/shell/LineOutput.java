@@ -11,7 +11,7 @@ public final class LineOutput implements AutoCloseable {
     /** This exit code needs no message, because the user pressed Ctrl-C. */
     private static final int ENDED_BY_CTRL_C = 130;
 
-    /** Runs when all output is written. */
+    /** Runs after all output is written. */
     @FunctionalInterface
     private interface End {
         void run();
@@ -39,6 +39,8 @@ public final class LineOutput implements AutoCloseable {
     }
 
     /**
+     * Pipes the output to a program.
+     *
      * @param say receives a message if the program fails, because the program itself may print none
      * @throws IOException if the program cannot be started
      */
@@ -46,7 +48,7 @@ public final class LineOutput implements AutoCloseable {
         Process program = Program.start(command);
         PrintStream stream = print(program.getOutputStream());
         return new LineOutput(stream, () -> {
-            // The program may have ended early. The output that it did not read is not needed.
+            // The program may have exited early; its unread input is discarded.
             stream.close();
             int exitCode = Program.await(program);
             if (exitCode != 0 && exitCode != ENDED_BY_CTRL_C) {
@@ -63,7 +65,7 @@ public final class LineOutput implements AutoCloseable {
         return stream;
     }
 
-    /** Returns when the reader of the output is done. */
+    /** Waits until the pager or program has finished. */
     @Override
     public void close() {
         end.run();

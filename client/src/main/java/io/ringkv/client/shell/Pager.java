@@ -11,10 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 
-/**
- * Holds output back until it exceeds the screen, and then starts a pager for it. Shorter output goes to the screen at
- * the end.
- */
+/** Buffers output until it exceeds the screen, and then starts a pager for it. Shorter output is printed at the end. */
 final class Pager extends OutputStream {
     private final OutputStream screen;
     private final int rowsMax;
@@ -43,15 +40,14 @@ final class Pager extends OutputStream {
         }
         for (String dir : env.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             if (!dir.isEmpty() && Files.isExecutable(Path.of(dir, "less"))) {
-                // These options leave the screen as it was, and end the pager by itself if
-                // everything fits.
+                // These options keep the screen contents, and make less exit if everything fits.
                 return env.containsKey("LESS") ? "less" : "less -FRX";
             }
         }
         return "";
     }
 
-    /** Whether certainly no program has this name. False for all else that a shell may accept. */
+    /** Whether the program certainly does not exist. False for any other text that a shell might accept. */
     private static boolean isMissing(String program, Map<String, String> env) {
         if (!program.matches("[A-Za-z0-9._+/-]+") || File.separatorChar == '\\') {
             return false;
@@ -92,7 +88,7 @@ final class Pager extends OutputStream {
         }
     }
 
-    /** Shows the remaining output. Returns when the user has left the pager. */
+    /** Prints the buffered output, or waits until the user has quit the pager. */
     void finish() {
         Process reader = program;
         try {
@@ -103,7 +99,7 @@ final class Pager extends OutputStream {
                 reader.getOutputStream().close();
             }
         } catch (IOException e) {
-            // The user left the pager early, and needs no more output.
+            // The user quit the pager early, and needs no more output.
         }
         if (reader != null) {
             Program.await(reader);

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 
 /**
- * A line of the shell: a command, and optionally the program that reads its output. A bar between two spaces divides
- * them. In quotes, or where the rest of the line is a value, a bar is data.
+ * A shell line: a command, and optionally a program that its output is piped to. A {@code |} between spaces separates
+ * them, except in quotes or where the rest of the line is a value.
  *
- * @param program null if the output goes to the screen
+ * @param program null if the output goes to the terminal
  */
 public record PipedLine(String command, @Nullable String program) {
     public static PipedLine of(String line) {
@@ -35,7 +35,7 @@ public record PipedLine(String command, @Nullable String program) {
                 }
             }
         } catch (IllegalArgumentException e) {
-            // The quotes are wrong. The handler of the line reports the problem.
+            // The quoting is malformed. The line's handler reports that.
         }
         return new PipedLine(line, null);
     }

@@ -18,7 +18,10 @@ final class Program {
                 .start();
     }
 
-    /** Waits until the program ends. Ctrl-C also reaches the program, which decides what to do: a pager goes on. */
+    /**
+     * Waits until the program exits. Ctrl-C also reaches the program, which decides how to react: a pager keeps
+     * running.
+     */
     static int await(Process program) {
         boolean interrupted = false;
         while (true) {

@@ -4,8 +4,8 @@ import io.ringkv.protocol.codec.TypedWords;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;
 
 /**
- * The words of a line with a command of {@code kv}. They are divided as in the protocol, but single quotes also keep
- * their content unchanged, as in every shell.
+ * Splits a {@code kv} command line into words. It follows the text protocol's rules, but also supports single quotes,
+ * which keep their content literal, as in a Unix shell.
  */
 public final class QuotedWords {
     private static final char QUOTE = '\'';
@@ -25,7 +25,7 @@ public final class QuotedWords {
         return words.more();
     }
 
-    /** @throws IllegalArgumentException if the quotes are wrong, or the word is not text */
+    /** @throws IllegalArgumentException if the quoting is malformed, or the word is not valid text */
     public TypedWord next() {
         int from = words.at();
         int open = openingQuote(from);
@@ -47,7 +47,10 @@ public final class QuotedWords {
                 name + new TypedWords(line, open + 1, close).rest(open + 1), from, true);
     }
 
-    /** Returns the position of the opening quote of the word here, or of its option's value; -1 if there is none. */
+    /**
+     * Returns the position of the opening single quote of the current word, or of its option value; -1 if there is
+     * none.
+     */
     private int openingQuote(int from) {
         int at = from;
         if (at + 1 < to && line[at] == '-' && line[at + 1] == '-') {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.Objects;
 
-/** The shell's terminal. It asks the user, and decides where output goes. */
+/** The shell's terminal. It prompts the user, and decides where output goes. */
 public final class Screen {
     private final Terminal terminal;
     private final Map<String, String> env;
@@ -20,7 +20,7 @@ public final class Screen {
         this.env = env;
     }
 
-    /** Whether the terminal shows lines only, without cursor, colours or a pager. */
+    /** Whether this is a dumb terminal, without cursor control, colours or a pager. */
     boolean dumb() {
         return terminal.getType().startsWith("dumb");
     }

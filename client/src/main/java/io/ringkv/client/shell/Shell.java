@@ -20,8 +20,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 
 /**
- * A prompt with line editing, completion, hints, and a history that only its owner can read. The handler decides what a
- * line does. Ctrl-C ends the line or the command, Ctrl-D the shell.
+ * An interactive shell with line editing, completion, hints, and an owner-only history file. The handler executes the
+ * lines. Ctrl-C cancels the line or command, and Ctrl-D exits.
  */
 public final class Shell {
     /** The shell's state after a line. */
@@ -34,10 +34,10 @@ public final class Shell {
 
     /** Runs lines, and provides the prompts. */
     public interface Handler {
-        /** Runs one line, given without its line end, until it is done or the thread is interrupted. */
+        /** Runs one line, given without its line ending, until it is done or the thread is interrupted. */
         State run(String line, Screen screen);
 
-        /** Drops the block that a line announced, because it will not come. */
+        /** Cancels the block that a line announced, because it will not come. */
         void forgetBlock();
 
         String prompt(Screen screen);
@@ -58,8 +58,8 @@ public final class Shell {
 
     /** Reads lines until the handler or the user ends the shell. */
     public static void run(Path history, Vocabulary vocabulary, Handler handler) {
-        // To support grapheme clusters, JLine would query the terminal. Input typed before its
-        // answer would be lost.
+        // To support grapheme clusters, JLine would query the terminal. Input typed before the
+        // response would be lost.
         try (Terminal terminal = TerminalBuilder.builder()
                 .system(true)
                 .dumb(true)
@@ -84,8 +84,8 @@ public final class Shell {
     }
 
     /**
-     * Stops the terminal from handling keys between two lines. The reader would otherwise miss some of them: the Ctrl-D
-     * that ends the shell, and the Ctrl-R that searches.
+     * Keeps the terminal driver from interpreting keys typed between two lines. The reader would otherwise miss some of
+     * them, such as Ctrl-D (exit) and Ctrl-R (search).
      */
     private static void keepTypeAhead(Terminal terminal) {
         Attributes attributes = terminal.getAttributes();
@@ -103,7 +103,7 @@ public final class Shell {
     }
 
     private State next(State state) {
-        // A Ctrl-C that came after the end of the command must not cancel the next line.
+        // A Ctrl-C that arrived after the command finished must not cancel the next line.
         boolean late = Thread.interrupted();
         try {
             boolean block = state == State.NEEDS_BLOCK;

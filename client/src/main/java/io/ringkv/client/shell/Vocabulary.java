@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The words that the user may type: verbs and their options from the protocol's table, the shell's own commands, the
- * cluster's nodes, and keys typed before. The number of keys is bounded: the oldest is forgotten first.
+ * The words for completion and hints: verbs and their options from the protocol's table, the shell's own commands, the
+ * cluster's nodes, and recently typed keys. The keys are bounded, and the least recently used is evicted first.
  */
 public final class Vocabulary {
-    /** An option of a command whose value is a node. */
+    /** The option whose value is a node id. */
     public static final String NODE_OPTION = "--node";
 
-    /** Stands among a command's words for an argument that is a node. */
+    /** A placeholder, among a command's words, for an argument that is a node id. */
     public static final String NODE_WORD = "NODE";
 
     private static final int KEYS_MAX = 1_000;
@@ -58,7 +58,7 @@ public final class Vocabulary {
         }
     }
 
-    /** Returns the words that the last of these words, whole or begun, may become. */
+    /** Returns the completions for the last of these words. */
     List<String> complete(List<String> words) {
         List<String> typed = untagged(words);
         String last = typed.get(typed.size() - 1);
@@ -141,8 +141,7 @@ public final class Vocabulary {
     private static List<String> options(Verb verb, String begun) {
         List<String> all = new ArrayList<>();
         for (Option option : Option.values()) {
-            // Nodes add these options to their own requests, or they belong to the framing. Users
-            // do not type them.
+            // Skip internal and framing options, which users do not type.
             if (verb.supports(option) && option != Option.FORWARDED && !option.framing()) {
                 all.addAll(withValues(option, begun));
             }
@@ -207,7 +206,8 @@ public final class Vocabulary {
         List<String> names = argumentNames(verb);
         List<String> ofCommand = commandArguments.getOrDefault(words.get(0), List.of());
         if (ofCommand.size() > names.size()) {
-            // The command has an argument where the verb has an option, as for the time of expire.
+            // The command takes an argument where the verb takes an option, such as the TTL of
+            // expire.
             names = ofCommand;
         }
         List<String> missing =

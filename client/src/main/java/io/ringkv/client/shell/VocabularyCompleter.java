@@ -18,7 +18,7 @@ final class VocabularyCompleter implements Completer {
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         for (String word : vocabulary.complete(line.words().subList(0, line.wordIndex() + 1))) {
-            // The value follows without a space.
+            // After an equals sign the value follows, so no space is appended.
             boolean whole = !word.endsWith("=");
             candidates.add(new Candidate(word, word, null, null, null, null, whole));
         }
