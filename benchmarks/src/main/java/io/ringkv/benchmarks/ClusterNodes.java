@@ -11,14 +11,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Asks a server for its cluster as clients of Redis Cluster do. RingKV and Redis both answer. */
+/** Fetches the slot map with {@code CLUSTER NODES}, which both RingKV and Redis support. */
 final class ClusterNodes {
     private static final int ADDRESS = 1;
     private static final int FIRST_RANGE = 8;
 
     private ClusterNodes() {}
 
-    /** Returns the keys that each node is primary of, by the node's address. */
+    /** Groups the keys by the address of their primary. */
     static Map<String, NumberedKeys> byPrimary(InetSocketAddress server, NumberedKeys keys)
             throws IOException {
         String[] primaries = new String[Slots.COUNT];

@@ -15,17 +15,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Splits the work of a node's loop into store, core and transport, from recordings of the JDK's flight recorder. A
- * sample belongs to the part whose frame is nearest to the top of its stack. Waiting for the network is left out.
+ * Splits the CPU time of a node's event loop into store, core and transport, from JDK Flight Recorder files. A sample
+ * belongs to the part whose frame is nearest to the top of its stack. Time in epoll_wait is excluded.
  */
 public final class CpuSplit {
     /** The part whose code was running. */
     private enum Part {
         /** The store, including its native code. */
         STORE,
-        /** Decisions, and the records and views that they use. */
+        /** The node core, and the records and views that it uses. */
         CORE,
-        /** Netty, connections, turns, the codec, and their system calls. */
+        /** Netty, connections, the event loop, the codec, and their system calls. */
         TRANSPORT
     }
 

@@ -24,10 +24,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Drives one system for a while and prints one line. Its arguments are
- * {@code ringkv|redis|cluster put|put-batch|get|echo host:port pipeline seconds pid,pid,...}. A {@code cluster} is one of
- * RingKV or Redis, and gets RESP; it alone gets {@code echo}. It uses 50 connections, or as many as
- * {@code -Dconnections} says. The comparison of two systems runs this in turn.
+ * Runs load against one system and prints one result line. Its arguments are {@code ringkv|redis|cluster
+ * put|put-batch|get|echo host:port pipeline seconds pid,pid,...}. {@code cluster} means RingKV or Redis Cluster over
+ * RESP; only it supports {@code echo}. It uses 50 connections, or {@code -Dconnections}. The comparison scripts run it
+ * alternately against two systems.
  */
 public final class LoadCommand {
     private static final int CONNECTIONS = Integer.getInteger("connections", 50);
@@ -118,7 +118,10 @@ public final class LoadCommand {
                 (own, seed) -> new RedisWorkload(kind, VALUES, own, seed));
     }
 
-    /** Returns the latencies. A comparison makes no sense with refused requests, but a key may be absent. */
+    /**
+     * Returns the latencies. Throws if a request was refused, which would invalidate a comparison; absent keys are
+     * allowed.
+     */
     private static Histogram demandAnswers(Figures figures) {
         if (figures.errors().keySet().stream().anyMatch(code -> !code.equals(Answer.ABSENT))) {
             throw new IllegalStateException("unexpected replies: " + figures.errors());

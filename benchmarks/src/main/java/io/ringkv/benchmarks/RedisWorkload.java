@@ -9,8 +9,8 @@ import io.ringkv.client.bench.Workload;
 import java.nio.ByteBuffer;
 
 /**
- * Sends GET, SET or ECHO over RESP. A WAIT 1 follows each SET, or a whole batch, or none. An ECHO shows what an answer costs
- * that takes no work.
+ * Sends GET, SET or ECHO over RESP, optionally with WAIT 1 after each SET or each batch. ECHO measures the cost of a
+ * request that does no work.
  */
 final class RedisWorkload extends Workload {
     private static final byte[] WAIT = ascii("*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$4\r\n1000\r\n");
@@ -18,7 +18,7 @@ final class RedisWorkload extends Workload {
     private static final byte[] GET = ascii("*2\r\n$3\r\nGET\r\n$");
     private static final byte[] ECHO = ascii("*2\r\n$4\r\nECHO\r\n");
     private static final byte[] EOL = ascii("\r\n");
-    /** The lengths of a key and a value, with their line ends. */
+    /** The length prefixes of a key and a value, with their line endings. */
     private static final int FRAMING_BYTES_MAX = 40;
 
     /** The requests that a batch consists of. */
@@ -85,7 +85,7 @@ final class RedisWorkload extends Workload {
     public Answer answer(ByteBuffer in, int end) {
         byte second = in.get(in.position() + 1);
         return switch (in.get(in.position())) {
-            // With a WAIT, a SET is complete only after it.
+            // With a WAIT, a SET is complete only after the WAIT's reply.
             case '+' -> kind == Kind.SET ? Answer.DONE : new Answer(0, 0, null);
             case ':' ->
                 new Answer(

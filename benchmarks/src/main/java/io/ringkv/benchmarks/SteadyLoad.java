@@ -12,10 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Puts at an even pace, whether the cluster keeps up or not, and prints one line a second. Its arguments are
- * {@code host:port rate seconds keys}. A latency counts from when the put was due, so it includes waiting in line. With
- * a rate of 0, each key is put once, as fast as possible. With a negative rate, keys are put as fast as possible until
- * the time is over.
+ * Sends puts at a fixed rate (open loop), and prints one line per second. Its arguments are {@code host:port rate
+ * seconds keys}. Latency counts from a put's scheduled time, so it includes queueing. With a rate of 0, each key is put
+ * once, as fast as possible. With a negative rate, keys are put as fast as possible until the time is over.
  */
 public final class SteadyLoad {
     private static final int OPEN_MAX = 20_000;

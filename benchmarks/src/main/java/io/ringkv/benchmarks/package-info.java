@@ -1,4 +1,4 @@
-/** Load over raw sockets, the same for RingKV and for another store, to compare the two in one run. */
+/** Load generators over raw sockets that drive RingKV and Redis alike, to compare the two in one run. */
 @NullMarked
 package io.ringkv.benchmarks;
 

@@ -5,11 +5,11 @@ import org.slf4j.LoggerFactory;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Logs why a connection ended early, in one line. The library itself would add a stack trace. */
+/** Logs why a gRPC connection failed, in one line instead of the library's stack trace. */
 final class BrokenConnections {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(BrokenConnections.class);
 
-    /** Java forgets the filter of a logger that nobody holds. */
+    /** A strong reference: java.util.logging drops an unreferenced logger, and its filter with it. */
     private static final Logger OF_LIBRARY =
             Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
 
@@ -22,7 +22,7 @@ final class BrokenConnections {
     private static boolean isForLibrary(LogRecord event) {
         Throwable why = event.getThrown();
         if (why != null) {
-            // It may quote what the other side has sent.
+            // The message may quote data from the peer, so control characters are removed.
             LOG.info(
                     "closes a connection: {}",
                     String.valueOf(why.getMessage()).replaceAll("\\p{Cntrl}", " "));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps the health of the service {@code KeyValue} equal to whether the cluster can serve calls. */
+/** Polls the cluster, and sets the gRPC health status of the service {@code KeyValue} accordingly. */
 final class ClusterHealth {
     private static final String SERVICE = "ringkv.v1.KeyValue";
 
@@ -46,7 +46,10 @@ final class ClusterHealth {
                 });
     }
 
-    /** Some unavailable slots do not count: all gateways would leave the load balancer, and no key would be served. */
+    /**
+     * Whether the cluster can serve calls. A partial outage still counts as serving: otherwise all gateways would leave
+     * the load balancer, and no key would be served.
+     */
     private static boolean serves(@Nullable Reply status) {
         if (status == null || status.isError()) {
             // The user may have access to keys but not to the status.

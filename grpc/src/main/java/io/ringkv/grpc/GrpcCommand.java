@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** {@code kv grpc}: a server that passes the requests of gRPC programs on to a cluster. */
+/** {@code kv grpc}: a gateway that forwards gRPC calls to a cluster. */
 @Command(
         name = "kv grpc",
         sortOptions = false,
@@ -80,7 +80,7 @@ public final class GrpcCommand implements ServerCommand {
     @Option(
             names = "--grpc-key",
             paramLabel = "FILE",
-            description = "Its key (PEM, PKCS #8, not encrypted).")
+            description = "The certificate's key (PEM, PKCS #8, not encrypted).")
     private @Nullable String key;
 
     @Mixin
@@ -154,7 +154,7 @@ public final class GrpcCommand implements ServerCommand {
         return new Started(server, cluster, clusterHealth, host, servers);
     }
 
-    /** Python's library and evans know only this version. */
+    /** Python's gRPC library and evans support only this version of reflection. */
     @SuppressWarnings("deprecation")
     private static BindableService alphaReflection() {
         return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
@@ -186,7 +186,7 @@ public final class GrpcCommand implements ServerCommand {
                     + servers.stream().map(HostAndPort::toString).collect(Collectors.joining(","));
         }
 
-        /** Lets the present calls end, for a while. */
+        /** Gives in-flight calls a few seconds to finish, and then shuts down. */
         @Override
         public void stop() {
             health.stop();

@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The methods of {@code ringkv.v1.KeyValue}. None of them blocks, so they run on the threads of the connections. */
+/** Implements {@code ringkv.v1.KeyValue}. No method blocks, so all run on the I/O threads. */
 final class KeyValueService implements BindableService {
     private static final ServiceDescriptor SCHEMA =
             Ringkv.getDescriptor().findServiceByName("KeyValue");
@@ -189,7 +189,7 @@ final class KeyValueService implements BindableService {
         };
     }
 
-    /** Returns the time that the caller of the present method still gives it. */
+    /** Returns the time left until the current call's deadline. */
     private static Duration timeLeft() {
         Deadline deadline = Context.current().getDeadline();
         return deadline == null
@@ -205,12 +205,12 @@ final class KeyValueService implements BindableService {
         return message.build();
     }
 
-    /** Sends the response that follows from a result, or the status that follows from its failure. */
+    /** Sends the response for a result, or the error status for its failure. */
     private static <T, R> void answer(
             StreamObserver<R> caller,
             Supplier<CompletableFuture<T>> work,
             Function<T, R> response) {
-        // Without a handler, an answer to a caller that has gone would throw.
+        // Without a handler, responding to a cancelled call would throw.
         ((ServerCallStreamObserver<R>) caller).setOnCancelHandler(() -> {});
         try {
             CompletableFuture<T> unused = work.get().whenComplete((result, failure) -> {
@@ -226,7 +226,7 @@ final class KeyValueService implements BindableService {
         }
     }
 
-    /** Tells callers that ask for the schema what the methods take. */
+    /** Supplies the schema for server reflection. */
     private static final class Schema implements ProtoServiceDescriptorSupplier {
         @Override
         public FileDescriptor getFileDescriptor() {

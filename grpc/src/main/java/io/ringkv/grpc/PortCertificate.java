@@ -18,7 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** The certificate that callers are shown. Each new connection gets the one that its files have now. */
+/** The server certificate of the gRPC port. It is reloaded when its files change, and applies to new connections. */
 final class PortCertificate extends X509ExtendedKeyManager {
     private static final String NAME = "port";
 
@@ -40,7 +40,7 @@ final class PortCertificate extends X509ExtendedKeyManager {
         });
     }
 
-    /** @param thread looks at the files from time to time */
+    /** @param thread polls the files for changes */
     void watch(ScheduledExecutorService thread) {
         files.watch(thread);
     }

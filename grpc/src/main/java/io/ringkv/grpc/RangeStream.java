@@ -20,8 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the keys of a range as fast as their caller takes them. It holds one page at a time, and asks for the next one once
- * that is sent.
+ * Streams the keys of a range, with flow control. It holds one page at a time, and requests the next once that is sent.
  */
 final class RangeStream {
     private static final int PAGE = 1_000;
@@ -36,7 +35,7 @@ final class RangeStream {
     private boolean isWaiting;
     private boolean hasEnded;
 
-    /** @param limit the most keys; 0 for all */
+    /** @param limit the maximum number of keys; 0 for all */
     private RangeStream(
             RingKvClient client,
             ServerCallStreamObserver<Entry> caller,
@@ -49,7 +48,7 @@ final class RangeStream {
         left = limit;
     }
 
-    /** @param limit the most keys; 0 for all */
+    /** @param limit the maximum number of keys; 0 for all */
     static void begin(
             RingKvClient client,
             ServerCallStreamObserver<Entry> caller,
@@ -64,7 +63,7 @@ final class RangeStream {
         hasEnded = true;
     }
 
-    /** Sends until the caller is busy, or a page has to come first. */
+    /** Sends until the caller is not ready for more, or the next page must be fetched. */
     private synchronized void send() {
         while (!hasEnded && !isWaiting && caller.isReady()) {
             boolean isEnough = isLimited && left == 0;

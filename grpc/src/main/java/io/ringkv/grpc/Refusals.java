@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletionException;
 
-/** The status codes of gRPC for what goes wrong with a request. */
+/** Maps request failures to gRPC status codes. */
 final class Refusals {
     private Refusals() {}
 

@@ -1,4 +1,4 @@
-/** The keys of a cluster over gRPC, by a program of its own that is a client of the cluster. */
+/** A gRPC gateway: a separate process that serves a cluster's keys, as a client of that cluster. */
 @NullMarked
 package io.ringkv.grpc;
 

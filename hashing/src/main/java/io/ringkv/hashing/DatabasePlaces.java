@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The places of the databases that are one slot each. A database may be much larger than other slots, so no node is the
- * preferred primary of more databases than its weight gives it, rounded up. Each database looks for its nodes from a slot
- * of its own onwards, so a new node changes the places of few.
+ * Places databases 1–15, which are one slot each. A database may be much larger than other slots, so no node is the
+ * preferred primary of more databases than its share by weight, rounded up. Each database starts its search at its own
+ * slot of database 0, so a new node moves few of them.
  */
 final class DatabasePlaces {
     private static final int DATABASES = Slots.ALL - Slots.COUNT;
@@ -23,9 +23,9 @@ final class DatabasePlaces {
     }
 
     /**
-     * Returns the nodes of each database, the preferred primary first.
+     * Returns the replica set of each database, the preferred primary first.
      *
-     * @param lists the nodes of each slot of database 0
+     * @param lists the replica set of each slot of database 0
      */
     List<List<String>> among(List<List<String>> lists) {
         List<List<String>> found = new ArrayList<>(DATABASES);

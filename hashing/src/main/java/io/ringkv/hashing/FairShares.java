@@ -5,14 +5,14 @@ import java.util.List;
 
 /**
  * The number of slots that each member would hold if load could be divided exactly. Load is divided by weight, but a
- * zone gets no more copies of a slot than it may hold, and a node never two. The others share by weight what one cannot
- * take. So the bound stays reachable when weights or zones are uneven.
+ * zone gets no more replicas of a slot than its quota, and a node at most one. Any excess is divided among the others
+ * by weight. So the load bound stays attainable when weights or zones are uneven.
  */
 final class FairShares {
     private final double[] primaries;
     private final double[] replicas;
 
-    /** @param copies the replicas that each slot really gets, no more than there are members */
+    /** @param copies the effective replica count, at most the number of members */
     FairShares(List<RingMember> members, Zones zones, int copies) {
         double[] weights = new double[members.size()];
         double[] zoneWeights = new double[zones.count()];
@@ -48,10 +48,7 @@ final class FairShares {
         }
     }
 
-    /**
-     * Returns what each zone can hold. If the quotas leave no room for all copies, only its number of nodes limits a
-     * zone.
-     */
+    /** Returns each zone's capacity. If the quotas cannot hold all replicas, only its number of nodes limits a zone. */
     private static double[] ceilings(Zones zones, int copies) {
         double[] byQuota = new double[zones.count()];
         double[] bySize = new double[zones.count()];

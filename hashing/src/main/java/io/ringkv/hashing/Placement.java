@@ -3,13 +3,13 @@ package io.ringkv.hashing;
 import java.util.List;
 
 /**
- * The place of every slot: a list of node ids for each, the preferred primary first. Immutable, looked up in O(1).
+ * The replica set of every slot, as a list of node ids with the preferred primary first. Immutable, with O(1) lookup.
  *
  * <p>{@link #compute} walks the {@link Ring} with bounded loads, after Mirrokni, Thorup and Zadimoghaddam ("Consistent
- * hashing with bounded loads"). Slots are visited in a fixed pseudo-random order. The walk passes over a node that
- * holds {@code ceil((1 + loadBound) * its fair share)} of all replicas, or for the first place, of the primaries. Each
- * slot always has min(replicas, nodes) distinct nodes. {@link DatabasePlaces} then gives the databases from 1 on the
- * lists of some of these slots.
+ * hashing with bounded loads"). Slots are visited in a fixed pseudo-random order. The walk skips a node that holds
+ * {@code ceil((1 + loadBound) * its fair share)} of all replicas or, when choosing a primary, of all primaries. Each
+ * slot always has min(replicas, nodes) distinct nodes. {@link DatabasePlaces} then gives databases 1–15 the replica
+ * sets of some of these slots.
  */
 public final class Placement {
     private final List<RingMember> members;
@@ -23,7 +23,7 @@ public final class Placement {
     }
 
     /**
-     * Computes the placement of these members, in any order. Without members every list is empty.
+     * Computes the placement of these members, in any order. Without members every replica set is empty.
      *
      * @throws IllegalArgumentException if two members have the same id
      */

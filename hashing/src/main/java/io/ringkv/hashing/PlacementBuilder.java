@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One computation of a placement. It visits every slot once, and gives the slot to the first members clockwise that
- * still have room. It holds the counts that the immutable {@link Placement} no longer needs.
+ * Computes one placement. It visits every slot once, and assigns it to the first members clockwise that still have
+ * capacity. It holds the counts that the immutable {@link Placement} does not need.
  *
- * <p>A member that is passed over as primary stays a replica of the slot, so the bound on primaries moves no data.
- * Bounds and zones give way before a slot goes without a replica that some member could hold. Zones give way last,
- * because a node a little above its share costs less than a slot that is lost with one zone.
+ * <p>A member that is skipped as primary stays a replica of the slot, so the bound on primaries moves no data. Load
+ * bounds and zone quotas are relaxed rather than leave a slot without a replica that some member could hold. Zone
+ * quotas are relaxed last, because a node slightly above its share costs less than a slot that is lost with one zone.
  */
 final class PlacementBuilder {
     private final Ring ring;
@@ -39,7 +39,7 @@ final class PlacementBuilder {
         }
     }
 
-    /** Returns the replica list of each slot, its preferred primary first. */
+    /** Returns the replica set of each slot, its preferred primary first. */
     List<List<String>> replicaLists() {
         List<List<String>> lists = new ArrayList<>(Slots.COUNT);
         for (int slot = 0; slot < Slots.COUNT; slot++) {
@@ -79,8 +79,7 @@ final class PlacementBuilder {
             if (primaryRoom[member] > 0 && replicaRoom[member] > 0) {
                 return member;
             }
-            // The room for primaries adds up to more than all slots, so such a member always
-            // exists.
+            // The primary capacities add up to more than all slots, so such a member always exists.
             first = first < 0 && primaryRoom[member] > 0 ? member : first;
         }
         return first;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * How good a placement is, in the numbers that an operator asks for before adding a node. They tell how far the busiest
- * node is above its fair share, and how much data a change moves compared with the least possible.
+ * The quality of a placement: how far the busiest node is above its fair share, and how much data a change moves
+ * compared with the minimum.
  *
- * @param nodes members of the placement
+ * @param nodes the number of members
  * @param busiestPrimary the largest primaries / fair share of any node; with equal weights, busiest / mean
  * @param busiestReplica the same for all replicas
  */
@@ -38,7 +38,7 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
         return new PlacementStats(members.size(), primary, replica);
     }
 
-    /** Returns the data that a change copies: the fraction of (slot, node) assignments that only {@code after} has. */
+    /** Returns the fraction of data that a change moves: the (slot, node) assignments that only {@code after} has. */
     public static double moved(Placement before, Placement after) {
         long moved = 0;
         long all = 0;
@@ -52,7 +52,7 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
         return all == 0 ? 0 : (double) moved / all;
     }
 
-    /** Returns the least fraction that a change of fair shares must move: the gains of all nodes over all shares. */
+    /** Returns the minimum fraction that a change of fair shares must move: the gains of all nodes over all shares. */
     public static double idealMoved(Placement before, Placement after) {
         TreeMap<String, Double> held = new TreeMap<>();
         FairShares old = shares(before);

@@ -9,11 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The circle of 2^64 positions, with the places of nodes and slots. Node {@code n} puts virtual node {@code i}, from 0,
- * at the first 8 bytes, big-endian and unsigned, of SHA-256("n:virtual:i"). Slot {@code s} stands at {@code s << 50}.
+ * The hash ring of 2^64 positions. Node {@code n} puts virtual node {@code i}, from 0, at the first 8 bytes, big-endian
+ * and unsigned, of SHA-256("n:virtual:i"). Slot {@code s} is at {@code s << 50}.
  *
- * <p>The ring knows the order of nodes seen from a slot; {@link Placement} handles their load. Members are ordered by
- * id, and inside this package a member's index in that order stands for it.
+ * <p>The ring defines the order of nodes as seen from a slot; {@link Placement} handles their load. Members are ordered
+ * by id, and inside this package a member is identified by its index in that order.
  */
 public final class Ring {
     private static final int SLOT_SHIFT = 64 - Integer.numberOfTrailingZeros(Slots.COUNT);
@@ -37,7 +37,7 @@ public final class Ring {
     }
 
     /**
-     * Builds the circle of these members, in any order.
+     * Builds the ring of these members, in any order.
      *
      * @throws IllegalArgumentException if two members have the same id
      */
@@ -67,8 +67,8 @@ public final class Ring {
     }
 
     /**
-     * Returns all nodes in the order in which a clockwise walk from a slot meets their first virtual nodes; none for the
-     * slot of a database from 1 on, which has no position on the ring.
+     * Returns all nodes in the order in which a clockwise walk from a slot meets their first virtual nodes; empty for
+     * the slots of databases 1–15, which have no position on the ring.
      */
     public List<VirtualNode> walk(int slot) {
         if (Slots.databaseOf(slot) > 0) {
@@ -88,7 +88,7 @@ public final class Ring {
         return (long) Slots.check(slot, Slots.COUNT) << SLOT_SHIFT;
     }
 
-    /** A virtual node on the circle; {@code token} is unsigned. */
+    /** A virtual node on the ring; {@code token} is unsigned. */
     public record VirtualNode(String node, int index, long token) {}
 
     /**

@@ -1,8 +1,8 @@
 package io.ringkv.hashing;
 
 /**
- * A node as placement sees it: its stable id, its share of the load relative to others, and the zone that may fail as
- * one. A node with an empty zone was given none, and counts as a zone of its own.
+ * A node as placement sees it: its stable id, its relative share of the load, and its zone (failure domain). A node
+ * with an empty zone counts as a zone of its own.
  */
 public record RingMember(String id, int weight, String zone) {
     /** A higher weight, with more virtual nodes, makes a ring slower but not fairer. */

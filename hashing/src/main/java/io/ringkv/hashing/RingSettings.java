@@ -1,12 +1,12 @@
 package io.ringkv.hashing;
 
 /**
- * What a cluster decides once about its ring. Changing any of the three moves data, and every process that computes a
- * placement must use the same values. The first two travel with the view.
+ * A cluster's ring parameters. Changing any of them moves data, and every process that computes a placement must use
+ * the same values. The first two are part of the view.
  *
- * @param replicas copies of each slot, as far as there are nodes
- * @param virtualNodesPerWeight points on the circle for each unit of weight
- * @param loadBound how far above its fair share a node may be loaded: 0.10 means a tenth
+ * @param replicas the replicas of each slot, if there are enough nodes
+ * @param virtualNodesPerWeight points on the ring per unit of weight
+ * @param loadBound how far above its fair share a node may be loaded: 0.10 means 10 %
  */
 public record RingSettings(int replicas, int virtualNodesPerWeight, double loadBound) {
     public static final RingSettings DEFAULT = new RingSettings(3, 100, 0.10);

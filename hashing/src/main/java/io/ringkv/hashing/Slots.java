@@ -1,19 +1,19 @@
 package io.ringkv.hashing;
 
 /**
- * The slot that a key belongs to. In database 0 it is the CRC16 (XMODEM) of the key, or of its {tag}, mod 16384. Each
- * other database is one slot behind these, so that one operation can be about any of its keys.
+ * Maps keys to slots. In database 0 the slot is the CRC16 (XMODEM) of the key, or of its {tag}, mod 16384. Each other
+ * database is one further slot after these, so that a multi-key operation can use any of its keys.
  *
  * <p>The first rule is exactly that of Redis Cluster, so every cluster client already computes it. A tag is the text
- * between the first '{' and the next '}', unless that is empty. With tags, keys share a slot on purpose.
+ * between the first '{' and the next '}', unless that is empty. Keys with the same tag share a slot.
  */
 public final class Slots {
-    /** The slots of database 0. */
+    /** The number of slots of database 0. */
     public static final int COUNT = 16384;
 
     public static final int DATABASES = 16;
 
-    /** The slots of all databases. */
+    /** The number of slots of all databases. */
     public static final int ALL = COUNT + DATABASES - 1;
 
     private static final int POLYNOMIAL = 0x1021;
@@ -37,7 +37,7 @@ public final class Slots {
         return database == 0 ? of(key) : ofDatabase(database);
     }
 
-    /** Returns the one slot of a database from 1 to 15. */
+    /** Returns the slot of one of databases 1–15. */
     public static int ofDatabase(int database) {
         return COUNT - 1 + database;
     }
@@ -47,12 +47,12 @@ public final class Slots {
         return slot < COUNT ? 0 : slot - COUNT + 1;
     }
 
-    /** Whether the slot has the key, in the slot's database. */
+    /** Whether the key, in the slot's database, belongs to the slot. */
     public static boolean has(int slot, byte[] key) {
         return slot >= COUNT || of(key) == slot;
     }
 
-    /** Whether the key, or the beginning of keys, has a whole tag, which alone decides the slot. */
+    /** Whether a key or key prefix contains a complete tag, which alone determines the slot. */
     public static boolean hasTag(byte[] key) {
         int open = indexOf(key, '{', 0);
         return open >= 0 && indexOf(key, '}', open + 1) > open + 1;
@@ -66,7 +66,7 @@ public final class Slots {
         return crc;
     }
 
-    /** Refuses a slot that is not below the limit, which is a bug of the caller. */
+    /** Throws if the slot is out of range, which is a bug in the caller. */
     static int check(int slot, int limit) {
         if (slot < 0 || slot >= limit) {
             throw new IllegalArgumentException("slot " + slot + " is outside 0.." + (limit - 1));

@@ -42,7 +42,7 @@ final class Zones {
         return membersOf.get(zone);
     }
 
-    /** Returns the most replicas of one slot in one zone, as far as there are nodes elsewhere. */
+    /** Returns the maximum number of a slot's replicas in one zone, provided that other zones have enough nodes. */
     int quota() {
         return quota;
     }

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The names by which a browser may reach the port. The owner of a public name can point it at this machine, and a page
- * from there would pass for one of ours.
+ * The host names that the port accepts, as a defence against DNS rebinding: the owner of a public name can point it at
+ * this machine, and a page from that name would then count as same-origin.
  */
 final class AllowedHosts {
     private static final List<String> PRIVATE =
@@ -18,14 +18,14 @@ final class AllowedHosts {
 
     private final List<String> given;
 
-    /** The advertised name and those of {@code --http-names} are allowed whatever they are. */
+    /** The advertised name and those of {@code --http-names} are always allowed. */
     AllowedHosts(String advertised, List<String> names) {
         this.given = Stream.concat(Stream.of(advertised), names.stream())
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
     }
 
-    /** @param header the {@code Host} of the request; old programs send none, and browsers always do */
+    /** @param header the request's {@code Host}; old clients may omit it, but browsers never do */
     boolean allow(@Nullable String header) {
         if (header == null) {
             return true;

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The answer to one HTTP request. Its maker does not change the body afterwards.
+ * The response to one HTTP request. The body must not be modified afterwards.
  *
- * @param rest writes the body piece by piece, for as long as the connection lasts; null for a body that is whole
+ * @param rest streams the body for as long as the connection lasts; null for a complete body
  */
 public record Answer(
         int status,
@@ -26,12 +26,12 @@ public record Answer(
         return new Answer(status, type, body, Map.of(), null);
     }
 
-    /** Returns an answer without an end. */
+    /** Returns a streaming response. */
     static Answer endless(String type, Consumer<Channel> rest) {
         return new Answer(200, type, new byte[0], Map.of(), rest);
     }
 
-    /** Returns an answer of one line for people. */
+    /** Returns a one-line plain text response. */
     public static Answer text(int status, String line) {
         return of(status, TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
     }

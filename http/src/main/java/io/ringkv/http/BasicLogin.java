@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads who asks from {@code Authorization: Basic}. */
+/** Reads the user from {@code Authorization: Basic}. */
 final class BasicLogin {
     private static final String SCHEME = "Basic ";
 
     private BasicLogin() {}
 
-    /** Asks as the user that the question names. The answer is an error if that user may not ask this. */
+    /** Executes a request as the HTTP request's user. The reply is an error if that user lacks the permission. */
     static CompletableFuture<Reply> ask(ActorLoop loop, Request request, Question question) {
         try {
             return loop.ask(request, visitor(question));
@@ -27,7 +27,7 @@ final class BasicLogin {
         }
     }
 
-    /** Throws an IllegalArgumentException if the header cannot be read. */
+    /** Returns the client's identity. Throws an IllegalArgumentException if the header is malformed. */
     static Visitor visitor(Question question) {
         String given = question.headers().get(HttpHeaderNames.AUTHORIZATION);
         if (given == null) {

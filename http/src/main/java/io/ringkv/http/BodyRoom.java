@@ -1,6 +1,6 @@
 package io.ringkv.http;
 
-/** The memory for the bodies of all requests that are under way. The port's one thread uses it. */
+/** The memory budget for the bodies of all in-flight requests. Used only on the HTTP thread. */
 final class BodyRoom {
     private final long bytesMax;
     private long bytes;
@@ -9,7 +9,7 @@ final class BodyRoom {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes room for a part of a body. Returns false if there is none left. */
+    /** Reserves memory for part of a body. Returns false if the budget is exhausted. */
     boolean take(int more) {
         if (bytes + more > bytesMax) {
             return false;

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Tells when the certificate for clients ends, if the process has one. */
+/** Reports when the client-facing certificate expires, if the process has one. */
 public final class CertificateMetrics implements MetricSource {
     private final ServerTls tls;
 
@@ -23,7 +23,7 @@ public final class CertificateMetrics implements MetricSource {
                         ? metrics
                         : metrics.gauge(
                                 "certificate_expiry_timestamp_seconds",
-                                "The Unix time at which the certificate for clients ends.",
+                                "The Unix time at which the certificate for clients expires.",
                                 end.getEpochSecond()));
     }
 }

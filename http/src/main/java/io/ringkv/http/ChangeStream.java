@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The events of one follower, on their way from the loop to the HTTP connection. */
+/** Passes one subscriber's change events from the event loop to its HTTP connection, as server-sent events. */
 final class ChangeStream implements Subscriber {
     static final String TYPE = "text/event-stream";
 
@@ -33,10 +33,13 @@ final class ChangeStream implements Subscriber {
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
     private final CompletableFuture<Channel> opened = new CompletableFuture<>();
     private final AtomicLong unsent = new AtomicLong();
-    /** Ends once everything before was written. Only the loop's thread changes it. */
+    /** Completes once all earlier events were handed to the channel. Only the event loop thread assigns it. */
     private CompletableFuture<Channel> last = opened;
 
-    /** @param isEventSource whether the client is like a browser, which never reconnects after any status but 200 */
+    /**
+     * @param isEventSource whether the client is a browser's EventSource, which never reconnects after a status other
+     *     than 200
+     */
     ChangeStream(ActorLoop loop, boolean isEventSource) {
         this.isEventSource = isEventSource;
         this.loop = loop;
@@ -63,7 +66,10 @@ final class ChangeStream implements Subscriber {
         return Answer.of(200, TYPE, ("retry: 1000\n" + end).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes something from time to time, so that proxies keep the connection, and a lost client is noticed. */
+    /**
+     * Starts the stream, with periodic keep-alive comments, so that proxies keep the connection and a lost client is
+     * detected.
+     */
     private void begin(Channel channel) {
         var pulse = channel.eventLoop()
                 .scheduleAtFixedRate(
@@ -98,7 +104,8 @@ final class ChangeStream implements Subscriber {
         last = last.thenApply(channel -> {
             channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
                     .addListener(ChannelFutureListener.CLOSE);
-            // A client that does not read does not take the end either.
+            // A client that does not read never receives the last chunk either, so close after a
+            // timeout.
             var unused = channel.eventLoop().schedule(() -> closeNow(channel), 1, TimeUnit.SECONDS);
             return channel;
         });

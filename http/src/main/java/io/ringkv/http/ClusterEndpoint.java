@@ -31,7 +31,7 @@ import java.util.function.Function;
 public final class ClusterEndpoint implements Endpoint {
     static final int SECONDS_MAX = 5;
 
-    /** What answers a path, and how it is written. */
+    /** The request behind a path, and the function that converts its reply. */
     private record Source(Request request, Function<Reply, Answer> writer) {}
 
     private static final Map<String, Source> SOURCES = Map.of(
@@ -44,7 +44,7 @@ public final class ClusterEndpoint implements Endpoint {
                             reply -> list(reply, "nodes")),
             "/v1/slowlog", new Source(Request.of(Verb.SLOWLOG), reply -> list(reply, "requests")));
 
-    /** The slot of a key follows from the key alone. */
+    /** Computed locally, since a key's slot depends only on the key. */
     private static final String SLOT = "/v1/slot";
 
     private final ActorLoop loop;
@@ -75,7 +75,7 @@ public final class ClusterEndpoint implements Endpoint {
         Source source = requireNonNull(SOURCES.get(question.path()));
         return BasicLogin.ask(loop, source.request, question)
                 .completeOnTimeout(late(), SECONDS_MAX, TimeUnit.SECONDS)
-                // Off the loop: a list of all slots must not hold up requests.
+                // Off the event loop: serializing all slots must not delay requests.
                 .thenApplyAsync(
                         reply -> reply.isError() ? Problem.of(reply) : source.writer.apply(reply));
     }
@@ -97,7 +97,7 @@ public final class ClusterEndpoint implements Endpoint {
                 ErrorCode.STARTING, "this process does not answer within " + SECONDS_MAX + " s");
     }
 
-    /** Writes the fields of the reply, and its items under a name. */
+    /** Converts a reply to JSON: its fields, and its items as an array with the given name. */
     private static Answer list(Reply reply, String items) {
         return JsonText.answer(json -> {
             for (int i = 0; i < reply.fields().size(); i++) {
@@ -113,7 +113,7 @@ public final class ClusterEndpoint implements Endpoint {
         });
     }
 
-    /** Writes the item's own words, such as the id and the address of a node, its fields, and its text for people. */
+    /** Writes an item's words, such as a node's id and address, its fields, and its human-readable text. */
     private static void writeItem(JsonGenerator json, Item item) throws IOException {
         json.writeStartObject();
         json.writeStringField("kind", item.word(0));
@@ -141,7 +141,7 @@ public final class ClusterEndpoint implements Endpoint {
         }
     }
 
-    /** Writes the slots that are served alike together. */
+    /** Writes the slots, grouped by primary and replica set. */
     private static Answer slots(Reply reply) {
         View view = ViewCodec.decode(requireNonNull(reply.block()));
         return JsonText.answer(json -> {

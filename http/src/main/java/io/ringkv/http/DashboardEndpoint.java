@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The page at {@code /}, which shows the cluster. Its files are read once. */
+/** The dashboard at {@code /}. Its files are read once. */
 public final class DashboardEndpoint implements Endpoint {
-    /** Nothing from elsewhere runs in the page, and no other page can show it. */
+    /** Allows no external resources, and no embedding in frames. */
     private static final String POLICY =
             "default-src 'self'; img-src data:; frame-ancestors 'none'";
 

@@ -2,10 +2,10 @@ package io.ringkv.http;
 
 import java.util.concurrent.CompletionStage;
 
-/** Answers the requests of some paths. */
+/** Handles the HTTP requests for some paths. */
 public interface Endpoint {
     boolean serves(String path);
 
-    /** Returns the answer soon. No call may block, because all connections share one thread. */
+    /** Returns the response asynchronously. Must not block, because all connections share one thread. */
     CompletionStage<Answer> answer(Question question);
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** {@code /v1/events}: the newest events that this process has logged, such as a node that went down, or a new term. */
+/** {@code /v1/events}: the most recent events that this process has logged, such as a node going down or a new term. */
 public final class EventsEndpoint implements Endpoint {
     private static final int KEPT = 200;
     private static final int CHARS_MAX = 1_000;
@@ -53,8 +53,8 @@ public final class EventsEndpoint implements Endpoint {
         } catch (IllegalArgumentException wrong) {
             return CompletableFuture.completedStage(Problem.of(wrong));
         }
-        // Traced requests are events, and name their keys. So events take the right that the slow
-        // log takes.
+        // Traced requests are events too, and reveal their keys. So events need the same permission
+        // as the slow log.
         return BasicLogin.ask(loop, Request.of(Verb.SLOWLOG), question)
                 .completeOnTimeout(
                         ClusterEndpoint.late(), ClusterEndpoint.SECONDS_MAX, TimeUnit.SECONDS)

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/follow}: changes of the whole cluster as server-sent events, which browsers and curl read. */
+/** {@code /v1/follow}: the cluster's change feed as server-sent events. */
 public final class FollowEndpoint implements Endpoint {
     static final String PATH = "/v1/follow";
 
@@ -57,7 +57,7 @@ public final class FollowEndpoint implements Endpoint {
         return follow.build();
     }
 
-    /** A browser that connects anew sends the last id. */
+    /** Returns the cursor: the body of a POST, or the last event id that a reconnecting browser sends. */
     private static byte @Nullable [] cursor(Question question) {
         String last = question.headers().get("Last-Event-ID");
         if (question.method().equals("POST")) {

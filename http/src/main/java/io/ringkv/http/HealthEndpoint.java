@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * {@code /livez} and {@code /readyz}. A supervisor restarts a process that is not live, so that answer depends on nothing
- * that a restart cannot mend: neither on disks nor on other processes. A load balancer asks whether the process is ready.
+ * {@code /livez} and {@code /readyz}. A supervisor restarts a process that is not live, so liveness depends on nothing
+ * that a restart cannot fix: neither disks nor other processes. Load balancers use readiness.
  */
 public final class HealthEndpoint implements Endpoint {
     private static final String LIVE = "/livez";
@@ -25,8 +25,8 @@ public final class HealthEndpoint implements Endpoint {
     private volatile boolean stopping;
 
     /**
-     * @param question what the process answers once it can serve
-     * @param problem returns why it cannot, from that answer; empty if it can
+     * @param question the request that probes readiness
+     * @param problem returns why the process is not ready, given the probe's reply; empty if it is ready
      */
     public HealthEndpoint(ActorLoop loop, Request question, Function<Reply, String> problem) {
         this.loop = loop;
@@ -34,7 +34,7 @@ public final class HealthEndpoint implements Endpoint {
         this.problem = problem;
     }
 
-    /** Requests should go to other processes from now on. */
+    /** Reports "not ready" from now on, so that requests go to other processes. */
     public void stopping() {
         stopping = true;
     }

@@ -40,12 +40,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** One connection, which reads and answers one request at a time. It may be idle for a minute, and so may each request take. */
+/**
+ * One HTTP connection, which handles one request at a time. The idle timeout and the request timeout are one minute
+ * each.
+ */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
     private static final int SECONDS_MAX = 60;
 
-    /** The answers show the present, and no proxy may compress them: that changes their ETag. */
+    /** Responses must not be cached, and no proxy may compress them, which would change their ETag. */
     private static final String CACHE = "no-store, no-transform";
 
     private final HttpPort port;
@@ -55,7 +58,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean lacksTls;
     private String certifiedUser = "";
     private boolean isEndless;
-    /** Whether the rest of a refused body is being dropped. Closing instead would reset a client before it reads the 413. */
+    /**
+     * Whether the rest of a rejected body is being discarded. Closing instead would reset the client before it reads
+     * the 413.
+     */
     private boolean drains;
 
     HttpConnection(HttpPort port) {
@@ -105,7 +111,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         if (isEndless) {
-            // Nothing can be answered behind an answer without an end.
+            // No request can be served after a streaming response.
             return;
         }
         if (drains) {
@@ -170,7 +176,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                     "this server does not go by that name; use its address, or start it with"
                             + " --http-names=NAME"));
         }
-        // Some programs name the whole address.
+        // Some clients send an absolute URI.
         QueryStringDecoder uri = QueryStringDecoder.builder()
                 .semicolonIsNormalChar(true)
                 .build(request.uri().replaceFirst("^https?://[^/]*", ""));
@@ -209,9 +215,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 : Answer.text(400, "this is no HTTP request that can be read");
     }
 
-    // ---- answers out
+    // ---- responses out
 
-    /** Reads nothing more until the answer has left. */
+    /** Sends a response, and stops reading until it is written. */
     private void answer(
             ChannelHandlerContext context,
             HttpRequest request,
@@ -281,7 +287,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 .set("X-Content-Type-Options", "nosniff");
     }
 
-    /** Reads on, only to learn when the client leaves. */
+    /** Starts a streaming response. Reading continues only to detect a disconnect. */
     private void writeEndless(
             ChannelHandlerContext context, Answer answer, Consumer<Channel> rest) {
         endLimit();

@@ -28,10 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * The HTTP port of one process, unless it has none. One thread of its own serves it, so that no request of it holds up
- * those for keys.
- */
+/** The optional HTTP port of a process. It has its own thread, so that HTTP requests never delay the event loop. */
 public final class HttpPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
     private static final int CONNECTIONS_MAX = 1_000;
@@ -40,7 +37,7 @@ public final class HttpPort implements AutoCloseable {
     private static final int HEADER_BYTES_MAX = 64 << 10;
 
     private static final int CHUNK_BYTES_MAX = 8 << 10;
-    /** The bodies of all requests together; a single one may always be as long as a value. */
+    /** The limit for all request bodies together. It is raised to the maximum value size if that is larger. */
     private static final long BODIES_BYTES_MAX = 32 << 20;
 
     private final HealthEndpoint health;
@@ -51,7 +48,7 @@ public final class HttpPort implements AutoCloseable {
     private final ServerTls tls;
     private final IoThread thread =
             new IoThread(new DefaultThreadFactory("http"), NioIoHandler.newFactory());
-    /** Connections without a request, the longest idle one first. All of them run on the port's one thread. */
+    /** Idle connections, the longest idle first. Accessed only on the HTTP thread. */
     private final Set<Channel> idle = new LinkedHashSet<>();
 
     private int connections;
@@ -77,11 +74,11 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Opens the port that the options of the process name. A process does not stay away because its default port is
-     * taken: it says so and goes on without one.
+     * Opens the port that the process's options name. If the default port is taken, logs a warning and continues
+     * without HTTP.
      *
-     * @param processPort where the process listens for its other clients
-     * @param bodyBytesMax the longest body of a request
+     * @param processPort the main port of the process
+     * @param bodyBytesMax the maximum size of a request body
      */
     public static HttpPort open(
             Listen listen,
@@ -111,7 +108,7 @@ public final class HttpPort implements AutoCloseable {
         return http;
     }
 
-    /** Returns what is wrong with the address; empty if nothing is. */
+    /** Returns why binding failed; empty on success. */
     private String bind(Address address) {
         ChannelFuture bound = new ServerBootstrap()
                 .group(thread)
@@ -128,7 +125,7 @@ public final class HttpPort implements AutoCloseable {
         return bound.isSuccess() ? "" : String.valueOf(bound.cause().getMessage());
     }
 
-    /** Serves the connection. If there are too many, the one that has been idle for longest ends, if any is. */
+    /** Accepts a connection. At the limit, closes the longest idle connection, or the new one if none is idle. */
     private void accept(Channel channel) {
         if (connections >= CONNECTIONS_MAX) {
             Channel ends = idle.isEmpty() ? channel : idle.iterator().next();
@@ -158,7 +155,7 @@ public final class HttpPort implements AutoCloseable {
         idle.remove(connection);
     }
 
-    /** Whether the path tells probes how the process is, which is no secret. */
+    /** Whether the path is a health probe, which is served without TLS. */
     boolean isForProbes(String path) {
         return health.serves(path);
     }
@@ -189,10 +186,10 @@ public final class HttpPort implements AutoCloseable {
     private CompletionStage<Metrics> readMetrics() {
         return CompletableFuture.completedStage(new Metrics()
                 .gauge("http_connections", "Open connections to this HTTP port.", connections)
-                .gauge("http_connections_limit", "More are not served.", CONNECTIONS_MAX));
+                .gauge("http_connections_limit", "The maximum number of HTTP connections.", CONNECTIONS_MAX));
     }
 
-    /** Tells those who ask that requests should go to other processes, because this one stops. */
+    /** Makes the readiness probe fail, because this process is stopping. */
     public void stopping() {
         health.stopping();
     }

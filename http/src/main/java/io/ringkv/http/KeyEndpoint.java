@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** {@code /v1/keys}: values as raw bytes, versions as ETags, and lists of keys. */
+/** {@code /v1/keys}: values as raw bytes, versions as ETags, and key listings. */
 public final class KeyEndpoint implements Endpoint {
-    /** Longer than a node tries by itself. */
+    /** Longer than the node's own request timeout. */
     private static final int SECONDS_MAX = 20;
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE");
@@ -70,7 +70,10 @@ public final class KeyEndpoint implements Endpoint {
                 .thenApplyAsync(reply -> answer(question, request, reply));
     }
 
-    /** A write has one condition. A conflict names the present version, which may be another one of {@code If-Match}. */
+    /**
+     * Executes a request. A write has only one condition, but {@code If-Match} may list several versions: if a conflict
+     * reports one of them as current, the write is retried with it.
+     */
     private CompletableFuture<Reply> ask(Request request, Question question) {
         return BasicLogin.ask(loop, request, question).thenCompose(reply -> {
             String present = reply.field("v");
@@ -131,7 +134,7 @@ public final class KeyEndpoint implements Endpoint {
         return version == null ? answer : answer.with("ETag", "\"" + version + "\"");
     }
 
-    /** Writes the keys, and the cursor for the next ones. */
+    /** Writes the keys, and the cursor of the next page. */
     private static Answer list(Reply reply) {
         return JsonText.answer(json -> {
             json.writeArrayFieldStart("keys");

@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes a request of the protocol from an HTTP request about keys. A request that cannot be made throws an
- * {@link IllegalArgumentException}, whose message is for its sender.
+ * Translates an HTTP key request into a protocol request. An invalid request throws an {@link
+ * IllegalArgumentException}, whose message is for the client.
  */
 final class KeyRequests {
     static final String LIST = "/v1/keys";
@@ -91,7 +91,7 @@ final class KeyRequests {
         return request.build();
     }
 
-    /** Returns the state that the key must have; null for any. */
+    /** Returns the write's condition; null for none. */
     private static @Nullable String condition(Question question) {
         String match = question.headers().get(HttpHeaderNames.IF_MATCH);
         String noneMatch = question.headers().get(HttpHeaderNames.IF_NONE_MATCH);
@@ -127,7 +127,7 @@ final class KeyRequests {
         return versions;
     }
 
-    /** Whether a header with ETags names this version of a value. */
+    /** Whether a header with ETags matches this version. */
     static boolean isKnown(@Nullable String tags, @Nullable String version) {
         return tags != null
                 && (tags.trim().equals("*")

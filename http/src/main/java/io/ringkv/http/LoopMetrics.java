@@ -6,7 +6,7 @@ import io.ringkv.transport.process.Version;
 
 import java.util.concurrent.CompletionStage;
 
-/** The metrics that every process has: its version, its connections and how busy its thread is. */
+/** The metrics of every process: its version, its connections and its event loop's CPU time. */
 public final class LoopMetrics implements MetricSource {
     private static final double NANOS = 1e9;
 
@@ -22,7 +22,7 @@ public final class LoopMetrics implements MetricSource {
 
     @Override
     public CompletionStage<Metrics> read() {
-        // Off the loop: building the text must not hold up requests.
+        // Off the event loop: formatting must not delay requests.
         return loop.figures().thenApplyAsync(this::metrics);
     }
 
@@ -46,11 +46,11 @@ public final class LoopMetrics implements MetricSource {
                                 .with(figures.servers(), "kind", "server"))
                 .gauge(
                         "connections_limit",
-                        "Clients are refused above so many connections.",
+                        "The maximum number of client connections.",
                         figures.connectionsMax())
                 .counter(
                         "loop_busy_seconds",
-                        "Processor time of the one thread that answers requests; it can use one second a second.",
+                        "CPU time of the event loop thread; a rate of 1 means that it is saturated.",
                         figures.cpuNanos() / NANOS);
     }
 }

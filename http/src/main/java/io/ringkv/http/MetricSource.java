@@ -4,6 +4,6 @@ import java.util.concurrent.CompletionStage;
 
 /** A part of the process that has metrics. */
 public interface MetricSource {
-    /** Reads the metrics as they are now. The names of several sources differ. */
+    /** Reads the current metrics. Metric names must be unique across sources. */
     CompletionStage<Metrics> read();
 }

@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The metrics of one scrape. Their names begin as all names of RingKV's metrics do. */
+/** The metrics of one scrape. All names get the prefix {@code ringkv_}. */
 public final class Metrics {
     private static final String PREFIX = "ringkv_";
     private static final double MICROS = 1e6;
@@ -30,14 +30,14 @@ public final class Metrics {
     public static final class Points {
         private final Map<Labels, Double> values = new LinkedHashMap<>();
 
-        /** @param labels names and values in turns */
+        /** @param labels alternating names and values */
         public Points with(Number value, String... labels) {
             values.put(Labels.of(labels), value.doubleValue());
             return this;
         }
     }
 
-    /** Adds a value that rises and falls. */
+    /** Adds a gauge. */
     public Metrics gauge(String name, String help, Number value) {
         return gauge(name, help, new Points().with(value));
     }
@@ -51,7 +51,7 @@ public final class Metrics {
         return this;
     }
 
-    /** Adds a value that only rises until the process ends. */
+    /** Adds a counter. */
     public Metrics counter(String name, String help, Number value) {
         return counter(name, help, new Points().with(value));
     }
@@ -66,9 +66,9 @@ public final class Metrics {
     }
 
     /**
-     * Adds the number of all operations of a kind, and how long the recent ones took.
+     * Adds a summary: the total count of an operation, and the quantiles of its recent durations.
      *
-     * @param p50Micros half of them took no longer, in microseconds
+     * @param p50Micros the median, in microseconds
      */
     public Metrics recent(String name, String help, long count, long p50Micros, long p99Micros) {
         all.add(SummarySnapshot.builder()
@@ -84,7 +84,7 @@ public final class Metrics {
         return this;
     }
 
-    /** The durations of several kinds of operations, each with the same buckets. */
+    /** Duration histograms for several label sets, all with the same buckets. */
     public static final class Durations {
         private final double[] bounds;
         private final List<HistogramDataPointSnapshot> points = new ArrayList<>();
@@ -98,7 +98,7 @@ public final class Metrics {
             bounds[boundsMicros.size()] = Double.POSITIVE_INFINITY;
         }
 
-        /** @param labels names and values in turns */
+        /** @param labels alternating names and values */
         public Durations with(long[] buckets, double sumSeconds, String... labels) {
             points.add(HistogramDataPointSnapshot.builder()
                     .labels(Labels.of(labels))

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** {@code /metrics}: the figures of this process, in the text of Prometheus or of OpenMetrics. */
+/** {@code /metrics}: the metrics of this process, in the Prometheus or OpenMetrics text format. */
 public final class MetricsEndpoint implements Endpoint {
     private static final int SECONDS_MAX = 5;
 

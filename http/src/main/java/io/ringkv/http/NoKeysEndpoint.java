@@ -3,7 +3,7 @@ package io.ringkv.http;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The paths of keys on a coordinator, which point to the nodes. */
+/** Serves the key paths on a coordinator, with an error that refers to the nodes. */
 public final class NoKeysEndpoint implements Endpoint {
     @Override
     public boolean serves(String path) {

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges the parameters of a request. What is wrong throws an {@link IllegalArgumentException}, whose message is for the
- * sender and names the parameter as the sender wrote it.
+ * Validates the query parameters of a request. An invalid one throws an {@link IllegalArgumentException}, whose message
+ * is for the client and names the parameter as written.
  */
 final class Parameters {
-    /** Options of the protocol that are written otherwise here. */
+    /** Hints for text protocol options that are spelled differently in HTTP. */
     private static final Map<String, String> ADVICE = Map.of(
             "db", "; write database=1",
             "if", "; write a condition as header, If-None-Match: * or If-Match");
 
     private Parameters() {}
 
-    /** Refuses a parameter that would do nothing, because its sender relies on it. */
+    /** Rejects an unknown parameter, since the client expects it to have an effect. */
     static void check(Question question, String... known) {
         for (String name : question.parameters().keySet()) {
             if (!List.of(known).contains(name)) {
@@ -30,7 +30,7 @@ final class Parameters {
         }
     }
 
-    /** Adds the option that the parameter stands for, if the request has it. */
+    /** Copies a parameter, if present, to the corresponding protocol option. */
     static void copy(Question from, String parameter, Request.Builder to, Option option) {
         String value = from.parameter(parameter);
         if (value == null) {

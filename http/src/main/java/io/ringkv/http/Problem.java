@@ -23,7 +23,7 @@ final class Problem {
         return known == ErrorClass.BUSY ? answer.with("Retry-After", "1") : answer;
     }
 
-    /** Returns the answer upon which browsers ask for a name and a password. */
+    /** Returns the 401 response that makes browsers prompt for a user and password. */
     static Answer notLoggedIn(String text) {
         return of(401, ErrorClass.AUTH, ErrorCode.NOT_LOGGED_IN.name(), text)
                 .with("WWW-Authenticate", "Basic realm=\"RingKV\", charset=\"UTF-8\"");
@@ -48,12 +48,12 @@ final class Problem {
         };
     }
 
-    /** @param wrong whose message tells the sender what is wrong with the request */
+    /** @param wrong its message tells the client what is wrong with the request */
     static Answer of(IllegalArgumentException wrong) {
         return refused(400, ErrorCode.BAD_ARGUMENT.name(), String.valueOf(wrong.getMessage()));
     }
 
-    /** Returns an error of the request itself, which no node has seen. */
+    /** Returns an error for a request that was rejected before it reached the node core. */
     static Answer refused(int status, String code, String text) {
         return of(status, ErrorClass.FATAL, code, text);
     }

@@ -10,10 +10,11 @@ import java.util.Map;
 /**
  * One HTTP request.
  *
- * @param method such as GET, which also stands for HEAD
- * @param path as the client wrote it, still percent-encoded
- * @param parameters those behind the path, decoded
- * @param certifiedUser the user whom the client's certificate names; empty if it has shown none
+ * @param method such as GET; HEAD is reported as GET
+ * @param path as the client sent it, still percent-encoded
+ * @param parameters the decoded query parameters
+ * @param address the client's IP address
+ * @param certifiedUser the user named by the client certificate; empty if there is none
  */
 public record Question(
         String method,

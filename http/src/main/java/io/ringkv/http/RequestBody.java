@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 
-/** The body of one request, as it comes in. After a refusal, the rest is dropped. */
+/** Buffers the body of one request as it arrives. After a rejection, the rest is discarded. */
 final class RequestBody {
     private static final int TOO_LONG = 413;
 
@@ -60,7 +60,7 @@ final class RequestBody {
         refusal = why;
     }
 
-    /** Returns why the request is not carried out; null if nothing is wrong with its body. */
+    /** Returns the error response for a rejected body; null if the body is fine. */
     @Nullable
     Answer refusal() {
         return refusal;
@@ -70,7 +70,7 @@ final class RequestBody {
         return bytes.toByteArray();
     }
 
-    /** Gives the room back, once the request is answered or its connection has ended. */
+    /** Returns the memory to the budget, once the response is sent or the connection has closed. */
     void free() {
         room.free(bytes.size());
         bytes.reset();

@@ -5,7 +5,7 @@ import io.ringkv.transport.LoopFigures;
 
 import java.util.concurrent.CompletionStage;
 
-/** The requests of a node's clients: what became of them, and how long they took. */
+/** The outcomes and latencies of a node's client requests. */
 public final class RequestMetrics implements MetricSource {
     private static final double NANOS = 1e9;
     private static final String COMMAND = "command";
@@ -18,7 +18,7 @@ public final class RequestMetrics implements MetricSource {
 
     @Override
     public CompletionStage<Metrics> read() {
-        // Off the loop: building the text must not hold up requests.
+        // Off the event loop: formatting must not delay requests.
         return loop.figures().thenApplyAsync(RequestMetrics::metrics);
     }
 
@@ -34,11 +34,11 @@ public final class RequestMetrics implements MetricSource {
         return new Metrics()
                 .counter(
                         "requests",
-                        "Requests of clients about keys, by what became of them.",
+                        "Client requests for keys, by command and outcome.",
                         requests)
                 .durations(
                         "request_duration_seconds",
-                        "From reading a request about keys to its answer.",
+                        "Time from reading a key request to its reply.",
                         durations);
     }
 }

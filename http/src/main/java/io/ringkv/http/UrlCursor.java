@@ -5,13 +5,13 @@ import io.ringkv.protocol.keys.KeyText;
 import java.util.HexFormat;
 
 /**
- * The cursor of a list of keys in a form that URLs leave alone, so that it works whether or not a client encodes it. A byte that
- * means something in a URL is a tilde with two hex digits.
+ * Encodes a scan cursor so that percent-encoding does not change it, and it works whether or not a client encodes it. A
+ * byte that is special in URLs becomes a tilde and two hex digits.
  */
 final class UrlCursor {
     private UrlCursor() {}
 
-    /** @param cursor as the protocol writes it */
+    /** @param cursor in the text protocol's format */
     static String of(String cursor) {
         StringBuilder text = new StringBuilder();
         for (byte b : KeyText.parse(cursor)) {
@@ -24,7 +24,7 @@ final class UrlCursor {
         return text.toString();
     }
 
-    /** Returns the cursor as the protocol writes it. */
+    /** Returns the cursor in the text protocol's format. */
     static String parse(String given) {
         return KeyText.of(KeyText.parse(given.replaceAll("~(?=\\p{XDigit}{2})", "%")));
     }

@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * A coordinator and a node in one process, each on a loop and a port of its own, as if they were two processes. They
- * share only the end of this process. The node starts second and stops first, because it registers with the coordinator
- * and signs off there.
+ * A coordinator and a node in one process, each with its own event loop and port, like two processes. They share only
+ * the process's lifetime. The node starts second and stops first, because it needs the coordinator to register and to
+ * shut down cleanly.
  */
 final class BothRoles implements ServerCommand.Running {
     private final String id;

@@ -26,14 +26,13 @@ import java.util.function.Consumer;
 
 /**
  * {@code kv server}: the options of a process with both roles. Clients know the process by one address, {@code --port},
- * which is its node's. The address of its coordinator follows from that.
+ * which is its node's. The coordinator's address is derived from it.
  */
 @Command(
         name = "kv server",
         sortOptions = false,
         description = "Runs a coordinator and a storage node in one process. One such server is a"
-                + " whole cluster, for development. Three of them, each with the same"
-                + " --peers, go on when any one of them is lost.")
+                + " whole cluster, for development. Three of them, each with the same --peers, survive the loss of any one.")
 public final class BothRolesCommand implements ServerCommand {
     private static final String FIRST_ID = "s1";
     private static final int REPLICAS_MAX = 3;
@@ -95,7 +94,7 @@ public final class BothRolesCommand implements ServerCommand {
     }
 
     /**
-     * Returns as many copies as there are servers, up to the usual number. Servers that join later do not change it.
+     * Returns the initial replica count: the number of servers, up to three. Servers that join later do not change it.
      */
     private static int copies(int servers) {
         return Math.max(1, Math.min(REPLICAS_MAX, servers));

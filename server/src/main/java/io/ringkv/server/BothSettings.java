@@ -5,5 +5,5 @@ import io.ringkv.node.server.NodeSettings;
 
 import java.nio.file.Path;
 
-/** The checked options: the directory that holds those of both roles, and the settings of each role. */
+/** The validated options: the parent data directory of both roles, and the settings of each role. */
 record BothSettings(Path dataDir, CoordinatorSettings coordinator, NodeSettings node) {}

@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Orders the coordinators for a node that shares its process with one of them. That one comes first, because it knows
- * the leader.
+ * Orders the coordinators for a node that shares its process with one of them. The local one comes first, because it
+ * knows the leader.
  */
 final class Nearest {
 
     private Nearest() {}
 
     /**
-     * @param beside where the coordinator of the same process listens
-     * @param listed that coordinator among all, or null if it is the only one
+     * @param beside where the local coordinator listens
+     * @param listed the local coordinator's entry in the peers, or null if it is the only one
      */
     static List<Endpoint> of(Listen beside, List<Peer> all, @Nullable Peer listed) {
         List<Endpoint> nearest = new ArrayList<>();

@@ -11,13 +11,19 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** The cluster secret of a standalone server that was given none. Without one, any local program could bypass its users. */
+/**
+ * Generates the cluster secret of a standalone server that was given none. Without one, any local program could bypass
+ * authentication.
+ */
 final class OwnSecret {
     private static final int BYTES = 24;
 
     private OwnSecret() {}
 
-    /** Returns its file. A directory of an earlier release gets none, because nodes may have joined without a secret. */
+    /**
+     * Returns the secret file, which is created for a new directory. A directory of an earlier release gets none,
+     * because nodes may have joined without a secret.
+     */
     static Optional<Path> in(Path dataDir) throws IOException {
         Path file = dataDir.resolve("secret");
         if (!ServerDirectory.isBegun(dataDir) && !Files.exists(file)) {

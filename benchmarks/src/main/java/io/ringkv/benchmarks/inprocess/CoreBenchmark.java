@@ -30,7 +30,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** GETs and quorum PUTs of 100 bytes that arrive together, all three nodes counted. {@code -prof gc} adds what they allocate. */
+/**
+ * Measures batches of GETs and quorum PUTs of 100 bytes, including the work of all three nodes. {@code -prof gc} adds
+ * their allocations.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -38,7 +41,7 @@ import java.util.stream.Stream;
 @Warmup(iterations = 5, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class CoreBenchmark {
-    /** As many as a busy node gets in one turn, with 16 at a time on each connection. */
+    /** The requests that a busy node gets in one event loop turn, at pipeline depth 16. */
     static final int TURN = 192;
 
     private static final int KEYS = 100_000;

@@ -29,7 +29,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** The core of one node, with a coordinator that knows one view, and a disk whose work is done at once. */
+/**
+ * The core of one node, with a stub coordinator that has a fixed view, and a stub disk that completes everything at
+ * once.
+ */
 final class CoreNode implements Network, NodeDisk {
     private static final long START_MS = 1_700_000_000_000L;
 
@@ -79,7 +82,7 @@ final class CoreNode implements Network, NodeDisk {
                 Rules.ALL);
     }
 
-    /** No operation takes longer than its part of a turn. */
+    /** A stub: no benchmark operation runs in the background. */
     private static final class NoBackground implements Background {
         @Override
         public int places() {
@@ -96,7 +99,7 @@ final class CoreNode implements Network, NodeDisk {
         return core;
     }
 
-    /** Does what the node waits for: opened connections, saved views, and answers of the coordinator. */
+    /** Delivers the node's pending events: opened connections, saved views, and the coordinator's replies. */
     void settle(View view) {
         while (!events.isEmpty()) {
             events.remove().run();
@@ -181,7 +184,7 @@ final class CoreNode implements Network, NodeDisk {
 
     @Override
     public void registered(long incarnation, boolean doubtful) {
-        // Nothing starts again here.
+        // Nothing to persist, since these nodes never restart.
     }
 
     @Override

@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Three nodes in one thread, the first of which leads all slots. They exchange bytes, but have no sockets. */
+/**
+ * Three node cores in one thread; the first is the primary of all slots. They exchange encoded messages without
+ * sockets.
+ */
 final class Cores implements AutoCloseable {
     static final long CLIENT = 1;
 
@@ -76,7 +79,7 @@ final class Cores implements AutoCloseable {
                 EpochGaps.NONE);
     }
 
-    /** Ends a turn of each node, and delivers what it has been sent. Returns whether there was anything. */
+    /** Delivers each node's incoming messages and ends its event loop turn. Returns whether anything was delivered. */
     private boolean exchange() {
         boolean any = false;
         for (int i = 0; i < nodes.size(); i++) {
@@ -92,7 +95,7 @@ final class Cores implements AutoCloseable {
         return any;
     }
 
-    /** Serves requests that arrive together, until all are answered. */
+    /** Serves a batch of requests until all have replies. */
     void serve(ByteBuf requests, int count) {
         now += TURN_NANOS;
         answered = 0;

@@ -25,7 +25,7 @@ final class Link {
     private final ReplyDecoder replyDecoder = new ReplyDecoder(Limits.DEFAULT);
     private final ReplyOrder order = new ReplyOrder();
 
-    /** @param id the same number for both nodes, which are different for each connection */
+    /** @param id the connection id, which both nodes use */
     Link(long id, CoreNode from, CoreNode to) {
         this.id = id;
         this.from = from;

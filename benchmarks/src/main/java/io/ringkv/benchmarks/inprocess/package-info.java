@@ -1,3 +1,3 @@
-/** What the code of three nodes costs without sockets: time and allocated memory for each operation. */
+/** Microbenchmarks of three node cores without sockets: time and allocations per operation. */
 @org.jspecify.annotations.NullMarked
 package io.ringkv.benchmarks.inprocess;
