@@ -18,7 +18,7 @@ import io.ringkv.script.lua.Memory;
 import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Values;
 
-/** The globals of all scripts. None can be changed by a script, and asking for one that is not there is an error. */
+/** Builds the globals of all scripts. They are read-only, and accessing an undefined global is an error. */
 final class Globals {
     private Globals() {}
 

@@ -5,8 +5,8 @@ import static io.ringkv.script.lua.Nil.NIL;
 import io.ringkv.script.lua.Table;
 
 /**
- * A table that is being written as a reply, and how far it is. Redis ends where its stack does, so each value has the slot
- * that it would take there.
+ * The iteration state of a table that is being written as a reply. Redis limits nesting by its Lua stack size, so this
+ * tracks the stack slot that each value would take there.
  */
 final class Nested {
     static final int FIRST_SLOT = 2;
@@ -32,7 +32,7 @@ final class Nested {
         this.length = length;
     }
 
-    /** The values before the first nil. */
+    /** Iterates over the array values before the first nil. */
     static Nested array(Table table, int slot) {
         int length = 0;
         while (table.get(length + 1.0) != NIL) {
@@ -53,7 +53,7 @@ final class Nested {
         return length;
     }
 
-    /** Goes on to the next value; false at the end. */
+    /** Advances to the next value; false at the end. */
     boolean next() {
         if (kind == Kind.ARRAY) {
             return ++position <= length;

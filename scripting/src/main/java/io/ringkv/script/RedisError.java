@@ -4,13 +4,13 @@ import io.ringkv.script.lua.Memory;
 import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Text;
 
-/** Errors as scripts see them: a table with the field "err", whose text begins with a code. */
+/** Errors as scripts see them: a table with the field "err", whose text starts with an error code. */
 final class RedisError {
     static final String FIELD = "err";
 
     private RedisError() {}
 
-    /** @param error "-CODE words", or words alone, which get the code ERR */
+    /** @param error "-CODE message", or only a message, which gets the code ERR */
     static Table table(Memory memory, String error) {
         int space = error.indexOf(' ');
         boolean hasCode = error.startsWith("-") && space > 0;
@@ -23,7 +23,7 @@ final class RedisError {
         return table;
     }
 
-    /** Without line ends at the beginning and at the end. */
+    /** Strips leading and trailing line endings. */
     static String trimmed(String words) {
         int start = 0;
         int end = words.length();

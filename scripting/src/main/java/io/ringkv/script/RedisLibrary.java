@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The functions of "redis". */
+/** The {@code redis} library of scripts. */
 final class RedisLibrary {
     private static final int NUMBER_DIGITS = 17;
     private static final int LEVEL_MAX = 3;
@@ -29,7 +29,7 @@ final class RedisLibrary {
         resp3 = false;
     }
 
-    /** Lets go of the commands, which hold the rows of the script. */
+    /** Releases the command executor, which references the script's rows. */
     void end() {
         commands = null;
     }
@@ -167,7 +167,7 @@ final class RedisLibrary {
         return Call.nothing();
     }
 
-    /** Replicas get a script's effects whatever it says here. */
+    /** Only validates its argument: a script's writes are always replicated. */
     private static Object[] setReplication(Call call) {
         if (call.count() != 1) {
             return failed(call, "redis.set_repl() requires two arguments.", true);

@@ -10,7 +10,7 @@ import io.ringkv.script.lua.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Turns a command's reply in RESP into what a script sees of it. */
+/** Converts a command's RESP reply to a Lua value. */
 final class ReplyReader {
     private static final int FORMAT = 4;
 

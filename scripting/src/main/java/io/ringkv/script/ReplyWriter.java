@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Turns what a script returned into a reply in RESP. */
+/** Converts a script's return value to a RESP reply. */
 final class ReplyWriter {
     private static final int DIGITS = 17;
 
@@ -19,7 +19,9 @@ final class ReplyWriter {
     private final Bytes reply;
     private final Deque<Nested> open = new ArrayDeque<>();
     private final boolean resp3;
-    /** Whether the script spoke version 3 itself, where true and false are more than 1 and null. */
+    /**
+     * Whether the script selected RESP3 with redis.setresp, so that true and false are booleans instead of 1 and null.
+     */
     private final boolean booleans;
 
     ReplyWriter(Machine machine, boolean resp3, boolean booleans) {
@@ -33,7 +35,7 @@ final class ReplyWriter {
         return reply.toText().bytes();
     }
 
-    /** Adds a value and all that is in it, with no more of Java's stack for deep tables. */
+    /** Adds a value with all nested values. Iterative, so that deep tables cannot overflow the Java stack. */
     void add(Object value) {
         addOne(value, Nested.FIRST_SLOT);
         while (!open.isEmpty()) {
@@ -110,7 +112,7 @@ final class ReplyWriter {
         }
     }
 
-    /** An error as a whole reply: it takes none of the memory that the script may have used up. */
+    /** Encodes an error reply without charging the script's memory, which may be exhausted. */
     static byte[] error(String words) {
         String line = "-" + oneLine(RedisError.trimmed(words)) + "\r\n";
         return line.getBytes(StandardCharsets.ISO_8859_1);

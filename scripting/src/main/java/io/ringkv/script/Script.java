@@ -23,7 +23,7 @@ public final class Script {
         return Sha1.of(source);
     }
 
-    /** The digest by which EVALSHA names it: 40 hex digits. */
+    /** The SHA-1 by which EVALSHA names the script: 40 hex digits. */
     public String sha1() {
         return sha1;
     }
@@ -32,7 +32,7 @@ public final class Script {
         return source.clone();
     }
 
-    /** What its first line says after "#!lua flags=", for instance "no-writes". */
+    /** The flags of the shebang line "#!lua flags=...", such as "no-writes". */
     public List<String> flags() {
         return flags;
     }

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Compiles scripts and runs them, one at a time. What a script leaves behind is gone when the next one runs. */
+/** Compiles scripts and runs them, one at a time. No script's state is visible to the next. */
 public final class ScriptEngine {
     private static final String CHUNK = "@user_script";
 
@@ -37,9 +37,9 @@ public final class ScriptEngine {
     }
 
     /**
-     * Throws {@link ScriptException} with Redis' own words if the source is no script.
+     * Compiles a script. Throws {@link ScriptException} with Redis' error text if the source is invalid.
      *
-     * @param stop asked every few thousand characters, as in {@link #run}
+     * @param stop polled every few thousand characters, as in {@link #run}
      */
     public Script compile(byte[] source, BooleanSupplier stop)
             throws ScriptException, StoppedException {
@@ -70,11 +70,11 @@ public final class ScriptEngine {
     }
 
     /**
-     * Runs a script to its end. Returns its reply as bytes of RESP for a client of version 3 or 2; an error that the
-     * script raised or returned is such a reply too ("-ERR ...").
+     * Runs a script to completion, and returns its reply in RESP3 or RESP2. An error that the script raised or returned
+     * is such a reply too ("-ERR ...").
      *
-     * @param stop asked every few thousand instructions; when it returns true the script ends at once with
-     *     StoppedException, and pcall in the script must not catch that
+     * @param stop polled every few thousand instructions; when it returns true the script is aborted with
+     *     StoppedException, which pcall cannot catch
      */
     public byte[] run(
             Script script,

@@ -3,7 +3,7 @@ package io.ringkv.script;
 import java.util.Arrays;
 import java.util.List;
 
-/** The first line of a script that begins with "#!lua", with flags for Redis. */
+/** Parses a script's "#!lua" line, with its flags for Redis. */
 final class Shebang {
     private static final String START = "#!";
     private static final String FLAGS = "flags=";
@@ -44,7 +44,7 @@ final class Shebang {
         return flags;
     }
 
-    /** The script without that line, whose end stays for the numbers of the others. */
+    /** Returns the script without its shebang. The newline stays, so that line numbers do not change. */
     static byte[] without(byte[] script) {
         if (script.length < START.length() || script[0] != '#' || script[1] != '!') {
             return script;

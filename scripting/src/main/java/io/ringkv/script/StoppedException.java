@@ -1,6 +1,6 @@
 package io.ringkv.script;
 
-/** A script was told to stop before its end. */
+/** Thrown if a script was aborted before it finished. */
 public final class StoppedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,9 +1,10 @@
 /**
- * Runs the Lua scripts of Redis' clients. {@link io.ringkv.script.ScriptEngine} does no input or output, has no threads
- * and reads no clock, so one script with the same arguments and replies gives one result.
+ * Runs the Lua scripts of Redis clients. {@link io.ringkv.script.ScriptEngine} does no I/O, has no threads and reads no
+ * clock, so a script with the same arguments and replies always gives the same result.
  *
- * <p>It differs from Redis in this: there is no redis.acl_check_cmd; "goto" is a reserved word, a "break" may stand anywhere in a block, and a function with "..." has no table "arg"; zero with a sign in a constant
- * expression has none, and not-a-number is always "-nan"; a script that holds too much memory gets an error.
+ * <p>Differences from Redis: there is no redis.acl_check_cmd; "goto" is a reserved word, "break" may appear anywhere in
+ * a block, and a vararg function has no table "arg"; a constant expression never yields negative zero, and NaN always
+ * prints as "-nan"; a script that holds too much memory gets an error.
  */
 @NullMarked
 package io.ringkv.script;

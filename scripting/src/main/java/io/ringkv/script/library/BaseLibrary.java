@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The functions that stand among the globals, without those that call others ({@link CallLibrary}). */
+/** Lua's basic global functions, except those that call other functions ({@link CallLibrary}). */
 public final class BaseLibrary {
     private static final int RESULTS_MAX = 8_000;
     private static final List<String> COLLECTOR_OPTIONS =
@@ -124,7 +124,7 @@ public final class BaseLibrary {
         return Call.result(Call.orNil(Numbers.parse(text, base)));
     }
 
-    /** A value as tostring shows it. */
+    /** Converts a value as tostring does. */
     static Object toText(Call call, Object value) {
         Table metatable = call.machine().operations().metatable(value);
         Object handler = metatable == null ? NIL : metatable.get("__tostring");
@@ -169,7 +169,7 @@ public final class BaseLibrary {
         return values;
     }
 
-    /** An error raised by a script itself, with the place that it asks for. */
+    /** Builds the error for Lua's error(), prefixed with the source position of the requested level. */
     static LuaError raised(Call call) {
         int level = call.integer(2, 1);
         Text text = Values.asText(call.get(1));

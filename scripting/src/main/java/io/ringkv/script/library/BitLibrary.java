@@ -7,7 +7,7 @@ import io.ringkv.script.lua.Text;
 import java.util.Locale;
 import java.util.function.IntBinaryOperator;
 
-/** The functions of "bit", on 32 bits. */
+/** The {@code bit} library: 32-bit operations. */
 public final class BitLibrary {
     private static final double TO_BITS = 0x1.8p52;
     private static final int DIGITS = 8;
@@ -30,7 +30,7 @@ public final class BitLibrary {
                 .table();
     }
 
-    /** The lowest 32 bits of a number, rounded as adding a large one to it does. */
+    /** Returns the low 32 bits of a number. Adding a large constant rounds it as LuaBitOp does. */
     private static int bits(Call call, int index) {
         return (int) Double.doubleToRawLongBits(call.number(index) + TO_BITS);
     }

@@ -12,7 +12,7 @@ import io.ringkv.script.lua.Values;
 
 import java.util.Arrays;
 
-/** The globals that call functions, raise and catch errors, and compile. */
+/** The global functions that call functions, raise and catch errors, and compile code. */
 final class CallLibrary {
     private CallLibrary() {}
 
@@ -33,7 +33,7 @@ final class CallLibrary {
                 .add("load", call -> load(call, environment));
     }
 
-    /** As Redis' own: of an error that is a table, only its text is returned. */
+    /** pcall as in Redis: if the error is a table with an "err" field, only that text is returned. */
     private static Object[] callProtected(Call call) {
         Object[] arguments = call.count() < 2
                 ? Call.nothing()

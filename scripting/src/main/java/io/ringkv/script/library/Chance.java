@@ -2,7 +2,10 @@ package io.ringkv.script.library;
 
 import io.ringkv.script.lua.Call;
 
-/** Redis' own random numbers, those of lrand48. They go on from script to script, and are the same in each process. */
+/**
+ * math.random with Redis' generator, lrand48. The sequence continues from script to script, and is the same in each
+ * process.
+ */
 public final class Chance {
     private static final long MULTIPLIER = 0x5DEECE66DL;
     private static final long ADDED = 0xB;
@@ -10,12 +13,12 @@ public final class Chance {
     private static final int FIRST = 0x330E;
 
     private long state = 0x1234ABCD330EL;
-    /** Where the numbers go on after a script that chose a seed for itself. */
+    /** The shared state, restored after a script that called randomseed. */
     private long common;
 
     private boolean seeded;
 
-    /** Begins a script. */
+    /** Called before each script. */
     public void begin() {
         if (seeded) {
             state = common;

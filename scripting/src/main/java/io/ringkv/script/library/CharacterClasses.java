@@ -3,7 +3,7 @@ package io.ringkv.script.library;
 import io.ringkv.script.lua.Call;
 import io.ringkv.script.lua.Text;
 
-/** The single characters that an item of a pattern stands for. A zero byte ends a pattern, as in C. */
+/** Matches single characters against the items of a Lua pattern. A zero byte ends a pattern, as in C. */
 final class CharacterClasses {
     private final Call call;
     private final byte[] pattern;
@@ -17,7 +17,7 @@ final class CharacterClasses {
         return place < pattern.length ? pattern[place] & 0xff : 0;
     }
 
-    /** Where an item ends, its repetition left out. */
+    /** Returns the index after an item, excluding its quantifier. */
     int end(int item) {
         if (at(item) == '%') {
             if (at(item + 1) == 0) {
@@ -51,7 +51,7 @@ final class CharacterClasses {
         };
     }
 
-    /** @param last where the closing bracket is */
+    /** @param last the index of the closing bracket */
     boolean inSet(int c, int item, int last) {
         boolean wanted = at(item + 1) != '^';
         int p = item + (wanted ? 1 : 2);

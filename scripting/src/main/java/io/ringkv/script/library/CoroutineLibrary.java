@@ -11,7 +11,7 @@ import io.ringkv.script.lua.Values;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** The table {@code coroutine}. */
+/** The {@code coroutine} library. */
 public final class CoroutineLibrary {
     private static final int BYTES = 150;
 
@@ -77,7 +77,7 @@ public final class CoroutineLibrary {
                 new Native(call.memory(), each -> goOnOrFail(each, coroutine), coroutine));
     }
 
-    /** An error goes on in the script that has resumed the coroutine, whose place stands before its words. */
+    /** Resumes a wrapped coroutine. An error propagates to the resumer, prefixed with the resumer's source position. */
     private static Object[] goOnOrFail(Call call, Coroutine coroutine) {
         try {
             return goOn(call, coroutine, call.arguments());

@@ -20,7 +20,7 @@ final class Format {
 
     private String flags = "";
     private int width;
-    /** -1 where none is written. */
+    /** -1 if the format has no precision. */
     private int precision;
 
     private Format(Call call) {
@@ -107,7 +107,7 @@ final class Format {
         }
     }
 
-    /** As C converts: what is beyond 63 bits keeps its bits, what is negative counts from the end. */
+    /** Converts to unsigned as C does: values of 2^63 and above keep their bits, and negative values wrap around. */
     private long unsigned() {
         double value = call.number(argument);
         return value >= 0x1p63
@@ -173,7 +173,7 @@ final class Format {
         }
     }
 
-    /** A number that C cannot turn into an int becomes one whose lowest byte is zero. */
+    /** A number outside the int range becomes a zero byte, as in C. */
     private void addCharacter(double code) {
         addPadded(String.valueOf((char) ((int) code == (long) code ? (int) code & 0xff : 0)));
     }
@@ -181,7 +181,7 @@ final class Format {
     private void addPadded(String text) {
         String space = " ".repeat(Math.max(0, width - text.length()));
         String padded = flags.contains("-") ? text + space : space + text;
-        // C ends what it has formatted at a zero byte.
+        // In C the formatted text ends at a zero byte.
         int end = padded.indexOf('\0');
         result.add(end < 0 ? padded : padded.substring(0, end));
     }

@@ -7,7 +7,7 @@ import io.ringkv.script.lua.Memory;
 import io.ringkv.script.lua.Native;
 import io.ringkv.script.lua.Table;
 
-/** The globals that loops use: next, pairs, ipairs. */
+/** The iterator functions next, pairs and ipairs. */
 final class Iteration {
     private Iteration() {}
 

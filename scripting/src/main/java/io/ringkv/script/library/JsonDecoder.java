@@ -86,7 +86,10 @@ final class JsonDecoder {
         return table;
     }
 
-    /** Reads what follows a value: false at the end, else the first token of the next value is read. */
+    /**
+     * Reads the token after a value. Returns false at the closing token; after a comma, reads the next value's first
+     * token.
+     */
     private boolean goesOn(JsonTokens.Kind end, String what) {
         tokens.next();
         if (tokens.kind() == end) {

@@ -20,7 +20,7 @@ final class JsonEncoder {
     private static final int OBJECT = -1;
     private static final int DEPTH_MAX = 3_990;
 
-    /** A table that is being written, and how far it is. */
+    /** The iteration state of a table that is being written. */
     private static final class Level {
         private final Table table;
         private final int length;
@@ -49,7 +49,7 @@ final class JsonEncoder {
         return encoder.json.toText();
     }
 
-    /** Adds a value and all that is in it, with no more of Java's stack for deep tables. */
+    /** Adds a value with all nested values. Iterative, so that deep tables cannot overflow the Java stack. */
     private void addAll(Object value) {
         add(value);
         while (!open.isEmpty()) {
@@ -155,7 +155,7 @@ final class JsonEncoder {
         json.add(':');
     }
 
-    /** The length of a table that is a list, or -1. */
+    /** Returns the length of a table that is an array, or -1. */
     private int length(Table table) {
         double largest = 0;
         double count = 0;

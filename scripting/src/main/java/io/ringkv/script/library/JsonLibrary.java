@@ -5,7 +5,7 @@ import io.ringkv.script.lua.Nil;
 import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Text;
 
-/** The functions of "cjson". */
+/** The {@code cjson} library. */
 public final class JsonLibrary {
     private JsonLibrary() {}
 

@@ -5,7 +5,7 @@ import io.ringkv.script.lua.Text;
 
 import java.util.List;
 
-/** What a script can set for cjson. Each script begins with the defaults. */
+/** The cjson settings that a script can change. Each script starts with the defaults. */
 public final class JsonOptions {
     private static final List<String> SWITCH = List.of("off", "on");
     private static final List<String> INVALID_NUMBERS = List.of("off", "on", "null");
@@ -17,7 +17,7 @@ public final class JsonOptions {
     int encodeDepthMax;
     int decodeDepthMax;
     int precision;
-    /** 0 to refuse numbers that JSON does not know, 1 to write them, 2 to write null. */
+    /** How to encode NaN and infinity: 0 to raise an error, 1 to write them, 2 to write null. */
     int invalidNumbers;
 
     boolean decodesInvalidNumbers;

@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The tokens of a JSON text, with the names that cjson's errors give them. */
+/** Tokenizes a JSON text. The token names are those in cjson's error messages. */
 final class JsonTokens {
-    /** Deeper texts would need too much of Java's stack. */
+    /** Deeper nesting would need too much of the Java stack. */
     static final int DEPTH_MAX = 1_000;
 
     enum Kind {
@@ -43,7 +43,7 @@ final class JsonTokens {
     private static final String ESCAPES = "\"\\/btnfr";
     private static final String ESCAPED = "\"\\/\b\t\n\f\r";
 
-    /** What strtod would read, which is more than JSON allows. */
+    /** The numbers that strtod accepts, which is more than JSON allows. */
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?+(?:0[xX]\\p{XDigit}++(?:\\.\\p{XDigit}*+)?+(?:[pP][-+]?+\\d++)?+"
                     + "|\\d++(?:\\.\\d*+)?+(?:[eE][-+]?+\\d++)?+"
@@ -216,7 +216,7 @@ final class JsonTokens {
         return true;
     }
 
-    /** The number of an escape with four hex digits, or -1. */
+    /** Returns the code unit of a Unicode escape with four hex digits, or -1. */
     private int unit(int place) {
         if (!json.startsWith("\\u", place) || place + 6 > json.length()) {
             return -1;

@@ -7,7 +7,7 @@ import io.ringkv.script.lua.Text;
 
 import java.util.function.DoubleUnaryOperator;
 
-/** A table of functions in the making. */
+/** A builder for a Lua library table. */
 public final class Library {
     private final Memory memory;
     private final Table table;

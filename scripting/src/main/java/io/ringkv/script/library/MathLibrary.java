@@ -5,7 +5,7 @@ import io.ringkv.script.lua.Table;
 
 import java.util.function.DoubleBinaryOperator;
 
-/** The functions of "math". All are exact functions of their arguments, the same on every machine. */
+/** The {@code math} library. Its results are the same on every machine. */
 public final class MathLibrary {
     private static final double PER_DEGREE = Math.PI / 180;
     private static final int LARGE_POWER = 2_000;

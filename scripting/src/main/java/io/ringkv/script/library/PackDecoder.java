@@ -57,7 +57,10 @@ final class PackDecoder {
         return first < 0xa0 ? first & 0xf : number(2 << (first & 1));
     }
 
-    /** Apart from {@link #value}, because its large stack frame would not fit {@link #DEPTH_MAX} times into a stack. */
+    /**
+     * Separate from {@link #value}, because its large stack frame would overflow the stack at {@link #DEPTH_MAX}
+     * levels.
+     */
     private Object scalar(int first) {
         if (first < 0x80) {
             return (double) first;

@@ -8,7 +8,7 @@ import io.ringkv.script.lua.Text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The functions of "cmsgpack". */
+/** The {@code cmsgpack} library. */
 public final class PackLibrary {
     private PackLibrary() {}
 
@@ -36,7 +36,10 @@ public final class PackLibrary {
         return Call.result(packed.toText());
     }
 
-    /** Reads so many values, or all; where a part was asked for, the place to go on at stands first. */
+    /**
+     * Decodes up to {@code limit} values, or all. For a partial decode, the first result is the offset at which to
+     * resume.
+     */
     private static Object[] unpack(Call call, int limit, int offset) {
         Text text = call.text(1);
         if (offset < 0 || limit < 0) {

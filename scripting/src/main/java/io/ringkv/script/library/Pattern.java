@@ -5,7 +5,9 @@ import io.ringkv.script.lua.Text;
 
 import java.util.Arrays;
 
-/** Matches a pattern of Lua, as lstrlib.c does. Each step is counted, because patterns can backtrack for ever. */
+/**
+ * Matches a Lua pattern, as lstrlib.c does. Each step counts as work, because backtracking can take exponential time.
+ */
 final class Pattern {
     private static final int CAPTURES_MAX = 32;
     private static final int DEPTH_MAX = 200;
@@ -31,14 +33,14 @@ final class Pattern {
         return classes.at(0) == '^';
     }
 
-    /** Returns the end of a match that starts at a place, or -1. */
+    /** Returns the end of a match that starts at the given index, or -1. */
     int match(int start) {
         captures = 0;
         depth = 0;
         return match(start, isAnchored() ? 1 : 0);
     }
 
-    /** As {@link #match(int)}, with "^" for itself. */
+    /** Like {@link #match(int)}, but "^" is a literal instead of an anchor. */
     int matchPlain(int start) {
         captures = 0;
         depth = 0;

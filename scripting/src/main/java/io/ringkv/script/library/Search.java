@@ -13,7 +13,7 @@ final class Search {
 
     private Search() {}
 
-    /** @param places whether start and end are wanted, else only what was captured */
+    /** @param places whether to return the start and end too (find), or only the captures (match) */
     static Object[] find(Call call, boolean places) {
         Text text = call.text(1);
         Text pattern = call.text(2);

@@ -7,8 +7,8 @@ import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Values;
 
 /**
- * Sorts a list with the steps of ltablib.c, since they decide what stands where among equal values, and what a strange
- * order leads to.
+ * table.sort with the exact steps of ltablib.c, since they determine the order of equal values, and the result of an
+ * inconsistent comparator.
  */
 final class Sort {
     private final Call call;
@@ -57,7 +57,7 @@ final class Sort {
         }
     }
 
-    /** Puts smaller values before a border and larger ones behind it. */
+    /** Partitions a range around a pivot, and returns the pivot's final index. */
     private int divide(int low, int high, int middle) {
         Object pivot = get(middle);
         swap(middle, high - 1);

@@ -8,7 +8,7 @@ import io.ringkv.script.lua.Text;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
-/** The functions of "string" that need no pattern. */
+/** The {@code string} library. The functions with patterns are in {@link Search} and {@link Substitution}. */
 public final class StringLibrary {
     private static final int RESULTS_MAX = 8_000;
     private static final int CASE = 'a' - 'A';
@@ -37,7 +37,7 @@ public final class StringLibrary {
                 .table();
     }
 
-    /** Counts a negative position from the end. */
+    /** Resolves a negative position relative to the end. */
     static int position(int written, int length) {
         return Math.max(0, written < 0 ? written + length + 1 : written);
     }

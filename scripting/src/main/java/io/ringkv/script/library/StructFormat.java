@@ -3,7 +3,7 @@ package io.ringkv.script.library;
 import io.ringkv.script.lua.Call;
 import io.ringkv.script.lua.Text;
 
-/** Reads the options of a format of "struct", and keeps its byte order and alignment. */
+/** Parses the options of a {@code struct} format string, and tracks its byte order and alignment. */
 final class StructFormat {
     private static final int SIZE_MAX = 32;
     private static final int ALIGNMENT_MAX = 8;
@@ -75,7 +75,7 @@ final class StructFormat {
         return (int) value;
     }
 
-    /** How many bytes go before this option when so many are there. */
+    /** Returns the padding needed before the current option at the given offset. */
     int padding(long length) {
         if (size == 0 || option == 'c') {
             return 0;
@@ -84,7 +84,7 @@ final class StructFormat {
         return (int) (aligned - (length & (aligned - 1))) & (aligned - 1);
     }
 
-    /** Carries out an option that stands for no value. */
+    /** Applies an option that has no value, such as byte order or alignment. */
     void control() {
         switch (option) {
             case ' ' -> {}

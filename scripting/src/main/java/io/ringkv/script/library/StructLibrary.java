@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The functions of "struct": values as bytes, laid out as a C compiler of a 64-bit machine would. */
+/** The {@code struct} library: packs values as bytes, laid out as by a C compiler on a 64-bit machine. */
 public final class StructLibrary {
     private static final int RESULTS_MAX = 8_000;
 

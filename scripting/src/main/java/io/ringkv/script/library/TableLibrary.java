@@ -8,7 +8,7 @@ import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Text;
 import io.ringkv.script.lua.Values;
 
-/** The functions of "table". */
+/** The {@code table} library. */
 public final class TableLibrary {
     private TableLibrary() {}
 

@@ -1,4 +1,4 @@
-/** The libraries that scripts find in Redis, without those of Redis itself. */
+/** The Lua libraries that Redis offers to scripts, except the {@code redis} library itself. */
 @NullMarked
 package io.ringkv.script.library;
 

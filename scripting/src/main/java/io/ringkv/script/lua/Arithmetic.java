@@ -2,7 +2,7 @@ package io.ringkv.script.lua;
 
 import java.util.function.DoubleBinaryOperator;
 
-/** The arithmetic operators, with the events by which a metatable takes them over. */
+/** The arithmetic operators, with the names of their metamethods. */
 enum Arithmetic {
     ADD("__add", (a, b) -> a + b),
     SUBTRACT("__sub", (a, b) -> a - b),

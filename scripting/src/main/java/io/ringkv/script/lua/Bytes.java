@@ -3,7 +3,7 @@ package io.ringkv.script.lua;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A string in the making. What it grows by is charged to the script's memory and time. */
+/** A string builder. Its growth is charged to the script's memory and work budgets. */
 public final class Bytes {
     private static final int FIRST_SIZE = 32;
     private static final int LENGTH_MAX = Integer.MAX_VALUE - 64;
@@ -45,7 +45,7 @@ public final class Bytes {
         return this;
     }
 
-    /** Adds a string many times, each time twice as much of it. */
+    /** Appends a string {@code count} times, by repeated doubling. */
     public Bytes addRepeated(Text text, int count) {
         long total = (long) text.length() * Math.max(0, count);
         if (total == 0) {
@@ -60,7 +60,7 @@ public final class Bytes {
         return this;
     }
 
-    /** Makes room for so many more bytes. */
+    /** Ensures capacity for the given number of additional bytes. */
     public void reserve(long more) {
         long needed = length + more;
         if (needed <= bytes.length) {
@@ -75,7 +75,7 @@ public final class Bytes {
         bytes = Arrays.copyOf(bytes, (int) size);
     }
 
-    /** Ends it. A string that was given its whole length in advance is not copied. */
+    /** Returns the finished string. If its exact length was reserved in advance, the bytes are not copied. */
     public Text toText() {
         boolean exact = length == bytes.length;
         machine.memory().chargeText(exact ? 0 : length);

@@ -4,13 +4,13 @@ import static io.ringkv.script.lua.Nil.NIL;
 
 import org.jspecify.annotations.Nullable;
 
-/** A call of a library's function: its arguments, checked in the words of Lua's own library. */
+/** A call of a library function: gives access to its arguments, and checks them with Lua's own error texts. */
 public final class Call {
     private static final Object[] NOTHING = {};
 
     private final Machine machine;
     private final Object[] arguments;
-    /** Whether a script called it, not another function of a library. */
+    /** Whether the caller is a script rather than another library function. */
     private final boolean byScript;
 
     Call(Machine machine, Object[] arguments, boolean byScript) {
@@ -35,7 +35,7 @@ public final class Call {
         return arguments;
     }
 
-    /** An argument, from 1 on; nil where there is none. */
+    /** Returns an argument by its 1-based index; nil if it is absent. */
     public Object get(int index) {
         return index <= arguments.length ? arguments[index - 1] : NIL;
     }
@@ -98,7 +98,7 @@ public final class Call {
         return wrong(index, expected + " expected, got " + found);
     }
 
-    /** An error about an argument, which names the function as the script called it. */
+    /** Returns a "bad argument" error, which names the function as the script called it. */
     public LuaError wrong(int index, String message) {
         Frame caller = machine.frame();
         Names.Name name = byScript && caller != null ? Names.called(caller) : Names.Name.NONE;
@@ -113,12 +113,12 @@ public final class Call {
                                 + ")");
     }
 
-    /** An error at the place of the call. */
+    /** Returns an error prefixed with the source position of the call. */
     public LuaError error(String message) {
         return new LuaError(where(1) + message);
     }
 
-    /** The position of the function that called this one, or of one further out. */
+    /** Returns the source position of the caller at the given stack level; 1 is the direct caller. */
     public String where(int level) {
         Frame place = byScript ? machine.frame() : null;
         int left = level - 1;
@@ -129,7 +129,7 @@ public final class Call {
         return Machine.where(place);
     }
 
-    /** A string or a number as text. */
+    /** Converts a string or a number to text; anything else to the empty string. */
     public static Text text(Object value) {
         Text text = Values.asText(value);
         return text == null ? Text.EMPTY : text;

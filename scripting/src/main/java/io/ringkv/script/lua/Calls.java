@@ -2,7 +2,7 @@ package io.ringkv.script.lua;
 
 import org.luaj.vm2.Lua;
 
-/** Hands arguments to functions and results back to frames. */
+/** Implements the call instructions: passes arguments to functions, and results back to frames. */
 final class Calls {
     private final Machine machine;
     private final Operations operations;
@@ -12,7 +12,7 @@ final class Calls {
         this.operations = operations;
     }
 
-    /** Calls, and returns the frame to go on with. */
+    /** Executes a call, and returns the frame in which execution continues. */
     Frame call(Frame frame, int instruction) {
         int a = Lua.GETARG_A(instruction);
         int b = Lua.GETARG_B(instruction);
@@ -32,7 +32,7 @@ final class Calls {
         return frame;
     }
 
-    /** Puts results where the call that a frame waits for wants them. */
+    /** Stores results in the registers that the frame's pending call instruction names. */
     void deliver(Frame frame, Object[] results) {
         int instruction = frame.code.instructions[frame.next - 1];
         int a = Lua.GETARG_A(instruction);
@@ -46,7 +46,7 @@ final class Calls {
         }
     }
 
-    /** Calls as the last thing that a frame does: the frame makes room for the next one. */
+    /** Executes a tail call: the callee's frame replaces the caller's. */
     Frame tailCall(Frame frame, int a, int b) {
         if (!(frame.registers[a] instanceof Closure function)) {
             return call(frame, frame.code.instructions[frame.next - 1] & ~Lua.MASK_C);

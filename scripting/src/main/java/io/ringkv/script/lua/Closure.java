@@ -1,10 +1,10 @@
 package io.ringkv.script.lua;
 
-/** A function of a script, with the variables around it that it uses. */
+/** A Lua function with its upvalues. */
 final class Closure extends Function {
     final Code code;
     final Upvalue[] upvalues;
-    /** The last count of {@link Memory} that met this function. */
+    /** The last marking pass of {@link Memory} that visited this function. */
     int counted;
 
     Closure(int number, Code code, Upvalue[] upvalues) {

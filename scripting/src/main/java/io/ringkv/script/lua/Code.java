@@ -7,12 +7,12 @@ import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Prototype;
 import org.luaj.vm2.Upvaldesc;
 
-/** A compiled function: what LuaJ's compiler made, with its constants as values of ours. */
+/** A compiled function: LuaJ's prototype, with its constants converted to this interpreter's values. */
 final class Code {
     private static final long INSTRUCTION = 12;
     private static final long HEADERS = 300;
 
-    /** The whole name of its source, and what errors make of it. */
+    /** The full source name; {@code chunk} is the shortened name for error messages. */
     final String source;
 
     final String chunk;
@@ -25,9 +25,9 @@ final class Code {
     final int parameters;
     final boolean takesMore;
     final int registers;
-    /** Bytes that it takes, estimated. */
+    /** The estimated size in bytes. */
     final long size;
-    /** The last count of {@link Memory} that met this code. */
+    /** The last marking pass of {@link Memory} that visited this code. */
     int counted;
 
     private final LocVars[] locals;
@@ -80,7 +80,7 @@ final class Code {
         return name == null ? "?" : text(name).toString();
     }
 
-    /** The name of the local variable in a register at an instruction, or an empty text. */
+    /** Returns the name of the local variable in a register at an instruction; empty if there is none. */
     String localName(int register, int instruction) {
         int left = register;
         for (LocVars each : locals) {

@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Compiles with LuaJ, and words its errors as Lua 5.1 does, which also names the token where it stopped. */
+/** Compiles with LuaJ, and rewrites its errors to match Lua 5.1, which also names the offending token. */
 final class Compiler {
     private static final Pattern POSITION = Pattern.compile("(?s).*?:(\\d+): (.*)");
     private static final Pattern OUTSIDE_LOOP =
@@ -20,7 +20,8 @@ final class Compiler {
     private static final int NAME_FRAME = 17;
 
     static {
-        // LuaJ computes powers of constants with the mathematical library that was made last.
+        // LuaJ folds constant powers with the most recently created math library; use StrictMath
+        // for that.
         new JseMathLib() {
             @Override
             public double dpow_lib(double base, double exponent) {
@@ -34,12 +35,12 @@ final class Compiler {
     /**
      * Compiles a source.
      *
-     * @param chunk the name of the source: after "@" a file's, else its text
-     * @param work told how many bytes were read
+     * @param chunk the chunk name: "@" and a file name, or else the source text
+     * @param work receives the number of bytes read
      */
     static Code compile(byte[] source, String chunk, LongConsumer work) {
         String name = shortName(chunk, ERROR_NAME_MAX);
-        // After a space, the last token and the end of the source are two places.
+        // Append a space, so that the end of the last token differs from the end of the source.
         byte[] spaced = Arrays.copyOf(source, source.length + 1);
         spaced[source.length] = ' ';
         Tokens tokens = new Tokens(spaced, work);
@@ -64,7 +65,7 @@ final class Compiler {
         tokens.check(name, end);
         Matcher parts = POSITION.matcher(message);
         if (!parts.matches()) {
-            // LuaJ fails in these words' place.
+            // LuaJ throws an exception without a position instead of this error.
             return new LuaError(
                     name + ":" + tokens.line(end) + ": function has more than 200 local variables");
         }

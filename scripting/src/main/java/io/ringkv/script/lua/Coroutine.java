@@ -3,15 +3,15 @@ package io.ringkv.script.lua;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function of a script that can stop in its middle and go on later. Its frames are kept meanwhile; a call by a function
- * of a library has none, so it cannot stop there.
+ * A Lua coroutine. Its frames are kept while it is suspended. A library function has no such frame, so a coroutine
+ * cannot yield across one.
  */
 public final class Coroutine {
-    /** What the script is told about it. */
+    /** The states that coroutine.status reports. */
     public enum State {
         SUSPENDED,
         RUNNING,
-        /** It waits for another one that it has resumed. */
+        /** It has resumed another coroutine, and waits for it. */
         NORMAL,
         DEAD
     }
@@ -20,14 +20,14 @@ public final class Coroutine {
     private final int number;
 
     State state = State.SUSPENDED;
-    /** The frame in which it has stopped; null before it has begun, and while it runs. */
+    /** The frame in which it yielded; null before it starts, and while it runs. */
     @Nullable
     Frame stopped;
 
-    /** How many calls of libraries there were when it was resumed. */
+    /** The nesting depth of library calls when it was resumed. */
     int nested;
 
-    /** The last count of {@link Memory} that met it. */
+    /** The last marking pass of {@link Memory} that visited this coroutine. */
     int counted;
 
     Coroutine(int number, Closure function) {

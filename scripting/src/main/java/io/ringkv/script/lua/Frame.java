@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/** A running call of a script's function. */
+/** The stack frame of a running Lua function. */
 final class Frame {
     private static final Object[] NONE = {};
 
@@ -12,16 +12,16 @@ final class Frame {
     final Code code;
     final Object[] extra;
     final @Nullable Frame caller;
-    /** Whether a library's function called it, and waits for its results. */
+    /** Whether a library function called it, and waits for its results. */
     final boolean entry;
-    /** How many calls of a script's functions run, this one included. */
+    /** The call depth, including this frame. */
     final int depth;
 
     Object[] registers;
     int next;
-    /** The end of a list of values of which there may be any number. */
+    /** The end of a variable-length list of values in the registers. */
     int top;
-    /** Calls that ended by calling this one, and have left no frame. */
+    /** The number of frames that tail calls have replaced with this one. */
     int tailCalls;
 
     private @Nullable Upvalue open;
@@ -49,7 +49,7 @@ final class Frame {
         return operand > 0xff ? code.constants[operand & 0xff] : registers[operand];
     }
 
-    /** Stores values from a register on, however many, and notes where they end. */
+    /** Stores all values starting at a register, and sets {@link #top} to their end. */
     void putAll(int first, Object[] values, Memory memory) {
         top = first + values.length;
         boolean grows = top > registers.length;
@@ -58,12 +58,12 @@ final class Frame {
         }
         System.arraycopy(values, 0, registers, first, values.length);
         if (grows) {
-            // Charged once the values can be found here.
+            // Charged only now that the values are reachable from this frame.
             memory.charge(top * Memory.REFERENCE);
         }
     }
 
-    /** Stores so many values, nil where there are fewer. */
+    /** Stores exactly {@code count} values, padded with nil. */
     void put(int first, int count, Object[] values) {
         for (int i = 0; i < count; i++) {
             registers[first + i] = i < values.length ? values[i] : Nil.NIL;
@@ -85,7 +85,7 @@ final class Frame {
         return made;
     }
 
-    /** Gives variables from a register on values of their own. */
+    /** Closes the upvalues of all registers from {@code first} upwards. */
     void close(int first) {
         Upvalue kept = null;
         Upvalue each = open;

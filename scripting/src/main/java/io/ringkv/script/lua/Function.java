@@ -1,6 +1,6 @@
 package io.ringkv.script.lua;
 
-/** A function: a {@link Closure} of a script, or one of the libraries. */
+/** A Lua function value: a {@link Closure} or a library function. */
 public abstract sealed class Function permits Closure, Native {
     private final int number;
 
@@ -8,7 +8,7 @@ public abstract sealed class Function permits Closure, Native {
         this.number = number;
     }
 
-    /** Stands for the address that Redis would show. */
+    /** A deterministic substitute for the address that Redis would print. */
     public int number() {
         return number;
     }

@@ -8,8 +8,8 @@ import org.luaj.vm2.Upvaldesc;
 import java.util.Arrays;
 
 /**
- * Carries out the instructions of LuaJ's compiler. Calls among a script's functions are frames on the heap, so that deep
- * recursion takes none of Java's stack.
+ * Executes the bytecode of LuaJ's compiler. Calls between Lua functions use frames on the heap, so deep recursion does
+ * not consume the Java stack.
  */
 final class Interpreter {
     private final Machine machine;
@@ -22,13 +22,13 @@ final class Interpreter {
         calls = new Calls(machine, operations);
     }
 
-    /** Goes on where a frame has stopped in a call, with the results of that call. */
+    /** Resumes a frame that is suspended in a call, with the results of that call. */
     Object[] goOn(Frame stopped, Object[] results) {
         calls.deliver(stopped, results);
         return run(stopped);
     }
 
-    /** Runs a frame and all that it calls, until it returns. */
+    /** Runs a frame and its callees until it returns. */
     Object[] run(Frame start) {
         Frame frame = start;
         while (true) {
@@ -90,7 +90,7 @@ final class Interpreter {
         }
     }
 
-    /** The instructions that are met less often. */
+    /** Executes the less frequent instructions. */
     private void other(Frame frame, int instruction) {
         Object[] r = frame.registers;
         int a = Lua.GETARG_A(instruction);
@@ -232,7 +232,7 @@ final class Interpreter {
         return new Closure(machine.memory().nextNumber(), code, upvalues);
     }
 
-    /** The size that a table begins with, written as three bits and an exponent. */
+    /** Decodes a table's initial size from Lua's "floating point byte": three mantissa bits and an exponent. */
     private static int size(int written) {
         int exponent = written >> 3;
         return exponent == 0 ? written : ((written & 7) + 8) << (exponent - 1);

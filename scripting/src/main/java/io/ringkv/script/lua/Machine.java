@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.BooleanSupplier;
 
-/** Runs functions: calls, errors with their positions, and the limits on instructions, depth and memory. */
+/** The Lua virtual machine: calls, errors with source positions, and the limits on instructions, depth and memory. */
 public final class Machine {
     private static final int STEPS = 5_000;
     private static final int NESTED_MAX = 199;
@@ -12,7 +12,7 @@ public final class Machine {
     private static final int BYTES_OF_A_STEP = 16;
     private static final int DEPTH_MAX = 19_998;
 
-    /** Makes results of an error. */
+    /** Converts a caught error to results. */
     @FunctionalInterface
     public interface Handler {
         Object[] handle(LuaError error);
@@ -48,13 +48,13 @@ public final class Machine {
         return new Closure(memory.nextNumber(), code, new Upvalue[] {new Upvalue(globals)});
     }
 
-    /** Takes over a script that another machine has loaded, and does not use any more. */
+    /** Adopts a script that another machine has loaded and no longer uses. */
     public Function adopt(Function loaded, Table globals) {
         Code code = ((Closure) loaded).code;
         return new Closure(memory.nextNumber(), code, new Upvalue[] {new Upvalue(globals)});
     }
 
-    /** Begins to count work anew, until a script is compiled or has run, or is told to stop. */
+    /** Resets the machine for one compilation or run, with the given abort check. */
     public void begin(BooleanSupplier toStop) {
         stop = toStop;
         steps = STEPS;
@@ -63,13 +63,13 @@ public final class Machine {
         setFrame(null);
     }
 
-    /** Lets go of what was held since the beginning. */
+    /** Releases the references held since {@link #begin}. */
     public void release() {
         stop = () -> false;
         setFrame(null);
     }
 
-    /** Calls any value, as a library does. */
+    /** Calls any callable value from Java code. */
     public Object[] call(Object called, Object... arguments) {
         if (nested >= NESTED_MAX) {
             throw error("C stack overflow");
@@ -94,9 +94,9 @@ public final class Machine {
     }
 
     /**
-     * Calls a function, and catches what it throws.
+     * Calls a function, and catches its errors.
      *
-     * @param succeeded stands before the results, with false before those of an error handler
+     * @param succeeded the flag prepended to the results; false when calling an error handler
      */
     public Object[] callProtected(
             Handler handler, boolean succeeded, Object called, Object... arguments) {
@@ -109,21 +109,20 @@ public final class Machine {
         }
     }
 
-    /** Makes a coroutine of a function; null if it is one of a library. */
+    /** Creates a coroutine; null if the function is not a Lua function. */
     public @Nullable Coroutine coroutine(Object function) {
         return function instanceof Closure closure
                 ? new Coroutine(memory.nextNumber(), closure)
                 : null;
     }
 
-    /** Returns the coroutine that runs; null for the script itself. */
+    /** Returns the running coroutine; null for the main script. */
     public @Nullable Coroutine running() {
         return running;
     }
 
     /**
-     * Begins a suspended coroutine, or lets it go on. Returns what it yields or returns, and throws the error that ends
-     * it.
+     * Starts or resumes a suspended coroutine. Returns what it yields or returns, and throws the error that kills it.
      */
     public Object[] resume(Coroutine next, Object[] arguments) {
         if (nested >= NESTED_MAX) {
@@ -175,14 +174,14 @@ public final class Machine {
                 : interpreter.goOn(stopped, arguments);
     }
 
-    /** Returns what leaves the running coroutine when it is thrown, and gives these values to whoever has resumed it. */
+    /** Returns the exception to throw in order to yield these values, or an error if yielding is not possible here. */
     public RuntimeException leaving(Object[] values) {
         return running == null || nested != running.nested
                 ? new LuaError("attempt to yield across metamethod/C-call boundary")
                 : new Yield(values);
     }
 
-    /** Leaves the frames that an error has ended, up to the one that catches it. */
+    /** Unwinds the frames after an error, up to the frame that catches it. */
     private void leaveAll(@Nullable Frame caller) {
         for (Frame each = frame; each != null && each != caller; each = each.caller) {
             each.close(0);
@@ -211,7 +210,7 @@ public final class Machine {
         return made;
     }
 
-    /** Counts the work of a function of a library, which grows with the texts that it is given. */
+    /** Charges the work of a library function, in proportion to the length of its string arguments. */
     void workOn(Object[] arguments) {
         long bytes = 0;
         for (Object argument : arguments) {
@@ -220,7 +219,7 @@ public final class Machine {
         work(bytes / BYTES_OF_A_STEP);
     }
 
-    /** Counts the work of comparing two texts. */
+    /** Charges the work of comparing two strings. */
     void workOn(Text one, Text other) {
         work(Math.min(one.length(), other.length()) / (4 * BYTES_OF_A_STEP));
     }
@@ -235,7 +234,7 @@ public final class Machine {
         return frame;
     }
 
-    /** Counts steps of work, and ends the script when it is told to stop. */
+    /** Charges steps of work. Polls the abort check periodically, and throws {@link Stop} if it is set. */
     public void work(long done) {
         long left = done;
         while (left >= steps) {
@@ -248,12 +247,12 @@ public final class Machine {
         steps -= (int) left;
     }
 
-    /** The source and the line that run, for the last words about an uncaught error. */
+    /** Returns the current source name and line, for the message of an uncaught error. */
     public String place() {
         return frame == null ? "@user_script:0" : frame.code.source + ":" + frame.line();
     }
 
-    /** An error at the place that runs. */
+    /** Returns an error prefixed with the current source position. */
     public LuaError error(String message) {
         return new LuaError(memory.inLibrary() ? message : where(frame) + message);
     }

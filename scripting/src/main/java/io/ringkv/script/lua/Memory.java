@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What a running script holds, estimated. Each allocation is charged before it is made. When the sum reaches the limit,
- * what can still be reached is counted, and the sum begins again from there; a script that holds three quarters of the
- * limit by then has too much. So the limit always holds, and counting is rare.
+ * Estimates and limits the memory of a running script. Each allocation is charged before it is made. When the total
+ * exceeds the limit, a marking pass measures the reachable values, and the total restarts from that size. The script
+ * fails if that is over three quarters of the limit. So the limit always holds, and marking passes are rare.
  */
 public final class Memory {
     static final long REFERENCE = 8;
@@ -19,7 +19,7 @@ public final class Memory {
     private final long bytesMax;
     private final Deque<Object> uncounted = new ArrayDeque<>();
     private long sum;
-    /** What library functions that still run have made: nothing refers to it yet. */
+    /** Bytes allocated by library functions that are still running, and so not yet reachable. */
     private long unfinished;
 
     private boolean inLibrary;
@@ -40,12 +40,12 @@ public final class Memory {
         return ++numbers;
     }
 
-    /** Lets each run number its values from here on, so that one script gives one result. */
+    /** Makes every run start its object ids from the current one, so that a script's result is deterministic. */
     public void keepNumbers() {
         firstNumber = numbers;
     }
 
-    /** Begins a run, which holds nothing yet but the globals. */
+    /** Starts a run, in which only the globals are reachable. */
     public void begin(Table of) {
         numbers = firstNumber;
         globals = of;
@@ -56,7 +56,7 @@ public final class Memory {
         waiting.clear();
     }
 
-    /** Notes the frame that resumes a coroutine, until {@link #release}. */
+    /** Registers the frame that resumes a coroutine as a root, until {@link #release}. */
     void keep(@Nullable Frame resumer) {
         waiting.add(resumer);
     }
@@ -69,7 +69,7 @@ public final class Memory {
         frame = running;
     }
 
-    /** Of a function with so many upvalues. */
+    /** Returns the size of a closure with the given number of upvalues. */
     static long size(int upvalues) {
         return FRAME + upvalues * FRAME;
     }
@@ -86,7 +86,9 @@ public final class Memory {
         return inLibrary;
     }
 
-    /** Tells whether a library's function runs, and what those that run had made until then. */
+    /**
+     * Sets whether a library function is running, and the bytes that running library functions have allocated so far.
+     */
     void enter(boolean library, long made) {
         inLibrary = library;
         unfinished = made;

@@ -16,12 +16,12 @@ import static org.luaj.vm2.Lua.OP_TFORCALL;
 
 import org.luaj.vm2.Lua;
 
-/** Finds what a script calls a value, for the words of errors: the instruction that last set its register tells. */
+/** Finds a value's variable name for error messages, from the instruction that last set its register. */
 final class Names {
     private static final String ENVIRONMENT = "_ENV";
     private static final String UNKNOWN = "?";
 
-    /** What a name is ("local", "global", "field", "upvalue" or "method"), and the name. Both may be empty. */
+    /** A name with its kind ("local", "global", "field", "upvalue" or "method"). Both may be empty. */
     record Name(String kind, String name) {
         static final Name NONE = new Name("", "");
 
@@ -32,7 +32,7 @@ final class Names {
 
     private Names() {}
 
-    /** The name by which a running frame called the function that it waits for. */
+    /** Returns the name of the function that a frame is currently calling. */
     static Name called(Frame frame) {
         int at = frame.next - 1;
         int instruction = frame.code.instructions[at];
@@ -42,7 +42,7 @@ final class Names {
                 : Name.NONE;
     }
 
-    /** The name of an operand of the instruction that runs. */
+    /** Returns the name of an operand of the current instruction. */
     static Name operand(Frame frame, Object value) {
         Code code = frame.code;
         int at = frame.next - 1;
@@ -111,7 +111,7 @@ final class Names {
                 : UNKNOWN;
     }
 
-    /** The instruction before a place that set a register for certain, or -1. */
+    /** Returns the last instruction before {@code end} that certainly set a register, or -1. */
     private static int setter(Code code, int end, int register) {
         int found = -1;
         int jumpTarget = 0;

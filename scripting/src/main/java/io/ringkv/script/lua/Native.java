@@ -1,18 +1,18 @@
 package io.ringkv.script.lua;
 
-/** A function of a library. */
+/** A library function implemented in Java. */
 public final class Native extends Function {
-    /** What it does. It returns its results, and throws {@link LuaError}. */
+    /** The implementation. It returns its results, or throws {@link LuaError}. */
     @FunctionalInterface
     public interface Body {
         Object[] call(Call call);
     }
 
     final Body body;
-    /** The values that the body keeps, for {@link Memory}. */
+    /** The values that the body captures, so that {@link Memory} can count them. */
     final Object[] kept;
 
-    /** The last count of {@link Memory} that met this function. */
+    /** The last marking pass of {@link Memory} that visited this function. */
     int counted;
 
     public Native(Memory memory, Body body, Object... kept) {

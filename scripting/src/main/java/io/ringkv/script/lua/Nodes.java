@@ -5,8 +5,9 @@ import static io.ringkv.script.lua.Nil.NIL;
 import java.util.Arrays;
 
 /**
- * The hashed part of a table, as in ltable.c: chained, all in one array, with Brent's variation. A key that stands in
- * another's main position gives way. Keys stay when their value goes, so that a loop may remove what it meets.
+ * The hash part of a table, as in ltable.c: chained scatter in one array, with Brent's variation. A key that occupies
+ * another key's main position is moved. Keys stay after their value is removed, so that a loop may delete entries while
+ * iterating.
  */
 final class Nodes {
     static final long ENTRY = 64;
@@ -85,7 +86,7 @@ final class Nodes {
                 || (one instanceof Boolean && one.equals(other));
     }
 
-    /** Adds a key that is not here; false when there is no room. */
+    /** Adds a new key; false if the array is full. */
     boolean add(Object key, Object value) {
         if (keys.length == 0) {
             return false;

@@ -8,12 +8,12 @@ import java.math.RoundingMode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers as text and back, with the words of C's printf and strtod. */
+/** Formats and parses numbers exactly as C's printf and strtod do. */
 public final class Numbers {
     private static final int SHOWN = 14;
     private static final double EXACT_MAX = 1e14;
 
-    // Each part takes all that it can and gives nothing back, so that long texts are read once.
+    // All quantifiers are possessive, so that long texts are scanned only once.
     private static final Pattern DECIMAL =
             Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
     private static final Pattern HEXADECIMAL = Pattern.compile(
@@ -22,7 +22,7 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** As tostring shows it. */
+    /** Formats a number as tostring does. */
     public static String text(double value) {
         return general(value, SHOWN);
     }
@@ -38,7 +38,7 @@ public final class Numbers {
         return general(value, precision, false);
     }
 
-    /** @param padded whether zeros at the end stay ("%#g") */
+    /** @param padded whether trailing zeros are kept ("%#g") */
     public static String general(double value, int precision, boolean padded) {
         if (!isFinite(value)) {
             return notFinite(value);
@@ -79,7 +79,7 @@ public final class Numbers {
                 + power;
     }
 
-    /** As C converts on the processors of today: what has no place becomes the least number. */
+    /** Converts as C does on x86-64: a value out of range becomes Long.MIN_VALUE. */
     public static long toLong(double value) {
         return value >= -0x1p63 && value < 0x1p63 ? (long) value : Long.MIN_VALUE;
     }
@@ -93,7 +93,7 @@ public final class Numbers {
                 .round(new MathContext(digits, RoundingMode.HALF_EVEN));
     }
 
-    /** What 0/0 gives is negative for the processor; Java has one not-a-number for all. */
+    /** NaN prints as "-nan", because 0/0 has its sign bit set on x86, and Java does not distinguish NaNs. */
     private static String notFinite(double value) {
         return Double.isNaN(value) ? "-nan" : value > 0 ? "inf" : "-inf";
     }
@@ -116,13 +116,13 @@ public final class Numbers {
         return text.substring(0, last) + text.substring(end);
     }
 
-    /** C ends a text at a zero byte. */
+    /** In C a string ends at a zero byte. */
     private static String upToZero(String text) {
         int end = text.indexOf('\0');
         return end < 0 ? text : text.substring(0, end);
     }
 
-    /** The number that a text is, spaces around it aside, or null. */
+    /** Parses a number, ignoring surrounding white space; null if the text is not a number. */
     public static @Nullable Double parse(String text) {
         String trimmed = upToZero(text).strip();
         if (DECIMAL.matcher(trimmed).matches()) {
@@ -174,7 +174,7 @@ public final class Numbers {
         return value >= 0 ? value : ((value >>> 1) | (value & 1)) * 2.0;
     }
 
-    /** The number that a value is or can be read as, or null. */
+    /** Returns a number, or a string converted to one; otherwise null. */
     public static @Nullable Double of(Object value) {
         if (value instanceof Double number) {
             return number;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/** What the operators of Lua do with values of any type, metatables included. */
+/** Implements Lua's operators for values of any type, including metamethods. */
 public final class Operations {
     private static final int LOOPS_MAX = 100;
     private static final Text INDEX = Text.of("__index");
@@ -144,7 +144,7 @@ public final class Operations {
         throw typeError("get length of", value);
     }
 
-    /** Joins values from right to left, as many at once as are strings or numbers. */
+    /** Concatenates values from right to left, joining each run of strings and numbers in one step. */
     Object concat(Object[] values) {
         int end = values.length;
         Object joined = values[--end];

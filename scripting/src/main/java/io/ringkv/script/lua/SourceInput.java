@@ -4,7 +4,7 @@ import java.io.InputStream;
 import java.util.BitSet;
 import java.util.function.LongConsumer;
 
-/** A source without some bytes, which notes how far it was read. */
+/** The compiler's input: a source with some bytes hidden. It tracks how far it was read. */
 final class SourceInput extends InputStream {
     private final byte[] source;
     private final BitSet hidden;
@@ -36,7 +36,7 @@ final class SourceInput extends InputStream {
         return each < 0 ? -1 : Math.min(count, 1);
     }
 
-    /** The end of the last token that was read: the compiler sees one byte more. */
+    /** Returns the end of the last token read; the compiler looks one byte ahead. */
     int tokenEnd() {
         return reads - 1;
     }

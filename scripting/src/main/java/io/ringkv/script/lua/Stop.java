@@ -1,6 +1,6 @@
 package io.ringkv.script.lua;
 
-/** Ends a script that was told to stop. Nothing in a script can catch it. */
+/** Aborts a script. Lua code cannot catch it. */
 @SuppressWarnings("serial")
 public final class Stop extends RuntimeException {
     Stop() {

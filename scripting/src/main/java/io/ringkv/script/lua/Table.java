@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * A table: values of the keys 1 to n in an array, all others in {@link Nodes}. Both grow as in ltable.c of Lua 5.1, since
- * that decides the order of the keys and the length of a list with holes, and scripts return both.
+ * A Lua table: the values of the keys 1 to n in an array, all others in {@link Nodes}. Both grow as in ltable.c of Lua
+ * 5.1, since that determines the iteration order and the length of an array with holes, and scripts can observe both.
  */
 public final class Table {
     private static final int ARRAY_BITS_MAX = 26;
@@ -22,7 +22,7 @@ public final class Table {
     private Nodes nodes = Nodes.NONE;
     private @Nullable Table metatable;
     private boolean readOnly;
-    /** The last count of {@link Memory} that met this table. */
+    /** The last marking pass of {@link Memory} that visited this table. */
     int counted;
 
     public Table(Memory memory) {
@@ -36,7 +36,7 @@ public final class Table {
         resize(listSize, otherSize);
     }
 
-    /** Stands for the address that Redis would show. */
+    /** A deterministic substitute for the address that Redis would print. */
     public int number() {
         return number;
     }
@@ -76,7 +76,7 @@ public final class Table {
         return nodes.get(Text.of(key));
     }
 
-    /** Sets a value whatever the metatable says; the key is neither nil nor NaN. */
+    /** Sets a value, ignoring the metatable. The key must be neither nil nor NaN. */
     public void set(Object key, Object value) {
         if (key instanceof Double index) {
             int place = (int) index.doubleValue();
@@ -106,7 +106,7 @@ public final class Table {
         set(Text.of(key), value);
     }
 
-    /** Some n for which there is a value, and none for n + 1. */
+    /** Returns a border, as Lua's # does: some n that has a value while n + 1 has none. */
     public int length() {
         int end = array.length;
         if (end > 0 && array[end - 1] == NIL) {
@@ -142,7 +142,7 @@ public final class Table {
         return (int) present;
     }
 
-    /** Where a key stands in the order of the table, to be handed to {@link #next}; -1 for an unknown key. */
+    /** Returns a key's position in iteration order, for {@link #next}; -1 for an unknown key. */
     public int position(Object key) {
         if (key == NIL) {
             return 0;
@@ -157,7 +157,9 @@ public final class Table {
         return node < 0 ? -1 : array.length + node + 1;
     }
 
-    /** The position of the next value from a position on, or 0. The key and value before it are those of position - 1. */
+    /**
+     * Returns the position of the next non-nil value after the given position, or 0 at the end. Positions start at 1.
+     */
     public int next(int position) {
         for (int i = position; i < array.length; i++) {
             if (array[i] != NIL) {
@@ -184,7 +186,7 @@ public final class Table {
                 : nodes.value(position - array.length - 1);
     }
 
-    /** Makes room for a list of this length. */
+    /** Ensures that the array part has this length. */
     public void reserve(int listSize) {
         if (listSize > array.length) {
             resize(listSize, nodes.size());
@@ -218,7 +220,7 @@ public final class Table {
         }
     }
 
-    /** Chooses the largest array of which more than half is in use, and puts all else into nodes. */
+    /** Chooses the largest array size that would be more than half used, and puts all other keys into the hash part. */
     private void rehash(Object added) {
         int[] counts = new int[ARRAY_BITS_MAX + 1];
         int total = 1;

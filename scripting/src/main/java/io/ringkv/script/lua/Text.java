@@ -3,7 +3,7 @@ package io.ringkv.script.lua;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A string of Lua: any bytes. Its hash is Lua's own, because it decides the order of a table's keys. */
+/** A Lua string: arbitrary bytes. It uses Lua's hash function, because that determines a table's iteration order. */
 public final class Text implements Comparable<Text> {
     private static final int HEADERS = 48;
 
@@ -11,7 +11,7 @@ public final class Text implements Comparable<Text> {
 
     private final byte[] bytes;
     private int hash;
-    /** The last count of {@link Memory} that met this string. */
+    /** The last marking pass of {@link Memory} that visited this string. */
     int counted;
 
     /** @param bytes are not copied, and must not change */
@@ -52,7 +52,7 @@ public final class Text implements Comparable<Text> {
                         && Arrays.equals(bytes, text.bytes));
     }
 
-    /** As luaS_newlstr: of long strings only some bytes count. */
+    /** As in luaS_newlstr: long strings are only sampled. */
     @Override
     public int hashCode() {
         if (hash == 0) {
@@ -66,7 +66,7 @@ public final class Text implements Comparable<Text> {
         return hash;
     }
 
-    /** One character for each byte. */
+    /** Decodes as ISO 8859-1, one character per byte. */
     @Override
     public String toString() {
         return new String(bytes, StandardCharsets.ISO_8859_1);

@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.function.LongConsumer;
 
 /**
- * The tokens of a source as Lua 5.1 sees them. It names the token at which a compiler stopped, refuses what LuaJ lets
- * pass, and hides from LuaJ the escapes that came with Lua 5.2.
+ * Tokenizes a source as Lua 5.1 does. It finds the token at which the compiler stopped, rejects lexical errors that
+ * LuaJ accepts, and hides the escapes of Lua 5.2 from LuaJ.
  */
 final class Tokens {
     private static final String END = "<eof>";
@@ -14,7 +14,7 @@ final class Tokens {
     private final byte[] source;
     private final LongConsumer work;
     private final BitSet hidden = new BitSet();
-    /** Where the first wrong token starts, its line, and what is wrong. */
+    /** The start, line and message of the first lexical error. */
     private int wrongStart;
 
     private int wrongLine;
@@ -29,18 +29,18 @@ final class Tokens {
         this.source = source;
         this.work = work;
         while (wrong.isEmpty() && next()) {
-            // Reads up to the first wrong token.
+            // Scan up to the first lexical error.
         }
     }
 
-    /** Throws the error of a wrong token that starts before a place. */
+    /** Throws the first lexical error if it starts before {@code end}. */
     void check(String name, int end) {
         if (!wrong.isEmpty() && wrongStart < end) {
             throw new LuaError(name + ":" + wrongLine + ": " + wrong);
         }
     }
 
-    /** The token that ends last before a place. */
+    /** Returns the last token that starts before {@code end}. */
     String at(int end) {
         at = 0;
         int start = 0;
@@ -216,7 +216,7 @@ final class Tokens {
         }
     }
 
-    /** Skips a text in long brackets; false when there is no long bracket. */
+    /** Skips a long-bracket string or comment; false if there is no long bracket here. */
     private boolean longText(String unfinished) {
         int start = at;
         at++;
@@ -270,7 +270,7 @@ final class Tokens {
         return isDigit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
     }
 
-    /** The source for a compiler. */
+    /** Returns the source as the compiler's input. */
     SourceInput input() {
         return new SourceInput(source, hidden, work);
     }

@@ -2,12 +2,15 @@ package io.ringkv.script.lua;
 
 import org.jspecify.annotations.Nullable;
 
-/** A local variable that inner functions use: a register while its function runs, a value of its own afterwards. */
+/**
+ * A local variable captured by inner functions. It refers to a register while its function runs (open), and holds the
+ * value afterwards (closed).
+ */
 final class Upvalue {
     private @Nullable Frame frame;
     private final int register;
     private Object value = Nil.NIL;
-    /** The next of the same frame. */
+    /** The next open upvalue of the same frame. */
     @Nullable
     Upvalue next;
 

@@ -4,7 +4,7 @@ import static io.ringkv.script.lua.Nil.NIL;
 
 import org.jspecify.annotations.Nullable;
 
-/** What all values have: a type, a truth, and for some a text. */
+/** Helpers for any Lua value: type, truthiness, equality and string conversion. */
 public final class Values {
     private Values() {}
 
@@ -23,7 +23,7 @@ public final class Values {
         return all;
     }
 
-    /** What stands for the address of a table or a function. */
+    /** Returns the id that substitutes for the address of a table, function or coroutine. */
     public static int number(Object value) {
         if (value instanceof Table table) {
             return table.number();
@@ -42,7 +42,7 @@ public final class Values {
         return results.length == 0 ? NIL : results[0];
     }
 
-    /** A string, or a number as text; else null. */
+    /** Returns a string, or a number converted to text; otherwise null. */
     public static @Nullable Text asText(Object value) {
         if (value instanceof Double number) {
             return Text.of(Numbers.text(number));

@@ -1,6 +1,6 @@
 package io.ringkv.script.lua;
 
-/** Leaves a coroutine in its middle. Only {@link Machine#resume} catches it. */
+/** Thrown to yield from a coroutine. Only {@link Machine#resume} catches it. */
 @SuppressWarnings("serial")
 final class Yield extends RuntimeException {
     final Object[] values;

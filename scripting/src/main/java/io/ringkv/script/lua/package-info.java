@@ -1,6 +1,6 @@
 /**
- * Lua 5.1 as scripts of Redis see it: values, and the machine that runs compiled functions. It is told how long a script
- * may run and how much it may hold. LuaJ compiles; nothing else of it is used.
+ * Lua 5.1 as Redis scripts see it: the values, and the virtual machine that runs compiled functions within limits on
+ * time and memory. Only LuaJ's compiler is used.
  */
 @NullMarked
 package io.ringkv.script.lua;
