@@ -105,7 +105,7 @@ public final class GrpcCommand implements ServerCommand {
     public void check(Problems problems) {
         address = new InetSocketAddress(host, problems.number("--port", port, 0, Port.MAX));
         if (address.isUnresolved()) {
-            problems.add("--host=" + host + " is no address of this machine; give one, such as "
+            problems.add("--host=" + host + " is not an address of this machine; give one, such as "
                     + Address.LOOPBACK);
         }
         if (certificate != null && key != null) {

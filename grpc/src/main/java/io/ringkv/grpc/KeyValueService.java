@@ -174,7 +174,7 @@ final class KeyValueService implements BindableService {
         Version version = Version.parse(text);
         if (version == null) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no version; take one that Get or Put returned");
+                    "'" + text + "' is not a version; use one that Get or Put returned");
         }
         return version;
     }

@@ -58,7 +58,7 @@ public final class HealthEndpoint implements Endpoint {
                 ? Answer.text(200, "live")
                 : Answer.text(
                         503,
-                        "the thread that answers requests has stood still for " + seconds + " s");
+                        "the event loop has been stalled for " + seconds + " s");
     }
 
     private CompletionStage<Answer> ready() {

@@ -173,7 +173,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return done(Problem.refused(
                     421,
                     ErrorCode.BAD_ARGUMENT.name(),
-                    "this server does not go by that name; use its address, or start it with"
+                    "this server does not accept that Host header; use its address, or start it with"
                             + " --http-names=NAME"));
         }
         // Some clients send an absolute URI.
@@ -212,7 +212,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static Answer malformed(Throwable why) {
         return why instanceof TooLongFrameException
                 ? Answer.text(431, "the request line or its headers are too long")
-                : Answer.text(400, "this is no HTTP request that can be read");
+                : Answer.text(400, "this is not a valid HTTP request");
     }
 
     // ---- responses out

@@ -44,7 +44,7 @@ public final class KeyEndpoint implements Endpoint {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_KEY.name(),
-                            "the key is missing: write it behind /v1/keys/; nothing was applied")
+                            "the key is missing: write it after /v1/keys/; nothing was applied")
                     .with("Allow", "GET, HEAD"));
         }
         if (!METHODS.contains(question.method())) {

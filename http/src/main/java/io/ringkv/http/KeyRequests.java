@@ -98,7 +98,7 @@ final class KeyRequests {
         if (noneMatch != null) {
             if (!noneMatch.trim().equals("*") || match != null) {
                 throw new IllegalArgumentException(
-                        "a write knows If-None-Match: * for an absent key, or If-Match");
+                        "a write accepts If-None-Match: * for an absent key, or If-Match");
             }
             return "absent";
         }

@@ -23,7 +23,7 @@ final class Parameters {
         for (String name : question.parameters().keySet()) {
             if (!List.of(known).contains(name)) {
                 throw new IllegalArgumentException("nothing was applied: '" + name
-                        + "' is no parameter of this request, which knows "
+                        + "' is not a parameter of this request, which accepts "
                         + (known.length == 0 ? "none" : String.join(", ", known))
                         + ADVICE.getOrDefault(name, ""));
             }

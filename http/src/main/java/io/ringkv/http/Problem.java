@@ -35,7 +35,7 @@ final class Problem {
                 ErrorClass.AUTH,
                 ErrorCode.TLS_REQUIRED.name(),
                 "TLS is required here, so use https; if you have sent a password, change it, because it"
-                        + " went over the network unprotected");
+                        + " went over the network unencrypted");
     }
 
     private static int status(ErrorClass error, String code) {

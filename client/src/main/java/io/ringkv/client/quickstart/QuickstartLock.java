@@ -34,7 +34,7 @@ final class QuickstartLock implements AutoCloseable {
             @Nullable Object opened = identity(file);
             FileLock lock = channel.tryLock();
             if (lock == null) {
-                say.accept("another quickstart is at work in " + dir + "; waiting for it");
+                say.accept("another quickstart is running in " + dir + "; waiting for it");
                 lock = channel.lock();
             }
             if (opened != null && opened.equals(identity(file))) {

@@ -56,7 +56,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
                             "of " + note.longField("slots", 0) + " slots, in epoch "
                                     + note.field("epoch") + ": " + what(note)
                                     + ". This is the only report of it, and it ends",
-                            "the report goes on");
+                            "the report stays");
         }
     }
 

@@ -37,7 +37,7 @@ final class Departure {
 
         @Override
         public String text() {
-            return node + ": " + slots + " copies of slots still on it; about "
+            return node + ": " + slots + " slot replicas still on it; about "
                     + Sizes.text(left.bytes()) + " to move" + left.still();
         }
 

@@ -86,7 +86,7 @@ final class MovesReport {
                 .fact("same-zone", sameZone)
                 .fact("survives", survives);
         report.draw("then the busiest primary has " + balance + " times its share"
-                + (sameZone == 0 ? "" : ", " + sameZone + " slots have copies that share a zone")
+                + (sameZone == 0 ? "" : ", " + sameZone + " slots have replicas that share a zone")
                 + (survives == 0
                         ? ", and one more node that fails takes its slots out of service"
                         : ", and " + survives + (survives == 1 ? " more node" : " more nodes")

@@ -44,7 +44,7 @@ public final class SetReplicasCommand extends InspectCommand {
         if (replicas < 1 || replicas > REPLICAS_MAX) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "'" + replicas + "' is not a number of copies from 1 to " + REPLICAS_MAX
+                    "'" + replicas + "' is not a number of replicas from 1 to " + REPLICAS_MAX
                             + ", each on a node of its own; write: kv set-replicas 3");
         }
         Request.Builder request = change.addedTo(
@@ -56,7 +56,7 @@ public final class SetReplicasCommand extends InspectCommand {
         CoordinatorStatus word = CoordinatorStatus.ask(cluster).ofCoordinator();
         word.demand(cluster, request.build());
         String then = "the change goes on until the cluster keeps " + replicas
-                + " copies of each key; kv rebalance status shows the progress";
+                + " replicas of each key; kv rebalance status shows the progress";
         MovesLeft left = MovesLeft.ask(cluster, word);
         if (change.waits()) {
             left = new Waiting(options(), then)
@@ -66,9 +66,9 @@ public final class SetReplicasCommand extends InspectCommand {
                 throw new CommandException(
                         ExitCode.NOT_FOUND,
                         "another command has set " + kept
-                                + " copies of each key meanwhile; see: kv status");
+                                + " replicas of each key meanwhile; see: kv status");
             }
-            then = "the cluster keeps " + replicas + " copies of each key";
+            then = "the cluster keeps " + replicas + " replicas of each key";
         }
         then += left.still();
         write(new Report("replicas", List.of("replicas", "copies-to-move", "bytes"))

@@ -67,7 +67,7 @@ public final class BackupCommand extends InspectCommand {
     @Override
     public Integer call() {
         if (path.isEmpty()) {
-            throw usage("PATH is empty, which is no directory; name one");
+            throw usage("PATH is empty, which is not a directory; name one");
         }
         if (action != Action.restore && (replace || users)) {
             throw usage((replace ? "--replace" : "--users") + " is about restoring, and kv backup "
@@ -137,8 +137,8 @@ public final class BackupCommand extends InspectCommand {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FOUND_PROBLEMS,
-                    folder + " is no whole backup: " + Manifest.NAME + ": " + FileProblem.why(e)
-                            + ". See those that are with: kv backup list");
+                    folder + " is not a complete backup: " + Manifest.NAME + ": " + FileProblem.why(e)
+                            + ". List the complete ones with: kv backup list");
         }
     }
 

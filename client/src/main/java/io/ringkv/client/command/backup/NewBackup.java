@@ -106,7 +106,7 @@ final class NewBackup implements AutoCloseable {
         return new CommandException(
                 ExitCode.REJECTED,
                 "the backup cannot be written to " + parent + ": " + FileProblem.why(why)
-                        + "; it is given up, and nothing of it is left. Make room, and begin again");
+                        + "; it was aborted and removed. Free some space, and retry");
     }
 
     /**
@@ -170,7 +170,7 @@ final class NewBackup implements AutoCloseable {
             Files.delete(folder);
         } catch (IOException e) {
             warn.accept(
-                    folder + " is left, and is no backup: " + FileProblem.why(e) + "; remove it");
+                    folder + " is an incomplete backup that could not be removed: " + FileProblem.why(e) + "; remove it");
         }
     }
 }

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /** Writes the keys of a backup into a cluster, and compares the two afterwards. */
 final class Restoration {
     private static final String AGAIN =
-            "some keys may be written; the same command with --replace begins again";
+            "some keys may be written; the same command with --replace starts over";
 
     private final CommonOptions options;
     private final Path folder;

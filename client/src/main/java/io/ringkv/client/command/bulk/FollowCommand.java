@@ -120,7 +120,7 @@ public final class FollowCommand extends InspectCommand {
         @Override
         public void failed(String why) {
             if (hasBegun && !isLost) {
-                warn(why + "; goes on at another node");
+                warn(why + "; resuming at another node");
             }
             isLost = true;
             failed(new KvException(ErrorClass.RETRY, "", why + "; see the nodes with: kv status"));

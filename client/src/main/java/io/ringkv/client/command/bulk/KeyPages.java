@@ -52,7 +52,7 @@ final class KeyPages {
     String interrupted() {
         try {
             if (!page.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                return "the last lines may be cut off; begin again";
+                return "the last lines may be cut off; start over";
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -63,7 +63,7 @@ final class KeyPages {
     private String whatNext() {
         return cursor.isEmpty()
                 ? "nothing was read"
-                : count + " keys were read; go on with " + goOn + cursor;
+                : count + " keys were read; resume with " + goOn + cursor;
     }
 
     /** @param limit the maximum number of keys */

@@ -88,6 +88,6 @@ final class LoadProgress {
                 ? "some entries may be written"
                 : "entries up to number " + finished + " are written"
                         + (sent.get() > finished - skipped ? ", and maybe later ones" : "");
-        return written + "; go on with --skip " + finished;
+        return written + "; resume with --skip " + finished;
     }
 }

@@ -65,7 +65,7 @@ final class OrphanedCopies implements Waiting.Progress {
 
     @Override
     public String text() {
-        return count + " copies of slots that have moved away are being dropped";
+        return count + " replicas of moved slots are being dropped";
     }
 
     private static long due(View view, Disk disk) {

@@ -69,7 +69,7 @@ public final class VerifyCommand extends InspectCommand {
     /** Waits for orphaned replicas to be dropped while their number falls, and returns how many remain. */
     private long leftBehind(Cluster cluster) {
         OrphanedCopies orphaned = new OrphanedCopies(cluster);
-        return new Waiting(options(), "the nodes go on dropping old copies")
+        return new Waiting(options(), "the nodes keep dropping old replicas")
                 .until(orphaned::look, OrphanedCopies::over)
                 .left();
     }
@@ -98,11 +98,11 @@ public final class VerifyCommand extends InspectCommand {
         long compared = sweeps.total("checked");
         if (compared != sweeps.slots()) {
             problems.add("slots that were compared: " + compared + " of " + sweeps.slots()
-                    + "; primaries are away or have changed meanwhile");
+                    + "; primaries are down or have changed meanwhile");
         }
         long not = sweeps.total("not-comparable");
         if (not > 0) {
-            problems.add("replicas that could not be compared: " + not + "; they are away, out of"
+            problems.add("replicas that could not be compared: " + not + "; they are down, out of"
                     + " sync, or have changed their primary meanwhile");
         }
         if (repaired > 0) {
@@ -110,7 +110,7 @@ public final class VerifyCommand extends InspectCommand {
                     + repaired + "; the log of the primary names them: look at their disks");
         }
         if (left > 0) {
-            problems.add("copies of slots that have moved away, and are not dropped: " + left
+            problems.add("replicas of moved slots that are not dropped: " + left
                     + "; the logs of the nodes say why");
         }
         return problems;

@@ -71,8 +71,8 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
     @Override
     public String text() {
         return copies() == 0
-                ? goes() + " copies of slots to drop" + still()
-                : copies() + " copies of slots to move, about " + Sizes.text(bytes()) + still();
+                ? goes() + " slot replicas to drop" + still()
+                : copies() + " slot replicas to move, about " + Sizes.text(bytes()) + still();
     }
 
     /** Returns a note that moves are paused or cancelled, with the command that resumes them; empty while they run. */

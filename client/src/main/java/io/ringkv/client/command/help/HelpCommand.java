@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 @Command(
         name = HelpCommand.NAME,
         mixinStandardHelpOptions = true,
-        description = "Explains a command of kv, or a verb of the protocol, without a server.",
+        description = "Explains a command of kv, or a verb of the text protocol, without a server.",
         footer = {"", "Example: kv help put"})
 public final class HelpCommand implements Callable<Integer> {
     static final String NAME = "help";

@@ -110,7 +110,7 @@ public final class RedisOptions {
     public static void refuseAsFile(String file) {
         if (RedisAddress.isUrl(file)) {
             throw new CommandException(
-                    ExitCode.USAGE, "a Redis is no file; write --from-redis before its address");
+                    ExitCode.USAGE, "a Redis address is not a file; write --from-redis before its address");
         }
     }
 
