@@ -200,7 +200,7 @@ class FollowTest {
                 assertThat(following.ended()).isNotDone();
                 following.close();
                 assertThat(following.ended()).isCompleted();
-                assertThat(Files.readString(dir.resolve("errors"))).contains("goes on at another");
+                assertThat(Files.readString(dir.resolve("errors"))).contains("resuming at another");
                 System.out.println(written + " writes, and " + held.size() + " keys in the end");
                 follower.destroyForcibly().waitFor();
             }

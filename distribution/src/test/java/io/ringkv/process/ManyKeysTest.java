@@ -94,7 +94,7 @@ class ManyKeysTest extends AtOneNode {
         String file = file("some.txt", "k1 one", "k2 two", "broken", "k3 three").toString();
         Tool.Result broken = kv("load", file);
         assertThat(broken.exitCode()).isEqualTo(4);
-        assertThat(broken.err()).contains("entry 3").contains("go on with --skip 2");
+        assertThat(broken.err()).contains("entry 3").contains("resume with --skip 2");
         assertThat(kv("scan").out()).isEqualTo("k1\nk2\n");
         file("some.txt", "k1 other", "k2 other", "k3 three");
         assertThat(kv("load", file, "--skip=2").err()).contains("loaded 1 keys");
@@ -111,7 +111,7 @@ class ManyKeysTest extends AtOneNode {
         assertThat(refused.exitCode()).isEqualTo(4);
         assertThat(refused.err())
                 .contains("entry 2", "entries up to number 1 are written, and maybe later ones")
-                .contains("go on with --skip 1");
+                .contains("resume with --skip 1");
         assertThat(kv("get", "k1").out()).isEqualTo("one");
     }
 

@@ -136,7 +136,7 @@ class QuickstartTest extends InQuickstart {
         Await.until("the start is under way", Duration.ofSeconds(30), () -> Files.exists(lock));
         Tool.Result stop = quickstart("stop");
         assertThat(start.join().exitCode()).isZero();
-        assertThat(stop.out()).contains("another quickstart is at work", "stopped;");
+        assertThat(stop.out()).contains("another quickstart is running", "stopped;");
         assertThat(processes(status())).noneMatch(InQuickstart::runs);
         assertThat(quickstart("clean", "--yes").exitCode()).isZero();
         assertThat(dir.resolve("ringkv-data")).doesNotExist();

@@ -277,7 +277,7 @@ class ShellInTerminalTest {
                     .type("ACKNOWLEDGE_LOSS 1\r")
                     .sees("the report of the possible loss ends. Go on? [y/N]")
                     .type("\u0003")
-                    .sees("kv: the report goes on")
+                    .sees("kv: the report stays")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }

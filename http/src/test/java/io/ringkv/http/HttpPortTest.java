@@ -297,18 +297,18 @@ class HttpPortTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            PUT    | keys/k?if=absent         | 'if' is no parameter    | header, If-None-Match: *
-            PUT    | keys/k?db=1              | 'db' is no parameter    | write database=1
-            PUT    | keys/k?TTL=1s            | 'TTL' is no parameter   | knows level, database, ttl
-            PUT    | keys/k?database=1&x      | 'x' is no parameter     | nothing was applied
+            PUT    | keys/k?if=absent         | 'if' is not a parameter    | header, If-None-Match: *
+            PUT    | keys/k?db=1              | 'db' is not a parameter    | write database=1
+            PUT    | keys/k?TTL=1s            | 'TTL' is not a parameter   | accepts level, database, ttl
+            PUT    | keys/k?database=1&x      | 'x' is not a parameter     | nothing was applied
             PUT    | keys/k?ttl=0s            | ttl is at least 1ms     | DELETE removes a key
             PUT    | keys/k?database=16       | database needs a number | from 0 to 15, not '16'
-            DELETE | keys/k?ttl=1s            | 'ttl' is no parameter   | knows level, database
-            GET    | keys/k?ttl=1s            | 'ttl' is no parameter   | knows level, database
-            GET    | keys?prefx=t             | 'prefx' is no parameter | knows prefix, limit, cursor, database
-            GET    | follow?cursor=t          | 'cursor' is no parameter| knows prefix, database
-            GET    | slot?key=k&database=1    | 'database' is no param  | knows key
-            GET    | status?verbose=true      | 'verbose' is no param   | knows none
+            DELETE | keys/k?ttl=1s            | 'ttl' is not a parameter   | accepts level, database
+            GET    | keys/k?ttl=1s            | 'ttl' is not a parameter   | accepts level, database
+            GET    | keys?prefx=t             | 'prefx' is not a parameter | accepts prefix, limit, cursor, database
+            GET    | follow?cursor=t          | 'cursor' is not a parameter| accepts prefix, database
+            GET    | slot?key=k&database=1    | 'database' is not a param  | accepts key
+            GET    | status?verbose=true      | 'verbose' is not a param   | accepts none
             """)
     void a_parameter_that_is_unknown_or_malformed_is_refused(
             String method, String path, String problem, String advice) throws Exception {

@@ -35,9 +35,9 @@ class KvMovesTest extends KvWhileSlotsMove {
         assertThat(kvWhereItIsDone("drain", "n1")).isZero();
         assertThat(err().lines())
                 .containsExactly(
-                        "n1: 9 copies of slots still on it; about 9.0 KB to move",
-                        "n1: 4 copies of slots still on it; about 4.0 KB to move",
-                        "n1: 4 copies of slots still on it; about 4.0 KB to move; moves are"
+                        "n1: 9 slot replicas still on it; about 9.0 KB to move",
+                        "n1: 4 slot replicas still on it; about 4.0 KB to move",
+                        "n1: 4 slot replicas still on it; about 4.0 KB to move; moves are"
                                 + " paused: kv rebalance resume");
         assertThat(out()).contains("n1 holds nothing, and can be stopped now; kv remove n1 takes");
         assertThat(asked(Verb.DRAIN).argument(0)).isEqualTo("n1");
@@ -217,14 +217,14 @@ class KvMovesTest extends KvWhileSlotsMove {
         assertThat(kvWhereItIsDone("set-replicas", "2")).isZero();
         assertThat(err().lines())
                 .containsExactly(
-                        "9 copies of slots to move, about 9.0 KB", "2 copies of slots to drop");
-        assertThat(out()).contains("the cluster keeps 2 copies of each key");
+                        "9 slot replicas to move, about 9.0 KB", "2 slot replicas to drop");
+        assertThat(out()).contains("the cluster keeps 2 replicas of each key");
         assertThat(asked(Verb.SET_REPLICAS).argument(0)).isEqualTo("2");
         replicas = 3;
         assertThat(kvWhereItIsDone("set-replicas", "2")).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(err()).contains("another command has set 3 copies of each key meanwhile");
+        assertThat(err()).contains("another command has set 3 replicas of each key meanwhile");
         assertThat(kvWhereItIsDone("set-replicas", "8")).isEqualTo(ExitCode.USAGE);
-        assertThat(err()).contains("'8' is not a number of copies from 1 to 7");
+        assertThat(err()).contains("'8' is not a number of replicas from 1 to 7");
         assertThat(asked).isEmpty();
     }
 
@@ -235,7 +235,7 @@ class KvMovesTest extends KvWhileSlotsMove {
         assertThat(out())
                 .contains("copies=9  bytes=9000  seconds=4  moves=paused  throttle=0")
                 .contains("n1      9       0      9     0               0")
-                .endsWith("9 copies of slots to move, about 9.0 KB; moves are paused: kv rebalance"
+                .endsWith("9 slot replicas to move, about 9.0 KB; moves are paused: kv rebalance"
                         + " resume\n");
         assertThat(kvWhereItIsDone("rebalance", "status", "--output=csv")).isZero();
         assertThat(out()).isEqualTo("node,now,coming,going,then,primaries-then\nn1,9,0,9,0,0\n");
@@ -263,7 +263,7 @@ class KvMovesTest extends KvWhileSlotsMove {
         left.add(left(9, 9, "running"));
         assertThat(kvWhereItIsDone("status")).isZero();
         assertThat(out())
-                .contains("NOTE    cluster  9 copies of slots to move, about 9.0 KB; see: kv");
+                .contains("NOTE    cluster  9 slot replicas to move, about 9.0 KB; see: kv");
         left.add(left(0, 0, "running"));
         left.removeFirst();
         assertThat(kvWhereItIsDone("status")).isZero();

@@ -25,7 +25,7 @@ class KvPlansTest extends KvWhileSlotsMove {
         }) {
             assertThat(kvWhere(plan, words)).isZero();
             assertThat(out())
-                    .contains("9 copies of slots to move, about 9.0 KB")
+                    .contains("9 slot replicas to move, about 9.0 KB")
                     .contains("1.07 times its share, and 1 more node may fail")
                     .contains("--if-epoch=3 instead of --plan makes this change");
             assertThat(asked)

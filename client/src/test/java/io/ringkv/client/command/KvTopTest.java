@@ -60,7 +60,7 @@ class KvTopTest extends InProcessKv {
     @Test
     void whatMovesIsShownWithTheTimeThatItTakes() throws IOException {
         assertThat(top("top", "--interval=500ms")).isZero();
-        assertThat(out()).contains("60 copies of slots to move").containsPattern("about [0-9]+ s");
+        assertThat(out()).contains("60 slot replicas to move").containsPattern("about [0-9]+ s");
     }
 
     @Test
