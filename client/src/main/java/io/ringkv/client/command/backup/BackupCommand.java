@@ -29,7 +29,7 @@ import java.util.Objects;
         description = "Creates and restores point-in-time backups of all keys.",
         footer = {
             "",
-            "  create   makes a folder in PATH and prints its name; pauses writes for a few ms",
+            "  create   makes a folder in PATH and prints its name; writes pause briefly",
             "  verify   compares a backup with its checksums; needs no cluster",
             "  restore  writes a backup into an empty cluster of any size, and compares both",
             "  list     shows the backups in PATH",
