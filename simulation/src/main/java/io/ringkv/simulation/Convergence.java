@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The state that a cluster must reach after the last fault: within {@link #boundNanos}, and equal to the byte. */
+/** The state that a cluster must reach within {@link #boundNanos} after the last fault: all replicas are identical. */
 final class Convergence {
     private static final long SECOND = 1_000_000_000L;
     private static final long BACK_NANOS_MAX = 8 * SECOND;
@@ -33,12 +33,12 @@ final class Convergence {
     }
 
     /**
-     * Returns how long after the last fault every slot must be served by replicas in sync. The bound adds up these
-     * times: the last process returns, and the others notice a machine without power. A coordinator that has just
-     * started declares no node DOWN for a while (rule M2). If doubt leaves no majority, the cluster first waits as long
-     * as an operator would. A take-over and a copy of all data need some more round trips, perhaps on a slow link.
-     * Moves begin when no node has joined for a while. They run in parts, and earlier moves may have to be given up
-     * first.
+     * Returns how long after the last fault every slot must be served by in-sync replicas. The bound is the sum of
+     * these times: the last process restarts, and the others detect a machine that lost power. A coordinator that has
+     * just started declares no node DOWN during its grace period (rule M2). If suspect stores leave no majority, the
+     * cluster first waits as long as an operator would. Term recovery and a full sync of all data need some more round
+     * trips, perhaps on a slow link. Slot moves start when no node has joined for a while. They run in batches, and
+     * earlier moves may have to be cancelled first.
      */
     long boundNanos() {
         NetworkSettings network = settings.network();
@@ -81,7 +81,7 @@ final class Convergence {
                 .allMatch(node -> cluster.core(node).backlog().isEmpty());
     }
 
-    /** Two replicas of a slot are equally far in its term, but hold different data. */
+    /** Thrown if two replicas of a slot are at the same log position in its term, but hold different data. */
     static final class Differing extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -98,13 +98,10 @@ final class Convergence {
         }
     }
 
-    /**
-     * Throws {@link Differing} if a sweep repaired anything, because no fault of a run changes rows without the node's
-     * knowledge.
-     */
+    /** Throws {@link Differing} if a scrub repaired anything, because no injected fault corrupts rows silently. */
     void requireNothingRepaired() {
         if (cluster.differing() > 0) {
-            throw new Differing("sweeps found " + cluster.differing() + " replicas that differ");
+            throw new Differing("scrubs found " + cluster.differing() + " replicas that differ");
         }
     }
 
@@ -150,7 +147,7 @@ final class Convergence {
                 "the " + space + " row of slot and key " + key + ": one has " + one + ", " + other);
     }
 
-    /** Returns why the state is not reached, for traces. */
+    /** Explains why the cluster has not converged, for traces. */
     String why() {
         View view = cluster.view();
         StringBuilder why = new StringBuilder("the view has epoch " + view.epoch() + ", and "
@@ -162,7 +159,7 @@ final class Convergence {
                 NodeCore core = cluster.core(node);
                 why.append(" epoch ")
                         .append(core.epoch())
-                        .append(", taking over ")
+                        .append(", recovering ")
                         .append(core.recovering())
                         .append(", doubtful ")
                         .append(core.doubtfulSlots())

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A failed run as users need it: its settings, the least settings that also fail, the last events, the reasons, and the
+ * The report of a failed run: its settings, the minimal settings that also fail, the last events, the problems, and the
  * command that replays it.
  *
- * @param least the run itself, if no smaller one was looked for
+ * @param least the run with minimal settings; the failed run itself if shrinking was skipped
  */
 record Failure(Simulation.Outcome run, Simulation.Outcome least) {
     private static final int EVENTS_MAX = 40;
 
-    /** @param asItIs whether to keep the settings; otherwise some dozen runs look for the least that fail */
+    /** @param asItIs whether to keep the settings; otherwise a few dozen runs search for minimal settings that fail */
     static Failure of(Simulation.Outcome failed, boolean asItIs) {
         if (asItIs) {
             return new Failure(failed, failed);
@@ -31,7 +31,7 @@ record Failure(Simulation.Outcome run, Simulation.Outcome least) {
         return new Failure(failed, new Simulation(least).run());
     }
 
-    /** Whether two runs fail alike. A run that only took too long says nothing about a lost write. */
+    /** Whether two runs fail in the same way. A run that only timed out says nothing about a lost write. */
     static boolean failsLike(Simulation.Outcome failed, Simulation.Outcome other) {
         return !other.passed() && other.damaged() == failed.damaged();
     }
@@ -39,7 +39,7 @@ record Failure(Simulation.Outcome run, Simulation.Outcome least) {
     void print(PrintStream out) {
         out.println(run.settings());
         if (!least.settings().equals(run.settings())) {
-            out.println("  the least settings that fail like it:");
+            out.println("  minimal settings that reproduce the failure:");
             out.println(least.settings());
         }
         List<String> trace = least.trace();
@@ -54,7 +54,7 @@ record Failure(Simulation.Outcome run, Simulation.Outcome least) {
         out.println("  replay: " + String.join(" ", replay(least.settings())));
     }
 
-    /** Returns the output of {@link #print} for a failed run, with the least settings that fail like it. */
+    /** Returns the output of {@link #print} for a failed run, with the minimal settings that reproduce the failure. */
     static String told(Simulation.Outcome failed) {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         of(failed, false).print(new PrintStream(told, true, StandardCharsets.UTF_8));

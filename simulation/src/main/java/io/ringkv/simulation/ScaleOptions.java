@@ -20,7 +20,7 @@ final class ScaleOptions {
 
     @Option(
             names = "--gossip",
-            description = "Measure gossip alone, without data: how fast news spreads among --nodes "
+            description = "Measure gossip alone, without data: how fast a new view spreads among --nodes "
                     + "(default: 1000), and its cost, over --seconds.")
     private boolean gossip;
 
@@ -44,7 +44,7 @@ final class ScaleOptions {
         }
         if (loss != null && !gossip) {
             throw new IllegalArgumentException(
-                    "--loss goes with --gossip: other runs draw what the network loses");
+                    "--loss goes with --gossip: other runs derive their packet loss from the seed");
         }
         return gossip || scale;
     }

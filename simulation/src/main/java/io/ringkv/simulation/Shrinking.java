@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Looks for the least settings that still fail: fewer kinds of faults, less time, fewer clients. */
+/** Searches for minimal settings that still fail: fewer kinds of faults, less time, fewer clients. */
 final class Shrinking {
     private final Predicate<SimSettings> fails;
 
@@ -18,7 +18,7 @@ final class Shrinking {
         this.fails = fails;
     }
 
-    /** Makes some dozen runs, each without one thing that the failure may not need. */
+    /** Makes a few dozen runs, each of which drops one setting that the failure may not need. */
     SimSettings shrink(SimSettings failing) {
         SimSettings least = withoutFaults(failing);
         for (long seconds = least.seconds() / 2; seconds >= 5; seconds /= 2) {

@@ -26,14 +26,16 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** {@code kv sim}: replays one seed, runs a range of seeds, or hunts for the damage of a rule that is left out. */
+/**
+ * {@code kv sim}: replays one seed, runs a range of seeds, or runs a hunt: a mutation test that disables one safety
+ * rule and searches for a seed that then violates an invariant.
+ */
 @Command(
         name = "kv sim",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Runs whole clusters on a virtual clock, network and disk, injects faults, and "
-                        + "checks the answers. The seed determines all settings of a run; options "
+                "Runs whole clusters on a virtual clock, network and disk, injects faults, and checks the replies. The seed determines all settings of a run; options "
                         + "override single settings.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:every seed passed", "2:usage", "9:a seed failed, or a hunt found nothing"
@@ -56,7 +58,7 @@ public final class SimCommand implements Callable<Integer> {
             names = "--hunt",
             paramLabel = "RULE",
             description =
-                    "Leave a rule out, and run seeds until one shows the damage (default: seeds "
+                    "Disable a safety rule, and run seeds until one violates an invariant (default: seeds "
                             + "1 to 500): ${COMPLETION-CANDIDATES}.",
             completionCandidates = RuleNames.class)
     private @Nullable String hunt;
@@ -64,7 +66,7 @@ public final class SimCommand implements Callable<Integer> {
     @Option(names = "--nodes", paramLabel = "N", description = "Number of storage nodes.")
     private @Nullable String nodes;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "Number of copies of each key.")
+    @Option(names = "--replicas", paramLabel = "N", description = "Number of replicas of each key.")
     private @Nullable String replicas;
 
     @Option(
@@ -106,7 +108,7 @@ public final class SimCommand implements Callable<Integer> {
 
     @Option(
             names = "--no-shrink",
-            description = "Do not look for smaller settings that fail like a failed seed.")
+            description = "Do not search for minimal settings that reproduce a failure.")
     private boolean noShrink;
 
     @Option(
@@ -215,7 +217,7 @@ public final class SimCommand implements Callable<Integer> {
                         + Arrays.toString(Rule.values())));
     }
 
-    /** Returns the settings that the seed draws, as changed by the options. */
+    /** Returns the settings derived from the seed, with the options applied. */
     private SimSettings drawn(long number, Rules rules) {
         SimSettings settings = SimSettings.draw(number, duration(), rules);
         if (nodes != null || replicas != null) {
@@ -276,7 +278,7 @@ public final class SimCommand implements Callable<Integer> {
 
     private int run(Plan plan) {
         int failed = 0;
-        // The last seed may be the highest possible number, so the loop counts from the first.
+        // The last seed may be Long.MAX_VALUE, so the loop compares offsets from the first seed.
         for (long number = plan.from; number - plan.from <= plan.to - plan.from; number++) {
             long began = System.nanoTime();
             Simulation.Outcome outcome = new Simulation(drawn(number, plan.rules)).run();

@@ -17,18 +17,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The operations of a history that no client was told completely. The stored rows complete them, and the judge then
- * treats them like all others.
+ * Infers the operations of a history that no reply described completely. They are reconstructed from the stored rows,
+ * and the linearizability checker then treats them like all others.
  *
- * <p>An expiry exchanges one value for none, at any time after its deadline, or never. So the judge finds a value that
- * comes back, and an expiry that deletes a newer value. {@link io.ringkv.simulation.check.NoEarlyExpiry} finds deadlines
- * that were forgotten. Nothing finds a value that stays too long.
+ * <p>An expiry is a compare-and-set from one value to absent, at any time after its deadline, or never. So the checker
+ * finds a value that reappears, and an expiry that deletes a newer value. {@link
+ * io.ringkv.simulation.check.NoEarlyExpiry} finds expiries at a deadline that was changed or removed. No check finds a
+ * value that expires too late.
  *
- * <p>An eviction does the same, at any time. Each tombstone that a disk ever held may stand for one.
+ * <p>An eviction is the same compare-and-set, at any time. Each tombstone that a disk ever held may be an eviction.
  *
- * <p>An increment or an append exchanges the old value for the new one. If its outcome is unknown, each stored value
- * that it can have left gives an exchange of unknown outcome. Almost always that is one value at most, because the
- * clients add random numbers.
+ * <p>An increment or an append is a compare-and-set from the old value to the new one. If its outcome is unknown, each
+ * stored value that it may have produced yields a compare-and-set of unknown outcome. That is almost always one value
+ * at most, because the clients add random numbers.
  */
 final class Untold {
     /** Expiries and evictions belong to no client. */
@@ -39,8 +40,8 @@ final class Untold {
     private final boolean evicts;
 
     /**
-     * @param clockErrorMs how far the clock that judges a deadline may be ahead
-     * @param evicts whether nodes delete values when they have no room
+     * @param clockErrorMs how far the clock that checks a deadline may be ahead
+     * @param evicts whether nodes evict keys when they reach their store limit
      */
     Untold(StoredValues stored, long clockErrorMs, boolean evicts) {
         this.stored = stored;
@@ -95,7 +96,8 @@ final class Untold {
             }
         }
         beforeEach.forEach((value, before) -> {
-            // A value to which the same request has added before is the damage of a second time.
+            // If the same request also produced the previous value, it was applied twice: a bug
+            // that must not be explained away.
             if (!beforeEach.containsKey(before)) {
                 to.add(exchange(addition, before, value));
             }

@@ -37,13 +37,13 @@ class FailureTest {
         assertThat(Failure.failsLike(slow, outcome(List.of(), false))).isFalse();
     }
 
-    /** Without this rule nearly every seed fails, and needs next to nothing for it. */
+    /** With this rule disabled, nearly every seed fails, even with minimal settings. */
     @Test
     void the_command_that_is_printed_shows_the_least_that_fails_again() {
         SimSettings drawn = SimSettings.draw(1, 10, Rules.without(Rule.W2));
         String told = Failure.told(new Simulation(drawn).run());
         String[] parts = told.split(
-                "  (the least settings that fail like it|the seed itself failed with|replay):\\s");
+                "  (minimal settings that reproduce the failure|the seed itself failed with|replay):\\s");
         assertThat(parts[0]).isEqualTo(drawn + "\n");
         String least = parts[1];
         assertThat(least)

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A write is answered OK only once a majority of the list has it, or all of the list if the request asked for that. The
- * rows must have the durability that was asked for (W2).
+ * A write is acknowledged only once a majority of the replica set has it, or the whole replica set if the request asked
+ * for that. The rows must have the requested durability (W2).
  */
 final class AcknowledgedByMajority extends Invariant {
     private final boolean synced;
@@ -24,7 +24,7 @@ final class AcknowledgedByMajority extends Invariant {
 
     private final Map<String, Version> newestTombstone = new HashMap<>();
 
-    /** The newest lists come first, because one of those has usually acknowledged the write. */
+    /** All replica sets so far, newest first, because a recent one has usually acknowledged the write. */
     private final Deque<View.Share> lists = new ArrayDeque<>();
 
     /** @param synced whether a row counts only once it is synced */
@@ -55,9 +55,9 @@ final class AcknowledgedByMajority extends Invariant {
     }
 
     /**
-     * Checks the disks behind an acknowledged write. A disk with a newer version also counts for an overwritten one. A
-     * repeated request may be answered in a later term, whose list took the write over. A value that was deleted since
-     * then need not be on all disks: a full store purges its tombstone while a replica is away.
+     * Checks which disks hold an acknowledged write. A disk with a newer version also counts for an overwritten one. A
+     * retried request may get its reply in a later term, whose replica set recovered the write. A value that was
+     * deleted since then need not be on all disks: a full store purges its tombstone while a replica is unavailable.
      */
     @Override
     void answered(Answered answered) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** The newest write of each key that any node has acknowledged. No later request may see an older state. */
 final class AcknowledgedWrites {
-    /** A write that was answered OK. */
+    /** An acknowledged write. */
     record Write(Version version, boolean isDelete) {}
 
     private final Map<String, Write> newest = new TreeMap<>();

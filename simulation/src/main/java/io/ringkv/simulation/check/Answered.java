@@ -10,7 +10,7 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request about a key, with a node's answer.
+ * A request for a key, with a node's reply.
  *
  * @param before the newest write of the key that was acknowledged when the request arrived, or null
  */
@@ -25,14 +25,14 @@ public record Answered(
         return StoredRow.nameOf(slot(), request.key());
     }
 
-    /** Whether the answer is a value, at a level that promises the newest one. */
+    /** Whether the reply is a value, at a consistency level that guarantees the newest value. */
     boolean isConfirmedValue() {
         return reply.status() == Status.VALUE && !"one".equals(request.option(Option.LEVEL));
     }
 
     /**
-     * Whether the answer says that the key is absent, at a level that promises the newest state. An answer that was
-     * remembered by a request id is an old one, and does not count.
+     * Whether the reply says that the key is absent, at a consistency level that guarantees the newest state. A reply
+     * to a request with an id may be a cached result of an earlier attempt, and does not count.
      */
     boolean isConfirmedAbsence() {
         boolean isAbsent = reply.status() == Status.NOT_FOUND

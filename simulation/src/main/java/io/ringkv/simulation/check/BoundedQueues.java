@@ -3,7 +3,7 @@ package io.ringkv.simulation.check;
 import io.ringkv.node.core.NodeBacklog;
 import io.ringkv.node.core.config.NodeBounds;
 
-/** The work under way in a node stays within its bounds, except for the one piece that reached them. */
+/** A node's in-flight work stays within its limits, except for the one item that crosses a limit. */
 final class BoundedQueues extends Invariant {
     private static final long PIECE = 64 << 10;
 

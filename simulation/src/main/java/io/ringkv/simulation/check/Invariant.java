@@ -26,15 +26,15 @@ public abstract class Invariant {
     /** A disk stored a row. */
     void stored(StoredRow row) {}
 
-    /** A node answered a request of a client. */
+    /** A node replied to a client's request. */
     void answered(Answered answered) {}
 
     /** The coordinator has committed this assignment for these slots. */
     void assigned(View.Share share) {}
 
-    /** A node tells the coordinator that it now serves slots in these terms. */
+    /** A node reports to the coordinator that it now serves slots in these terms. */
     void activated(String node, List<SlotTerms.Entry> terms) {}
 
-    /** A node ended a turn with this backlog. */
+    /** A node finished an event loop turn with this backlog. */
     void turned(String node, NodeBacklog backlog) {}
 }

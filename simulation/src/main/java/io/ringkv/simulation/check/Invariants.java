@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** All invariants of a run. Each receives every event as it happens. */
 public final class Invariants {
-    /** A request about a key that has no answer yet. */
+    /** A request for a key that has no reply yet. */
     public record Asked(Request request, AcknowledgedWrites.@Nullable Write before) {}
 
     private final AcknowledgedWrites acknowledged = new AcknowledgedWrites();
@@ -67,12 +67,12 @@ public final class Invariants {
         tell(invariant -> invariant.stored(row));
     }
 
-    /** Records that a request about a key arrived at a node. */
+    /** Records that a request for a key arrived at a node. */
     public Asked asked(Request request) {
         return new Asked(request, acknowledged.newest(request));
     }
 
-    /** Records that a follower was shown a change. No later answer may lack it, as after an acknowledgement. */
+    /** Records that a subscriber received a change. Later replies must reflect it, as after an acknowledgement. */
     public void shown(int slot, String key, Version version, boolean isDelete) {
         acknowledged.add(nameOf(slot, key), new AcknowledgedWrites.Write(version, isDelete));
     }
@@ -92,7 +92,7 @@ public final class Invariants {
         acknowledged.add(answered);
     }
 
-    /** Records the view by which the coordinator acts from now on. */
+    /** Records the view that the coordinator has adopted. */
     public void viewed(View now) {
         SlotSet changed = now.changedSince(view);
         view = now;
@@ -110,7 +110,7 @@ public final class Invariants {
         tell(invariant -> invariant.activated(node, terms));
     }
 
-    /** Records a node's backlog at the end of a turn. */
+    /** Records a node's backlog at the end of an event loop turn. */
     public void turned(String node, NodeBacklog backlog) {
         tell(invariant -> invariant.turned(node, backlog));
     }

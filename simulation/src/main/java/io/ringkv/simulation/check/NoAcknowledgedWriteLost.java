@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A read that begins after a write was acknowledged returns that version or a newer one. It may find the key absent
+ * A read that starts after a write was acknowledged returns that version or a newer one. It may find the key absent
  * only if there ever was a newer delete.
  */
 final class NoAcknowledgedWriteLost extends Invariant {

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * A key that no client deletes vanishes only after the deadline of its value. A deadline that was moved or removed does
- * not count any more once that was acknowledged.
+ * A key that no client deletes disappears only after its value's deadline. A deadline that was changed or removed no
+ * longer counts once that change was acknowledged.
  */
 public final class NoEarlyExpiry extends Invariant {
     private final StoredValues values;
@@ -23,7 +23,7 @@ public final class NoEarlyExpiry extends Invariant {
     private final Set<Version> seen = new HashSet<>();
 
     /**
-     * @param onlyExpires the keys that nothing else deletes
+     * @param onlyExpires selects the keys that only expiry deletes
      * @param latestMs the latest time that a node's clock can show now
      */
     public NoEarlyExpiry(

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A slot's term has one primary, with one incarnation, and one list. No other node serves the slot in that term (E1,
- * E2).
+ * A slot's term has one primary, with one incarnation, and one replica set. No other node serves the slot in that term
+ * (E1, E2).
  */
 final class OnePrimaryPerTerm extends Invariant {
     private final Map<Long, List<View.Share>> assigned = new HashMap<>();
@@ -26,7 +26,7 @@ final class OnePrimaryPerTerm extends Invariant {
         for (View.Share before : ofTerm) {
             SlotSet both = before.slots().intersection(share.slots());
             if (!isSame(before.assignment(), now) && !both.isEmpty()) {
-                throw broken("slots " + both + " have two lists or primaries in one term: "
+                throw broken("slots " + both + " have two replica sets or primaries in one term: "
                         + before.assignment() + " and " + now);
             }
         }

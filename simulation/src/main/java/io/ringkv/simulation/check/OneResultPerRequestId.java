@@ -6,7 +6,9 @@ import io.ringkv.protocol.Status;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A request id is applied once, however often and wherever it is repeated. Each answer names the first result (I3). */
+/**
+ * A request id is applied once, however often and wherever it is retried. Every reply reports the first result (I3).
+ */
 final class OneResultPerRequestId extends Invariant {
     private final Map<String, String> results = new HashMap<>();
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Every value that any disk ever stored. Some answers do not tell what a write left; its row does. */
+/** Every value that any disk ever stored. Some replies omit the value that a write produced; the stored row has it. */
 public final class StoredValues extends Invariant {
     /** @param expiryMs when the value expires, or {@link io.ringkv.protocol.record.Row#NEVER} */
     public record Stored(String value, long expiryMs) {}
@@ -58,8 +58,8 @@ public final class StoredValues extends Invariant {
     }
 
     /**
-     * Returns the values of a key that may have been deleted, for whatever reason: some disk had the tombstone, or a write
-     * replaced it before any disk got it.
+     * Returns the values of a key that may have been deleted, for whatever reason: some disk had the tombstone, or a
+     * write replaced the tombstone before any disk stored it.
      */
     public Collection<Stored> deleted(String key) {
         Map<Version, Stored> deleted = new TreeMap<>();
@@ -79,7 +79,10 @@ public final class StoredValues extends Invariant {
         return deleted.values();
     }
 
-    /** Whether a place in the slot's order, in the newer version's term, was never stored. A turn stores a key's last row. */
+    /**
+     * Whether a log position between the two versions, in the newer version's term, was never stored. That happens
+     * because an event loop turn stores only the last row of each key.
+     */
     private boolean lacksOneBetween(String key, Version older, Version newer) {
         boolean isOneTerm = older.term() == newer.term();
         Version from = isOneTerm ? older : new Version(newer.term(), 0);
@@ -89,7 +92,7 @@ public final class StoredValues extends Invariant {
                 < newer.sequence() - from.sequence() - 1;
     }
 
-    /** Returns the values of a key from one version up to another, which is left out. */
+    /** Returns the values of a key from one version (inclusive) to another (exclusive). */
     Collection<Stored> between(String key, Version from, Version to) {
         return ofKeys.getOrDefault(key, new TreeMap<>()).subMap(from, to).values();
     }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 
 /**
- * An increment or an append whose answer did not tell the new value.
+ * An increment or an append whose reply did not include the new value.
  *
  * @param counts whether a number was added; otherwise text was appended
  * @param version the version that the write got; null if its outcome is unknown
- * @param returned the time of the answer; {@link Long#MAX_VALUE} if the outcome is unknown
+ * @param returned the time of the reply; {@link Long#MAX_VALUE} if the outcome is unknown
  */
 public record Addition(
         int client,
@@ -22,7 +22,10 @@ public record Addition(
         long called,
         long returned) {
 
-    /** Returns the value from before the write that left this value; empty if the key was absent, null if there is none. */
+    /**
+     * Returns the value from which this write would produce {@code after}: empty if the key was absent, null if no
+     * value would.
+     */
     public @Nullable String before(String after) {
         if (after.equals(added)) {
             return "";

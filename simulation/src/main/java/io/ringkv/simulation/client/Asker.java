@@ -4,11 +4,13 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.ClientActor;
 
-/** A simulated client's way to the cluster: the client library's core, or a user who types at any node. */
+/**
+ * Sends a simulated client's requests to the cluster, through the client library's core or directly to a random node.
+ */
 public interface Asker extends ClientActor {
     /** Receives the outcome of a request, once. */
     interface Outcome {
-        /** The final answer, which is not an error. */
+        /** The request got a reply that is not an error. */
         void answered(Reply reply);
 
         /** Nothing was applied. */
@@ -19,9 +21,9 @@ public interface Asker extends ClientActor {
     }
 
     /**
-     * Sends one request at a time.
+     * Sends a request. Only one may be in flight.
      *
-     * @param identified whether the request gets an id, by which it is repeated until its outcome is known
+     * @param identified whether the request gets an id, so that it can be retried until its outcome is known
      */
     void ask(Request request, boolean identified, Outcome outcome);
 }

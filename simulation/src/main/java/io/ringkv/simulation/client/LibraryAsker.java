@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Sends requests through the client library's core, which knows the view and repeats requests where that is safe. */
+/** Sends requests through the client library's core, which knows the view and retries requests where that is safe. */
 public final class LibraryAsker implements Asker {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 

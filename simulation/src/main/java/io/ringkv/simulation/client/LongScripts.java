@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
 /**
- * Makes a few scripts take so long that a node runs them in the background, and a few of these never end. The draws have
- * a stream of their own.
+ * Makes a few scripts so slow that a node runs them in the background, and turns a few of these into infinite loops. It
+ * uses its own random stream.
  */
 final class LongScripts {
     private static final int LONG_ONE_IN = 15;
@@ -36,12 +36,15 @@ final class LongScripts {
         return (work + script).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether a client asks for something about all scripts now. */
+    /** Whether the client should send a {@code SCRIPT} command now. */
     boolean needKeeping() {
         return random.nextInt(KEEPING_ONE_IN) == 0;
     }
 
-    /** Ends all scripts, as an operator would, or loads one that is too long to be compiled in a turn. */
+    /**
+     * Returns a request that kills all scripts, as an operator would, or loads a script that is too long to compile
+     * within one event loop turn.
+     */
     Request killOrLoad() {
         Request.Builder request = Request.builder(Verb.SCRIPT);
         return random.nextInt(3) > 0

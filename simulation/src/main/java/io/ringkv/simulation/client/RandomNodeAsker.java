@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Sends requests to any node, as a user on telnet would, so that nodes forward them. A write with a request id is
- * repeated at other nodes until its outcome is known; a write without one stays unknown. A request that was answered
- * may be delivered once more.
+ * Sends requests to random nodes, as a user on telnet would, so that nodes forward them. A write with a request id is
+ * retried at other nodes until its outcome is known; the outcome of a write without an id stays unknown. A request may
+ * be delivered once more after its reply.
  */
 public final class RandomNodeAsker implements Asker {
     private static final long PATIENCE_NANOS = 8_000_000_000L;
@@ -73,7 +73,7 @@ public final class RandomNodeAsker implements Asker {
         send(current);
     }
 
-    /** Returns an id of a session that began at the last full second. */
+    /** Returns a request id of a session that started at the last full second. */
     private String nextId() {
         long begun = host.world().now() / SESSION_NANOS * SESSION_NANOS / 1_000_000;
         return begun + "-" + name + "-" + ++identified;
@@ -121,8 +121,8 @@ public final class RandomNodeAsker implements Asker {
     }
 
     /**
-     * Delivers a copy of an answered request late, at a random node. The request has an id, so the copy must change
-     * nothing.
+     * Delivers a late duplicate of a completed request to a random node. The request has an id, so the duplicate must
+     * change nothing.
      */
     private void deliverAgain(Request request) {
         if (request.has(Option.REQUEST_ID) && random.nextInt(100) < againPercent) {

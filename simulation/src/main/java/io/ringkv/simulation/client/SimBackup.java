@@ -25,12 +25,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * A client that takes backups. What it finds was all there at one moment between its first request and the answer. So each
- * key of a backup is a read in the history, and keys that belong together must fit. It gives up at the first problem, and
- * begins anew.
+ * A client that takes backups. A backup must be a snapshot of one moment between its first request and the reply to
+ * that request. So each key of a backup is a read in the history, and related keys must be consistent. At the first
+ * error, the client aborts the backup and starts a new one.
  */
 public final class SimBackup implements ClientActor {
-    /** This client is none of the numbered ones. */
+    /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -5;
 
     private static final long PAUSE_NANOS_MAX = 800_000_000L;
@@ -50,7 +50,7 @@ public final class SimBackup implements ClientActor {
     private final Deque<Part> left = new ArrayDeque<>();
     /** The values of database 0. */
     private final Map<String, String> values = new TreeMap<>();
-    /** The sums of the movers' accounts, by database and slot. */
+    /** The total balance of the {@link SimMover} accounts, by database. */
     private final Map<Integer, Long> sums = new TreeMap<>();
 
     private long connection = NONE;
@@ -61,8 +61,8 @@ public final class SimBackup implements ClientActor {
     private long patienceEnds;
 
     /**
-     * @param keys the keys of the numbered clients
-     * @param pair two keys that must fit; null where keys may be evicted
+     * @param keys the keys of the workload clients
+     * @param pair the two counters that must be consistent; null if keys may be evicted
      */
     public SimBackup(
             World world,
@@ -80,7 +80,7 @@ public final class SimBackup implements ClientActor {
         this.random = world.stream("backups");
     }
 
-    /** Takes one backup after the other up to this time. */
+    /** Takes one backup after another until the given time. */
     public void saveUntil(long end) {
         if (world.now() >= end) {
             return;

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * One client's workload. It runs one random operation at a time, and records every outcome in the history. All values
- * are numbers, so each key can be a counter too. Some keys get a time to live with some of their values.
+ * are numbers, so each key can be a counter too. Some writes of some keys set a TTL.
  */
 public final class SimClient implements Asker.Outcome {
     private static final int COUNTS_PERCENT = 4;
@@ -53,12 +53,12 @@ public final class SimClient implements Asker.Outcome {
     private @Nullable String expect;
     private long called;
     private boolean asksIfThere;
-    /** What the open operation adds to the old value; null if it adds nothing. */
+    /** What the pending operation adds to the old value; null unless it is an increment or an append. */
     private @Nullable String added;
 
     private boolean counts;
 
-    /** @param additions receives the increments and appends whose answer did not tell the new value */
+    /** @param additions receives the increments and appends whose reply did not include the new value */
     public SimClient(
             int id,
             World world,
@@ -77,14 +77,14 @@ public final class SimClient implements Asker.Outcome {
         this.additions = additions;
     }
 
-    /** Whether clients give values of this key a time to live. All other keys must last. */
+    /** Whether clients may set a TTL on this key. All other keys must never expire. */
     public static boolean mayExpire(String key) {
         return key.hashCode() % 2 == 0;
     }
 
     /**
-     * Whether no client deletes this key, or expects one of its versions. It vanishes only when its time to live is
-     * over, and {@link SimExpirer} changes that time. Names of keys in other databases have spaces.
+     * Whether no client deletes this key or makes a write conditional on its version. The key disappears only when it
+     * expires, and {@link SimExpirer} changes its TTL. The names of keys in other databases contain spaces.
      */
     public static boolean onlyExpires(String key) {
         return key.startsWith("key") && key.indexOf(' ') < 0 && key.hashCode() % 4 == 0;
@@ -99,7 +99,7 @@ public final class SimClient implements Asker.Outcome {
         return !open;
     }
 
-    /** Begins a random operation on the key, unless one is open. */
+    /** Starts a random operation on the key, unless one is in flight. */
     public void operate(String onKey) {
         if (open) {
             return;
@@ -125,19 +125,19 @@ public final class SimClient implements Asker.Outcome {
         }
     }
 
-    /** Begins a get at the end of the run, when all faults are healed. */
+    /** Starts a get at the end of the run, when all faults are healed. */
     public void read(String onKey) {
         begin(onKey);
         get();
     }
 
-    /** Begins a put at the end of the run. */
+    /** Starts a put at the end of the run. */
     public void write(String onKey) {
         begin(onKey);
         put(Operation.Kind.PUT, Request.builder(Verb.PUT));
     }
 
-    /** Ends an open operation with the run. Its request may have been applied. */
+    /** Records a pending operation as unknown at the end of the run, because its request may have been applied. */
     public void abandon() {
         if (open) {
             unknown();
@@ -172,7 +172,10 @@ public final class SimClient implements Asker.Outcome {
         }
     }
 
-    /** Deletes any value, or only the value that was seen last. The latter is an exchange of that value for none. */
+    /**
+     * Deletes unconditionally, or only the value that was seen last. The latter is a compare-and-set from that value to
+     * absent.
+     */
     private void delete() {
         kind = Operation.Kind.DELETE;
         Request.Builder request = Request.builder(Verb.DELETE).argument(key);
@@ -236,7 +239,7 @@ public final class SimClient implements Asker.Outcome {
         if (reply.status() == Status.VALUE && block != null) {
             output = new String(block, StandardCharsets.UTF_8);
         } else if (reply.isOk() && block != null) {
-            // A write that tells the old value has exchanged that value for its own.
+            // A write that returns the old value is recorded as a compare-and-set from that value.
             kind = Operation.Kind.CAS;
             expect = new String(block, StandardCharsets.UTF_8);
         }
@@ -252,8 +255,8 @@ public final class SimClient implements Asker.Outcome {
             // The delete changed nothing, and has observed that the key is absent.
             kind = Operation.Kind.GET;
         } else if (asksIfThere && reply.isOk()) {
-            // The answer that the key exists is the same observation as a conflict of a write that
-            // expects no value.
+            // A reply that the key exists is the same observation as a failed compare-and-set that
+            // expects the key to be absent.
             kind = Operation.Kind.CAS;
             conflict = true;
         }
@@ -264,7 +267,8 @@ public final class SimClient implements Asker.Outcome {
         String value = reply.field("value");
         String version = reply.field("v");
         if (!reply.isOk() || version == null) {
-            // A repeated request was refused the first time, because the value was no number.
+            // The first attempt of a retried request was rejected, because the value was not a
+            // number.
             end(Operation.Status.FAIL, null);
         } else if (value == null) {
             endUntold(more, Version.parse(version));

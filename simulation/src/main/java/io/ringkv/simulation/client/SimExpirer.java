@@ -13,11 +13,11 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A client that changes how long keys live, and leaves their values. Each answer tells the value that was found, so the
- * history gets a read for it.
+ * A client that changes the TTL of keys without changing their values. Each reply includes the current value, so it is
+ * recorded in the history as a read.
  */
 public final class SimExpirer implements Asker.Outcome {
-    /** This client is none of the numbered ones. */
+    /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -3;
 
     private static final long PAUSE_NANOS_MAX = 400_000_000L;
@@ -41,7 +41,7 @@ public final class SimExpirer implements Asker.Outcome {
         this.history = history;
     }
 
-    /** Changes the times again and again up to this time. */
+    /** Keeps changing TTLs until the given time. */
     public void expireUntil(long end) {
         if (world.now() >= end || keys.isEmpty()) {
             return;
@@ -78,9 +78,8 @@ public final class SimExpirer implements Asker.Outcome {
         open = false;
         byte[] found = reply.block();
         boolean onlyThere = reply.isOk() && found == null;
-        // The answer to a repeated request lacks the value. That a key exists is what a refused
-        // write learns that
-        // expects no value.
+        // The reply to a retried request lacks the value. That the key exists is recorded as a
+        // failed compare-and-set that expects the key to be absent.
         history.accept(new Operation(
                 CLIENT,
                 onlyThere ? Operation.Kind.CAS : Operation.Kind.GET,

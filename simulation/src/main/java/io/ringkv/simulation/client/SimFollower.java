@@ -30,9 +30,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A client that follows all changes with the client library's core, leaves now and then, and keeps a copy of the keys. In the end, the copy must
- * be what the cluster holds. Every change that it is shown counts as a write that was acknowledged to it, so no later
- * answer may lack it.
+ * A client that subscribes to the change feed with the client library's core, disconnects now and then, and keeps a
+ * copy of the keys. At the end of the run, the copy must equal the cluster's data. Every change that it receives counts
+ * as an acknowledged write, so all later replies must reflect it.
  */
 public final class SimFollower implements ClientActor {
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
@@ -48,10 +48,10 @@ public final class SimFollower implements ClientActor {
     private final ClientSettings settings;
 
     private final Map<String, Version> copy = new TreeMap<>();
-    /** The newest version of each key that this connection has shown. */
+    /** The newest version of each key that was received on the current connection. */
     private final Map<String, Version> shown = new TreeMap<>();
 
-    /** Null while it is away. */
+    /** Null while disconnected. */
     private @Nullable ChangeFollower follower;
 
     private long changeAt;
@@ -59,7 +59,7 @@ public final class SimFollower implements ClientActor {
     private boolean settles;
     private long gaps;
 
-    /** @param database the one that it follows */
+    /** @param database the database to subscribe to */
     public SimFollower(
             World world, Network network, SimCluster cluster, Invariants invariants, int database) {
         this.world = world;
@@ -75,12 +75,12 @@ public final class SimFollower implements ClientActor {
                         .toList());
     }
 
-    /** Whether it will get every change from now on. */
+    /** Whether the subscription has a cursor, and so receives every change from now on. */
     public boolean hasBegun() {
         return cursor != null;
     }
 
-    /** Stays at one node from now on. */
+    /** Stops disconnecting on purpose. */
     public void settle() {
         settles = true;
     }
@@ -128,7 +128,7 @@ public final class SimFollower implements ClientActor {
 
         @Override
         public void failed(String why) {
-            // It goes on at another node.
+            // The subscriber continues at another node.
         }
 
         @Override
@@ -137,7 +137,7 @@ public final class SimFollower implements ClientActor {
         }
     }
 
-    /** Returns the last cursor, or one that no node of this cluster has given. */
+    /** Returns the last cursor, or sometimes a corrupted one that no node of this cluster has issued. */
     private byte @Nullable [] sometimesForeign() {
         byte[] present = cursor;
         if (present == null || random.nextInt(8) > 0) {
@@ -163,7 +163,7 @@ public final class SimFollower implements ClientActor {
         Version version = Version.parse(String.valueOf(push.field("v")));
         byte[] value = push.block();
         if (version == null || value == null != push.event().equals("DELETED")) {
-            throw new IllegalStateException("a change lacks something: " + push);
+            throw new IllegalStateException("a change has no version or no value: " + push);
         }
         Version before = shown.put(key, version);
         if (before != null && before.compareTo(version) > 0) {
@@ -177,11 +177,11 @@ public final class SimFollower implements ClientActor {
         copy.put(key, version);
         StoredValues.Stored stored = invariants.storedValue(slotOf(key), key, version);
         if (stored == null || !stored.value().equals(new String(value, StandardCharsets.UTF_8))) {
-            throw new IllegalStateException("nobody has written this: " + push);
+            throw new IllegalStateException("no disk has stored this change: " + push);
         }
     }
 
-    /** Whether the copy is what the primaries hold. */
+    /** Whether the copy equals the data of the primaries. */
     public boolean hasEverything() {
         return copy.equals(held());
     }
@@ -208,7 +208,7 @@ public final class SimFollower implements ClientActor {
 
     @Override
     public String toString() {
-        return "after " + gaps + " gaps, the follower has " + copy + ", the cluster has " + held();
+        return "after " + gaps + " gaps, the subscriber has " + copy + ", the cluster has " + held();
     }
 
     @Override

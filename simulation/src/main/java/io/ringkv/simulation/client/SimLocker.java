@@ -15,11 +15,11 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A client that takes a lock for a while, and looks whether it is still there. It reads the lock only together with
- * another key, because such an operation judges deadlines by itself.
+ * A client that acquires a lock with a TTL and polls whether the lock still exists. It always reads the lock together
+ * with another key, because multi-key operations have their own expiry check.
  */
 public final class SimLocker implements Asker.Outcome {
-    /** This client is none of the numbered ones. */
+    /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -4;
 
     private static final long PAUSE_NANOS_MAX = 400_000_000L;
@@ -37,7 +37,7 @@ public final class SimLocker implements Asker.Outcome {
     private long called;
     private boolean open;
 
-    /** @param tag the lock is in the slot of this key */
+    /** @param tag the hash tag that determines the lock's slot */
     public SimLocker(World world, Asker asker, String tag, Consumer<Operation> history) {
         this.world = world;
         this.asker = asker;
@@ -51,7 +51,7 @@ public final class SimLocker implements Asker.Outcome {
         this.history = history;
     }
 
-    /** Takes the lock and looks at it again and again up to this time. */
+    /** Keeps acquiring and reading the lock until the given time. */
     public void lockUntil(long end) {
         if (world.now() >= end) {
             return;
@@ -103,7 +103,7 @@ public final class SimLocker implements Asker.Outcome {
         end(Operation.Status.UNKNOWN, null);
     }
 
-    /** Ends an open operation with the run. */
+    /** Records a pending operation as unknown at the end of the run. */
     public void abandon() {
         if (open) {
             unknown();

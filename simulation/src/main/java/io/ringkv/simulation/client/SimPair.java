@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A client that adds 1 to one number, and only after the answer also to another one, in another slot. So at no moment is the
- * second number higher, whatever becomes of its requests.
+ * A client that increments one counter and, only after the reply, a second counter in another slot. So the second
+ * counter never exceeds the first, whatever happens to the requests.
  */
 public final class SimPair implements Asker.Outcome {
     private static final long PAUSE_NANOS_MAX = 30_000_000L;
@@ -24,9 +24,9 @@ public final class SimPair implements Asker.Outcome {
     private final SplittableRandom random;
     private final String first;
     private final String second;
-    /** What the first number certainly has reached. */
+    /** A lower bound of the first counter. */
     private long reached;
-    /** How often the second number was, or may be, added to. */
+    /** An upper bound of the second counter: it includes increments with an unknown outcome. */
     private long added;
 
     private boolean addsToSecond;
@@ -53,7 +53,7 @@ public final class SimPair implements Asker.Outcome {
         return Slots.of(key.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Counts on up to this time. */
+    /** Keeps incrementing until the given time. */
     public void countUntil(long end) {
         if (world.now() >= end) {
             return;
@@ -79,7 +79,7 @@ public final class SimPair implements Asker.Outcome {
         return !open;
     }
 
-    /** Throws if what was read at one moment cannot be. */
+    /** Throws if these values cannot be a snapshot of one moment. */
     void check(Map<String, String> values) {
         long one = Long.parseLong(values.getOrDefault(first, "0"));
         long other = Long.parseLong(values.getOrDefault(second, "0"));

@@ -22,13 +22,13 @@ import java.util.function.Consumer;
 
 /**
  * A client that lists all keys, page by page, and sometimes counts them. A page reads each key of its range, so the
- * history gets a read for each: of its value, of its mere presence, or of its absence.
+ * history gets a read for each key: of its value, of its existence only, or of its absence.
  */
 public final class SimScanner implements Asker.Outcome {
-    /** Scans belong to none of the numbered clients. */
+    /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -2;
 
-    /** In the slot of one of them, the movers have three more keys, and the locker has one. The pair has two. */
+    /** The keys besides the workload's: three {@link SimMover} accounts, one lock and two counters. */
     private static final int OTHER_KEYS = 6;
 
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
@@ -42,7 +42,7 @@ public final class SimScanner implements Asker.Outcome {
     private boolean backwards;
     private boolean values;
     private boolean numbered;
-    /** The range that the open page reads. */
+    /** The range that the pending page reads. */
     private KeyRange range = KeyRange.ALL;
 
     private String cursor = "";
@@ -60,7 +60,7 @@ public final class SimScanner implements Asker.Outcome {
         this.history = history;
     }
 
-    /** Scans again and again up to this time. */
+    /** Keeps scanning until the given time. */
     public void scanUntil(long end) {
         if (world.now() >= end) {
             return;
@@ -153,7 +153,8 @@ public final class SimScanner implements Asker.Outcome {
     private Operation observed(String key, @Nullable ListedKey found) {
         byte[] value = found == null ? null : found.value();
         boolean onlyThere = found != null && value == null;
-        // That a key exists is what a refused write learns that expects no value.
+        // That a key exists is recorded as a failed compare-and-set that expects the key to be
+        // absent.
         return new Operation(
                 CLIENT,
                 onlyThere ? Operation.Kind.CAS : Operation.Kind.GET,

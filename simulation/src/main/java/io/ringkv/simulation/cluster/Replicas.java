@@ -16,7 +16,7 @@ import java.util.function.IntPredicate;
 public final class Replicas {
     private final SimCluster cluster;
 
-    /** The last result. It is checked first, because callers ask again until there is no such slot. */
+    /** The last result. It is checked first, because callers poll until no slot is unequal. */
     private int lastUnequal = -1;
 
     Replicas(SimCluster cluster) {
@@ -67,7 +67,8 @@ public final class Replicas {
     }
 
     /**
-     * Returns a slot of which two replicas are equally far in its term, but hold different data; -1 if there is none.
+     * Returns a slot of which two replicas are at the same log position in its term, but hold different data; -1 if
+     * there is none.
      */
     public int differingSlot() {
         View view = cluster.view();

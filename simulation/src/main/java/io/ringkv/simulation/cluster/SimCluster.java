@@ -35,10 +35,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * Storage nodes on virtual machines, beside their coordinators. The cluster starts, kills and restarts them as a
- * machine would.
- */
+/** The simulated storage nodes and their coordinators. This class starts, pauses, kills and restarts the nodes. */
 public final class SimCluster {
     static final int PORT = 5000;
 
@@ -59,7 +56,7 @@ public final class SimCluster {
     private final Map<String, SimHost> pulses = new TreeMap<>();
     private final Map<String, Site> sites = new TreeMap<>();
     private final Set<String> full = new TreeSet<>();
-    /** The count of processes that have ended. */
+    /** The replica mismatches that were found by processes that have since exited. */
     private long differingBefore;
 
     public SimCluster(
@@ -128,7 +125,7 @@ public final class SimCluster {
         nodes.forEach(node -> startNode(node, StoreHealth.EMPTY));
     }
 
-    /** Sets the node's site from its next start on. */
+    /** Sets the node's weight and zone for its next start. */
     public void place(SimHost node, Site site) {
         sites.put(node.name(), site);
     }
@@ -193,8 +190,8 @@ public final class SimCluster {
     }
 
     /**
-     * Returns a new number for each start. If rule E2 is left out, a term no longer belongs to one start, and the
-     * number stays.
+     * Returns a new incarnation for each start. With rule E2 disabled, a term is no longer tied to one start, so the
+     * last incarnation is reused.
      */
     private long incarnation(SimDisk disk) {
         long drawn = world.machines().nextLong(1L << 62);
@@ -212,7 +209,7 @@ public final class SimCluster {
         pulse(node).pause();
     }
 
-    /** A call to the disk does not return. The node's loop hangs, but its pulse goes on. */
+    /** Simulates a disk call that blocks. The node's event loop hangs, but its pulse thread keeps running. */
     public void hang(SimHost node) {
         node.pause();
     }
@@ -227,7 +224,7 @@ public final class SimCluster {
         died(node, false);
     }
 
-    /** Returns how many replicas were found with other rows than the node that compared them, since the beginning. */
+    /** Returns how many replica mismatches the nodes have found since the start of the run. */
     public long differing() {
         return differingBefore
                 + nodes.stream()
@@ -247,16 +244,16 @@ public final class SimCluster {
         }
     }
 
-    /** {@code SIGTERM}: the process hands over what it can, and ends. */
+    /** {@code SIGTERM}: the process hands off as many slots as it can, and exits. */
     public void stop(SimHost node) {
         stop(node, () -> {});
     }
 
-    /** @param stopped runs once the process has ended by itself */
+    /** @param stopped runs once the process has exited gracefully */
     public void stop(SimHost node, Runnable stopped) {
         long life = node.life();
-        // Everything that the process has sent still arrives, because a process that ends by itself
-        // closes its connections last.
+        // Everything that the process has sent still arrives, because a graceful shutdown closes
+        // the connections last.
         Runnable gone = () -> world.after(200_000_000L, () -> {
             if (node.life() == life) {
                 trace.accept(node.name() + " has left");
@@ -267,7 +264,7 @@ public final class SimCluster {
         node.deliver(actor -> ((NodeCore) actor).leave(node.clock(), gone));
     }
 
-    /** Cuts the machine's power. Unsynced changes are lost, and no other process is told. */
+    /** Cuts the machine's power. Unsynced changes are lost, and no other process is notified. */
     public StoreHealth powerCut(SimHost node) {
         died(node, true);
         boolean lost = disks.of(node).powerCut();
@@ -277,12 +274,12 @@ public final class SimCluster {
                 : StoreHealth.DOUBTFUL;
     }
 
-    /** Has a running node refuse what other primaries write, or take it again. */
+    /** Sets whether a running node has no disk space left, and so rejects the writes of other primaries. */
     public void diskExhausted(SimHost node, boolean isExhausted) {
         node.deliver(actor -> ((NodeCore) actor).diskExhausted(isExhausted));
     }
 
-    /** Sets whether the disk is nearly full, and tells the process that runs on it. */
+    /** Sets whether the disk is nearly full, and notifies the node's process. */
     public void diskFull(SimHost node, boolean isFull) {
         if (isFull) {
             full.add(node.name());
@@ -293,9 +290,9 @@ public final class SimCluster {
     }
 
     /**
-     * Makes one of the next syncs fail, which ends the process. Unsynced changes may be lost.
+     * Makes one of the next syncs fail, which terminates the process. Unsynced changes may be lost.
      *
-     * @param fails is asked at each sync, until it returns true
+     * @param fails is called at each sync, until it returns true
      */
     public void failSync(SimHost node, BooleanSupplier fails) {
         disks.of(node).failSync(() -> {
@@ -308,7 +305,7 @@ public final class SimCluster {
         });
     }
 
-    /** Has a client of this node make a user who may read. The answer is dropped. */
+    /** Sends this node a request that creates a read-only user. The reply is dropped. */
     public void makeUser(SimHost node) {
         Request request = Request.builder(Verb.SET_USER)
                 .argument("reader")

@@ -26,9 +26,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** The coordinators on their virtual machines, with the log that they share, and the requests of operators. */
+/** The simulated coordinators and the log that they share. This class also sends them operator requests. */
 public final class SimCoordinators {
-    /** A connection whose answers are dropped. */
+    /** A connection whose replies are dropped. */
     static final long NO_CONNECTION = -1;
 
     private final World world;
@@ -40,7 +40,7 @@ public final class SimCoordinators {
     private final SlotSet slots;
     private final List<SimHost> all = new ArrayList<>();
     private final Map<Long, Integer> viewsOfEpochs = new HashMap<>();
-    /** The last view that each coordinator showed. */
+    /** The last view that each coordinator adopted. */
     private final Map<String, View> lastOf = new HashMap<>();
 
     private int operations;
@@ -75,7 +75,7 @@ public final class SimCoordinators {
         host.whenTurned(core -> viewed(name, ((CoordinatorCore) core).view()));
     }
 
-    /** Checks that an epoch has one view, whichever coordinator shows it, and however late. */
+    /** Checks that an epoch has only one view, whichever coordinator adopts it, and however late. */
     private void viewed(String name, View view) {
         if (lastOf.put(name, view) == view) {
             return;
@@ -111,7 +111,7 @@ public final class SimCoordinators {
         return log;
     }
 
-    // ---- starts and ends
+    // ---- starting and killing
 
     public void start() {
         start(first());
@@ -126,7 +126,7 @@ public final class SimCoordinators {
         leaps = () -> epochs;
     }
 
-    /** Starts the only coordinator after the loss of its disk. It is rebuilt from what the nodes know. */
+    /** Starts the only coordinator after the loss of its disk. Its metadata is rebuilt from the nodes' views. */
     public void rebuild() {
         log.wipe();
         boot(first(), core -> core.rebuild(Set.of()));
@@ -166,7 +166,7 @@ public final class SimCoordinators {
         coordinator.kill();
     }
 
-    // ---- requests of operators
+    // ---- operator requests
 
     /** Accepts the loss of stores that are gone, if there are any. */
     public void acceptLoss() {
@@ -176,15 +176,15 @@ public final class SimCoordinators {
     }
 
     /**
-     * Sends an operator's request to one coordinator after the other, if it runs. Removed coordinators are left out,
-     * because they only refer to the others.
+     * Sends an operator request to the next coordinator, round-robin; the request is lost if that coordinator is down.
+     * Removed coordinators are skipped, because they only redirect to the others.
      */
     public void operate(Request request) {
         List<SimHost> group = all.stream().filter(one -> member(one).inGroup()).toList();
         ask(group.get(operations++ % group.size()), request);
     }
 
-    /** Sends a request to a coordinator, if it runs. The answer is dropped. */
+    /** Sends a request to a coordinator, if it is running. The reply is dropped. */
     public void ask(SimHost coordinator, Request request) {
         coordinator.deliver(core -> core.request(coordinator.clock(), NO_CONNECTION, 0, request));
     }
@@ -196,7 +196,7 @@ public final class SimCoordinators {
         return slots;
     }
 
-    /** Returns the core that leads, or else the running core with the newest epoch; null if none runs. */
+    /** Returns the leader's core, or else the running core with the newest epoch; null if no coordinator is running. */
     private @Nullable CoordinatorCore leadingCore() {
         SimLogMember leader = log.leader();
         if (leader != null && leader.host().actor() instanceof CoordinatorCore core) {
@@ -217,7 +217,7 @@ public final class SimCoordinators {
         return core == null ? View.none() : core.view();
     }
 
-    /** Returns the number of slots whose list is not yet the planned one. */
+    /** Returns the number of slots whose replica set differs from the planned one. */
     public int slotsToMove() {
         CoordinatorCore core = leadingCore();
         return core == null ? SlotSet.SLOTS : core.slotsToMove();

@@ -13,7 +13,7 @@ import io.ringkv.simulation.world.World;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Faults of coordinators, which die, lose their power or their disk, are cut off, or are deposed. */
+/** Faults of coordinators: crashes, power cuts, disk loss, network partitions, and loss of leadership. */
 final class CoordinatorFaults {
     private static final long BACK_NANOS_MAX = 8_000_000_000L;
     private static final long CUT_NANOS_MAX = 8_000_000_000L;
@@ -34,7 +34,8 @@ final class CoordinatorFaults {
     }
 
     /**
-     * Lets an operator remove a coordinator. Its machine is set up anew, and the operator insists on adding it again.
+     * Lets an operator remove a coordinator. It restarts with an empty directory, and the operator retries adding it
+     * until it is a member again.
      */
     boolean replace(SplittableRandom random) {
         SimHost coordinator = any(random);
@@ -71,7 +72,7 @@ final class CoordinatorFaults {
     private void operate(Verb verb, String... words) {
         Request.Builder request = Request.builder(verb);
         List.of(words).forEach(request::argument);
-        mending.trace("an operator says " + request.build());
+        mending.trace("operator request: " + request.build());
         coordinators.operate(request.build());
     }
 
@@ -101,8 +102,8 @@ final class CoordinatorFaults {
     }
 
     /**
-     * Destroys a coordinator's disk. A single coordinator is rebuilt from the nodes. Several coordinators lose one disk
-     * at a time, and bring that member up to date.
+     * Destroys a coordinator's disk. A single coordinator is rebuilt from the nodes. A group loses one disk at a time,
+     * and brings that member up to date.
      */
     boolean destroyDisk(SplittableRandom random) {
         SimHost coordinator = any(random);
@@ -119,7 +120,7 @@ final class CoordinatorFaults {
         return coordinators.all().size() == 1;
     }
 
-    /** Whether all other members have their disks, and are a majority. With fewer disks, there is no promise. */
+    /** Whether all other members have their disks, and are a majority. With fewer disks, safety is not guaranteed. */
     private boolean othersHaveTheirDisks(SimHost than) {
         List<SimHost> group = coordinators.all().stream()
                 .filter(one -> coordinators.member(one).inGroup())
@@ -137,7 +138,7 @@ final class CoordinatorFaults {
     }
 
     /**
-     * Cuts a coordinator off from others, one way or both. Or pauses it, and it then still believes what it did before.
+     * Partitions a coordinator from others, in one direction or both, or pauses it so that it resumes with stale state.
      */
     boolean cut(SplittableRandom random) {
         SimHost coordinator = any(random);
@@ -158,7 +159,7 @@ final class CoordinatorFaults {
                 }
             }
         }
-        // The coordinator now describes the cluster without hearing the others.
+        // The partitioned coordinator must build a status report without hearing from the others.
         world.after(time - time / 10, () -> coordinators.ask(coordinator, Request.of(Verb.STATUS)));
         world.after(time, network.cuts()::healAll);
         return true;
@@ -179,7 +180,7 @@ final class CoordinatorFaults {
         });
     }
 
-    /** Starts a coordinator again. An interrupted rebuild begins anew. */
+    /** Restarts a coordinator. An interrupted rebuild starts again. */
     private void startAgain(SimHost coordinator, boolean diskLost) {
         boolean carried = cluster.nodes().stream().anyMatch(cluster.disks()::hasView);
         if (isAlone() && carried && (diskLost || coordinators.log().isEmpty())) {

@@ -11,7 +11,7 @@ import io.ringkv.simulation.world.World;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Faults of disks, which lose unsynced changes, fill up, fail, are replaced, or get an old copy back. */
+/** Faults of disks: they lose unsynced changes, fill up, fail, are replaced, or are restored from an old copy. */
 final class DiskFaults {
     private static final long BACK_NANOS_MAX = 6_000_000_000L;
 
@@ -74,8 +74,8 @@ final class DiskFaults {
     }
 
     /**
-     * Cuts the power of all nodes at a moment when nothing is lost by it. The nodes cannot know that, so every store
-     * comes back doubtful.
+     * Cuts the power of all nodes right after a sync, so that no data is lost. The nodes cannot know that, so every
+     * store restarts as suspect.
      */
     boolean powerCutOfAll(SplittableRandom random) {
         if (!mending.reserveSeveral()) {
@@ -92,7 +92,7 @@ final class DiskFaults {
         return true;
     }
 
-    /** Destroys a node's disk. The node comes back in its place with an empty one. */
+    /** Destroys a node's disk. The node restarts under the same name with an empty disk. */
     boolean wipe(SplittableRandom random) {
         SimHost node = nodes.any(random);
         boolean happens = node.running() && mending.reserveCopy();
@@ -109,7 +109,7 @@ final class DiskFaults {
     }
 
     /**
-     * Wipes all replicas but one of each slot, at a moment when every replica has everything. The slots wait until an
+     * Wipes up to all but one replica of each slot, at a moment when all replicas are in sync. The slots wait until an
      * operator accepts the loss.
      */
     boolean wipeAMajority(SplittableRandom random, int replicas) {
@@ -139,7 +139,7 @@ final class DiskFaults {
         });
     }
 
-    /** Kills a node, and later gives it back a copy of its disk from before its last start. */
+    /** Kills a node, copies its disk, restarts it, and later restores that stale copy. */
     boolean oldCopy(SplittableRandom random) {
         SimHost node = nodes.any(random);
         if (!node.running() || !mending.reserveCopy()) {

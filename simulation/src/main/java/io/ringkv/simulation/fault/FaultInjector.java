@@ -96,11 +96,11 @@ public final class FaultInjector {
             case STEER -> membership.steer(random);
             case RELOCATE -> membership.relocate(random);
             case REMOVE -> membership.remove(random);
-            case APPEND -> throw new IllegalStateException("this fault has no time of its own");
+            case APPEND -> throw new IllegalStateException("this fault is injected by the log, not by a timer");
         };
     }
 
-    /** Ends all faults. Processes that are down come back by themselves. */
+    /** Stops all faults. Processes that are down restart as already scheduled. */
     public void stop() {
         stopped = true;
         mending.end();

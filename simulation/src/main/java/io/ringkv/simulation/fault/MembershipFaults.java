@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Changes that are no faults by themselves. Nodes join and leave, the number of copies changes, and an operator often
- * changes the plan.
+ * Membership changes, which are injected like faults: nodes join and leave, the replica count changes, and an operator
+ * often changes the plan.
  */
 final class MembershipFaults {
     private static final int MORE_NODES = 2;
@@ -64,9 +64,7 @@ final class MembershipFaults {
         return true;
     }
 
-    /**
-     * Gives a node another weight and zone. They take effect with its next start, whatever ends the present process.
-     */
+    /** Gives a node another weight and zone. They take effect at its next start, however the current process exits. */
     boolean relocate(SplittableRandom random) {
         SimHost node = nodes.any(random);
         SimCluster.Site site =
@@ -76,7 +74,7 @@ final class MembershipFaults {
         return nodes.stop(random, node);
     }
 
-    /** Sets the usual number of copies, or one more. */
+    /** Sets the replica count to the configured number, or one more. */
     boolean copies(SplittableRandom random) {
         int copies = settings.replicas() + random.nextInt(2);
         operate(Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(copies)));
@@ -84,8 +82,8 @@ final class MembershipFaults {
     }
 
     /**
-     * Removes a node, which runs and hands over, or has lost its disk. The node stays if the others are too few for all
-     * copies.
+     * Removes a node: either gracefully, or by force after it has lost its disk. The node stays if the others are too
+     * few for the replica count.
      */
     boolean remove(SplittableRandom random) {
         SimHost node = nodes.any(random);
@@ -104,7 +102,7 @@ final class MembershipFaults {
         return happens || !possible;
     }
 
-    /** Pauses or cancels moves. Afterwards every slot begins a new term, as before a restoration. */
+    /** Pauses or cancels moves, and later resumes them. Every slot then starts a new term, as before a restore. */
     boolean steer(SplittableRandom random) {
         operate(Request.builder(Verb.REBALANCE)
                 .option(Option.THROTTLE, random.nextLong(2_000))
@@ -116,7 +114,7 @@ final class MembershipFaults {
         return true;
     }
 
-    /** Lets the operator bring everything to rest, and repeats that until the cluster has settled. */
+    /** Cancels removals and resumes rebalancing, and repeats these requests so that the cluster converges. */
     void settle() {
         removals.forEach(Removal::settle);
         cluster.coordinators()
@@ -127,7 +125,7 @@ final class MembershipFaults {
 
     private void operate(Request.Builder request) {
         Request asked = request.build();
-        mending.trace("an operator says " + asked);
+        mending.trace("operator request: " + asked);
         cluster.coordinators().operate(asked);
     }
 }

@@ -6,8 +6,9 @@ import io.ringkv.simulation.world.World;
 import java.util.function.Consumer;
 
 /**
- * The faults that are not healed yet. While a copy of data or metadata may be missing, no fault may take another one.
- * Two losses at once may take data that no majority had, and there is no promise for that.
+ * The state that all fault injectors share. While one replica of data or metadata may be lost, no fault may destroy
+ * another. Two simultaneous losses can destroy data that only a minority still had, and RingKV makes no guarantee for
+ * that case.
  */
 final class Mending {
     private final World world;
@@ -22,7 +23,7 @@ final class Mending {
         this.trace = trace;
     }
 
-    /** Ends all faults, including those under way. */
+    /** Stops all faults, including those in progress. */
     void end() {
         over = true;
     }
@@ -36,8 +37,8 @@ final class Mending {
     }
 
     /**
-     * Reserves the loss of one disk's data. Returns true if no other disk has lost its data; others may be behind or
-     * away. The copy counts as missing until everything is in sync again.
+     * Reserves the loss of one disk's data. Returns true if no other disk has lost its data; others may be lagging or
+     * unavailable. The replica counts as lost until all replicas are in sync again.
      */
     boolean reserveCopy() {
         boolean may = !copyMissing;
@@ -45,7 +46,7 @@ final class Mending {
         return may;
     }
 
-    /** Reserves the loss of several copies. Returns true if each replica has everything. */
+    /** Reserves the loss of several replicas. Returns true if all replicas are in sync. */
     boolean reserveSeveral() {
         boolean may = !copyMissing && allInSync();
         copyMissing |= may;
@@ -59,7 +60,7 @@ final class Mending {
                                 node -> node.running() && cluster.core(node).doubtfulSlots() == 0);
     }
 
-    /** Waits until the copy is back, and then allows the loss of another one. */
+    /** Polls until all replicas are in sync, and then allows the next loss. */
     void awaitSync() {
         world.after(500_000_000L, () -> {
             if (allInSync()) {

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Faults of the network: connections break, and machines are cut off from others, one way or both. */
+/** Faults of the network: connections break, and machines are partitioned from others, in one direction or both. */
 final class NetworkFaults {
     private static final long CUT_NANOS_MAX = 8_000_000_000L;
 
-    /** A node that is away for longer is usually replaced. */
+    /** A node that is unreachable for longer is usually replaced as primary. */
     private static final long REPLACED_NANOS = 3_000_000_000L;
 
     private static final long STAYS_NANOS_MAX = 6_000_000_000L;
@@ -70,8 +70,8 @@ final class NetworkFaults {
     }
 
     /**
-     * Cuts two nodes apart, and one of them from the coordinators. That node hears of its successor only from nodes
-     * that reach both sides, and know the successor or soon will.
+     * Partitions two nodes from each other, and one of them from the coordinators. That node learns of the new primary
+     * only from nodes that reach both sides, and that know the new primary or soon will.
      */
     boolean apart(SplittableRandom random) {
         List<SimHost> others = new ArrayList<>(cluster.nodes());
@@ -87,7 +87,10 @@ final class NetworkFaults {
         return true;
     }
 
-    /** Cuts a node off from all others, which replace it. Then another node comes over from their side to its own. */
+    /**
+     * Isolates a node until the others replace it as primary. Then a second node switches to the isolated side of the
+     * partition.
+     */
     boolean split(SplittableRandom random) {
         List<SimHost> others = new ArrayList<>(cluster.nodes());
         SimHost one = others.remove(random.nextInt(others.size()));

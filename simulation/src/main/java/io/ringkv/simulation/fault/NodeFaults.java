@@ -7,7 +7,7 @@ import io.ringkv.simulation.world.World;
 
 import java.util.SplittableRandom;
 
-/** Faults of processes, which die, stop, or are paused. */
+/** Faults of node processes: they crash, shut down, pause, or hang. */
 final class NodeFaults {
     private static final long BACK_NANOS_MAX = 6_000_000_000L;
     private static final long STILL_NANOS_MAX = 8_000_000_000L;
@@ -26,7 +26,7 @@ final class NodeFaults {
         return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
     }
 
-    /** Returns a random time. Every length is equally likely, except for no time at all. */
+    /** Returns a uniformly random duration of at least 1 ms. */
     static long aWhile(SplittableRandom random, long maxNanos) {
         return 1_000_000L + random.nextLong(maxNanos);
     }

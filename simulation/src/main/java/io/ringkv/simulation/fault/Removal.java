@@ -15,13 +15,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 
 /**
- * The removal of one node. An operator insists on it, by force if the node's disk is gone, until the node is no longer
- * a member or the operator gives up. Then the node joins again with an empty disk, or stays after all.
+ * The removal of one node. An operator retries it, by force if the node's disk is lost, until the node is no longer a
+ * member or the retries are used up. A removed node then rejoins with an empty disk; otherwise the removal is
+ * cancelled.
  */
 final class Removal {
     private static final long INSISTS_NANOS = 1_000_000_000L;
     private static final int TRIES = 30;
-    /** Enough tries to reach a coordinator that is away for a while. */
+    /** Enough attempts to reach a coordinator that is unavailable for a while. */
     private static final int TRIES_TO_STAY = 30;
 
     private final World world;
@@ -92,7 +93,9 @@ final class Removal {
         return request.argument(node.name());
     }
 
-    /** Whether this node is still being removed. It must stay or return before it can leave again. */
+    /**
+     * Whether the given node is still being removed. That removal must finish or be cancelled before another starts.
+     */
     boolean isUnderWay(SimHost some) {
         return !over && some == node;
     }
@@ -115,7 +118,7 @@ final class Removal {
         }
     }
 
-    /** Brings the removal to rest: a node that is not gone yet stays. */
+    /** Stops retrying, and cancels the removal unless the node is already removed. */
     void settle() {
         tries = Math.max(tries, TRIES);
     }

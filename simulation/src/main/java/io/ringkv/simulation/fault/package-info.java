@@ -1,4 +1,4 @@
-/** Faults that a run injects, and their end. */
+/** The faults that a run injects, and their healing. */
 @NullMarked
 package io.ringkv.simulation.fault;
 

@@ -41,7 +41,7 @@ final class GossipCluster {
         return "n" + number;
     }
 
-    /** Returns an incarnation that is as long as a random one. */
+    /** Returns an incarnation with as many digits as a random one, so that message sizes are realistic. */
     static long start(int number) {
         return (1L << 61) + number;
     }

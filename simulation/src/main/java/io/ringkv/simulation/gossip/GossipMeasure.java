@@ -6,13 +6,13 @@ import io.ringkv.protocol.view.View;
 import java.util.Locale;
 
 /**
- * The cost and the effect of gossip, at one size and one share of lost packets. The run has a new view that one node
- * gets first, a quiet time, and a machine that loses its power.
+ * The cost and the speed of gossip, for one cluster size and one packet loss rate. The run has three phases: one node
+ * gets a new view, the cluster idles, and a machine loses power.
  *
  * @param spreadSeconds the time until every node has the new view; -1 if that takes more than two minutes
- * @param messages the messages of one node in a second, including answers
- * @param bytes the bytes of one node in a second
- * @param falseSuspicions the number of suspicions against running nodes, during the quiet time
+ * @param messages the messages per node and second, including replies
+ * @param bytes the bytes per node and second
+ * @param falseSuspicions the number of suspicions against running nodes during the idle phase
  * @param suspectedSeconds the time until the first node suspects the dead one
  * @param knownSeconds the time until all nodes suspect it
  */

@@ -47,7 +47,7 @@ final class GossipNode implements Gossip.Wire {
         return running;
     }
 
-    /** Cuts the machine's power. No other node is told. */
+    /** Cuts the machine's power. No other node is notified. */
     void powerCut() {
         running = false;
     }
@@ -69,7 +69,7 @@ final class GossipNode implements Gossip.Wire {
         }
     }
 
-    /** A connection reveals a machine without power no sooner than other signs do. */
+    /** Always true: a connection to a machine without power does not break before gossip suspects that machine. */
     @Override
     public boolean isConnected(String node) {
         return true;

@@ -3,8 +3,8 @@ package io.ringkv.simulation.gossip;
 import java.util.SplittableRandom;
 
 /**
- * The delays of messages on a TCP connection that loses packets. A lost packet is sent again after 200 ms, then 400,
- * then 800. A packet that opens a connection is sent again after a second. No message is lost for good.
+ * The delays of messages on a TCP connection that loses packets. A lost packet is retransmitted after 200 ms, then 400,
+ * then 800. A lost handshake packet is retransmitted after a second. No message is lost permanently.
  */
 final class TcpDelays {
     private static final long ONE_WAY_NANOS_MAX = 1_000_000L;
@@ -23,7 +23,7 @@ final class TcpDelays {
         return packet(RESENT_NANOS);
     }
 
-    /** Returns the time of the round trip before the first byte may be sent. */
+    /** Returns the duration of the TCP handshake. */
     long opening() {
         return packet(OPENED_AGAIN_NANOS) + packet(OPENED_AGAIN_NANOS);
     }

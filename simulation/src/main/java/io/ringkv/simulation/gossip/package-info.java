@@ -1,5 +1,6 @@
 /**
- * Gossip alone, for many more nodes than a whole simulated cluster has. The nodes run the real core, but no data path.
+ * Simulates gossip alone, for many more nodes than a full simulation can run. The nodes run the real gossip core, but
+ * no data path.
  */
 @NullMarked
 package io.ringkv.simulation.gossip;

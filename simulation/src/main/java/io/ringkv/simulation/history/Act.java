@@ -1,13 +1,15 @@
 package io.ringkv.simulation.history;
 
 /**
- * One operation, as an act on the register that its key is. A read observes a value, and a write leaves one. A
- * successful compare-and-set does both. A failed one observes that the value is another one.
+ * One operation, modelled as an access to a register that stands for its key. A read observes a value, and a write sets
+ * one. A successful compare-and-set (SWAP) does both. A failed one (DIFFERS) observes that the value is not the
+ * expected one.
  *
- * @param observes the number of the observed value; for DIFFERS, the value that must not be there
- * @param writes the number of the value that the act leaves
- * @param called the place of the call in the key's timeline
- * @param returned the place of the return; {@link #NEVER} if the outcome is unknown, and the act then need not happen
+ * @param observes the id of the observed value; for DIFFERS, the value that the register must not hold
+ * @param writes the id of the written value
+ * @param called the index of the call in the key's timeline
+ * @param returned the index of the return; {@link #NEVER} if the outcome is unknown, in which case the access need not
+ *     take effect
  */
 record Act(Operation operation, Kind kind, int observes, int writes, int called, int returned) {
 
@@ -25,7 +27,7 @@ record Act(Operation operation, Kind kind, int observes, int writes, int called,
         return returned != NEVER;
     }
 
-    /** Whether the act needs the observed value to be there. */
+    /** Whether the register must hold the observed value. */
     boolean wants() {
         return kind == Kind.READ || kind == Kind.SWAP;
     }
@@ -34,7 +36,7 @@ record Act(Operation operation, Kind kind, int observes, int writes, int called,
         return kind == Kind.WRITE || kind == Kind.SWAP;
     }
 
-    /** Whether the act can happen while the register holds this value. */
+    /** Whether the access can take effect while the register holds this value. */
     boolean fits(int value) {
         return kind == Kind.WRITE || wants() == (observes == value);
     }

@@ -1,16 +1,16 @@
 package io.ringkv.simulation.history;
 
 /**
- * The limit of a search's cost. It is NP-complete to decide whether a history is linearizable. For a few histories that
- * would take too long, and then no verdict is the right one.
+ * Limits the cost of a linearizability search. The problem is NP-complete, so a few histories would take too long; for
+ * these the checker gives up without a verdict.
  */
 final class Budget {
     static final Budget UNLIMITED = new Budget(Long.MAX_VALUE, Integer.MAX_VALUE);
 
-    /** The cost of one configuration, in comparisons of two. */
+    /** The cost of visiting one configuration, in units of one comparison between two configurations. */
     private static final int LOOK = 32;
 
-    /** The most configurations at once, each with about 150 bytes. */
+    /** The maximum number of configurations in memory, each of about 150 bytes. */
     private final int atOnceMax;
 
     private long left;
@@ -27,7 +27,7 @@ final class Budget {
         return new Budget(30_000_000, 500_000);
     }
 
-    /** Counts one more configuration, while this many are held. */
+    /** Charges for one more configuration, while {@code held} configurations are in memory. */
     void spend(int held) {
         compare(LOOK);
         if (held > atOnceMax) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** {@code kv check-history}: judges a history file, which any program may have written. */
+/** {@code kv check-history}: checks a history file, which any program may have written, for linearizability. */
 @Command(
         name = "kv check-history",
         mixinStandardHelpOptions = true,
@@ -119,12 +119,12 @@ public final class CheckHistoryCommand implements Callable<Integer> {
         return violations.isEmpty() ? LINEARIZABLE : NOT_LINEARIZABLE;
     }
 
-    /** Shows the progress to a waiting user. If there is a console, standard error usually goes there. */
+    /** Shows progress if there is a console, where standard error usually goes. */
     @SuppressWarnings("SystemConsoleNull")
     private void progress(int done, int all) {
         if (System.console() != null && System.nanoTime() - began > QUIET_NANOS) {
             err.print(
-                    "\rjudged " + done + " of " + all + " operations " + (done == all ? "\n" : ""));
+                    "\rchecked " + done + " of " + all + " operations " + (done == all ? "\n" : ""));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.history;
 
-/** A point of a search, with the unknown acts that were used on the way there. */
+/** A state of the linearizability search, with the unknown-outcome accesses that were used to reach it. */
 record Configuration(Point point, Spent spent) {
 
     int value() {

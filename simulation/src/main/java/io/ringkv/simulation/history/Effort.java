@@ -1,26 +1,33 @@
 package io.ringkv.simulation.history;
 
-/** How many of the possible orders a search tries. */
+/**
+ * How many of the possible orders a linearizability search tries. An unknown access is an operation whose outcome is
+ * unknown.
+ */
 enum Effort {
     /**
-     * Keeps a few configurations after each return, and uses unknown acts only if there is no other way. A remaining
-     * configuration is an explanation.
+     * Keeps a few configurations after each return, and uses unknown accesses only as a last resort. A remaining
+     * configuration proves linearizability.
      */
     A_FEW(Counting.EACH, 100, 2_000, 1),
-    /** Keeps the few configurations after each return that used the fewest unknown acts. */
+    /** Keeps the few configurations after each return that used the fewest unknown accesses. */
     A_FEW_HELPED(Counting.EACH, 8, 20, 1),
     /** Does the same with more configurations. */
     MORE_HELPED(Counting.EACH, 40, 200, 1),
-    /** Keeps all, and lets unknown acts happen again and again. A history without an explanation even then has none. */
+    /**
+     * Keeps all configurations, and lets unknown accesses take effect any number of times. If even this relaxed search
+     * fails, the history is not linearizable.
+     */
     TOO_MUCH(Counting.NONE, Integer.MAX_VALUE, Integer.MAX_VALUE, 1),
     /**
-     * Keeps all, and limits unknown acts by weight. A history without an explanation even then has none. A
-     * configuration that misses no act in the end is an explanation.
+     * Keeps all configurations, and limits unknown accesses by their total weight. If this relaxed search fails, the
+     * history is not linearizable. A final configuration that used only accesses that were called proves
+     * linearizability.
      */
     BY_WEIGHT(Counting.WEIGHED, Integer.MAX_VALUE, Integer.MAX_VALUE, 1),
-    /** Keeps the lightest ways to each point. A remaining configuration is an explanation. */
+    /** Keeps the paths of lowest weight to each state. A remaining configuration proves linearizability. */
     LIGHTEST(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, 2),
-    /** Keeps every way for which no other is as good. */
+    /** Keeps every path that no other path dominates. */
     ALL(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     final Counting counting;
@@ -29,9 +36,9 @@ enum Effort {
     final int waysMax;
 
     /**
-     * @param heldMax the most configurations that are kept after a return
-     * @param stepsMax the most configurations that are examined for a return, unless that finds none
-     * @param waysMax the most ways to one point that are told apart
+     * @param heldMax the maximum number of configurations that are kept after a return
+     * @param stepsMax the maximum number of configurations that are examined for a return, unless that finds none
+     * @param waysMax the maximum number of paths that are kept for one state
      */
     Effort(Counting counting, int heldMax, int stepsMax, int waysMax) {
         this.counting = counting;

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Explains why a key is not linearizable. It finds the shortest part of the history, by the order of returns, that no
- * order explains. It also finds what the last operation of that part could have observed instead. The search itself
- * stops earlier, because it knows the later operations. It therefore runs again, on parts of the history, and on the
- * same part with another answer.
+ * Explains why a key is not linearizable. It finds the shortest prefix of the history, in the order of returns, that
+ * has no linearization. It also finds the values that the last operation of that prefix could have observed instead.
+ * The original search stops earlier, because it looks ahead at later operations. So the search runs again on prefixes
+ * of the history, and on the failing prefix with other results.
  */
 // Two different operations may be equal in all fields.
 @SuppressWarnings("ReferenceEquality")
@@ -41,7 +41,7 @@ final class Explanation {
                 .toList();
     }
 
-    /** @param stopped the operation at whose return the search ended */
+    /** @param stopped the operation at whose return the search failed */
     static Violation of(String key, List<Operation> operations, Operation stopped) {
         Explanation explanation = new Explanation(operations);
         try {
@@ -69,8 +69,8 @@ final class Explanation {
     }
 
     /**
-     * Returns the place of the first return that cannot be explained. It is near the place where the search stopped.
-     * The method therefore looks there in growing steps, and then halves the range.
+     * Returns the index of the first return that cannot be linearized. It is near the index where the search stopped,
+     * so the method uses an exponential search from there, and then a binary search.
      */
     private int firstWrong(Operation stopped) {
         int near = identityIndexOf(stopped);
@@ -158,7 +158,7 @@ final class Explanation {
         return explained(tried);
     }
 
-    /** Returns the written values, the latest first, and absent. */
+    /** Returns the written values, the latest first, and null for absent. */
     private static List<@Nullable String> candidates(List<Operation> before) {
         List<@Nullable String> values = new ArrayList<>();
         before.stream()

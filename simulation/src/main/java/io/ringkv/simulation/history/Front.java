@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The best known ways to each point, in the order in which the points were reached. */
+/**
+ * The frontier of the linearizability search: the best known paths to each state, in the order in which the states were
+ * reached.
+ */
 final class Front {
     private final Map<Point, List<Spent>> ways = new LinkedHashMap<>();
     private final Counting counting;
@@ -13,14 +16,14 @@ final class Front {
     private final Budget budget;
     private int size;
 
-    /** @param waysMax the most ways to one point that are kept; the lightest stay */
+    /** @param waysMax the maximum number of paths that are kept for one state; those of lowest weight stay */
     Front(Counting counting, int waysMax, Budget budget) {
         this.counting = counting;
         this.waysMax = waysMax;
         this.budget = budget;
     }
 
-    /** Adds a configuration. Returns false if another way to the same point is as good. */
+    /** Adds a configuration. Returns false if another path to the same state dominates it. */
     boolean add(Configuration one) {
         List<Spent> there = ways.computeIfAbsent(one.point(), point -> new ArrayList<>(1));
         Spent spent = one.spent();
@@ -46,7 +49,7 @@ final class Front {
         return there.remove(heaviest);
     }
 
-    /** Whether this very way is still kept, and was not replaced by a better one. */
+    /** Whether this very path is still kept, and was not replaced by a better one. */
     @SuppressWarnings("ReferenceEquality")
     boolean holds(Configuration one) {
         for (Spent spent : ways.getOrDefault(one.point(), List.of())) {

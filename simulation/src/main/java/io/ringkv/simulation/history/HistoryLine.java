@@ -98,7 +98,7 @@ final class HistoryLine {
         return fields;
     }
 
-    /** Keeps numbers as text, because the values 1 and "1" make no difference. */
+    /** Keeps numbers as text, because 1 and "1" are the same value. */
     private static @Nullable Object value(JsonParser json, JsonToken token) throws IOException {
         return switch (token) {
             case VALUE_NULL -> null;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The operations of one key that carry information, as acts on a timeline of calls and returns. At the same instant,
- * calls stand before returns, so operations that touch overlap.
+ * The operations of one key that carry information, as register accesses on a timeline of calls and returns. At the
+ * same instant, calls are ordered before returns, so operations that touch count as overlapping.
  */
 final class KeyHistory {
     static final int ABSENT = 0;
@@ -38,12 +38,12 @@ final class KeyHistory {
         return new KeyHistory(operations);
     }
 
-    /** Returns the acts in the order of their calls. */
+    /** Returns the accesses in the order of their calls. */
     List<Act> acts() {
         return acts;
     }
 
-    /** Returns the timeline. Each act stands at its call and, unless its outcome is unknown, at its return. */
+    /** Returns the timeline. Each access appears at its call and, unless its outcome is unknown, at its return. */
     Act[] timeline() {
         return timeline;
     }
@@ -80,8 +80,8 @@ final class KeyHistory {
     }
 
     /**
-     * Returns the act of a failed compare-and-set. If it saw the present value, it is a read of that value. If that was
-     * the expected value, the operation contradicts itself.
+     * Returns the access for a failed compare-and-set. If it reported the current value, it is a read of that value. If
+     * that was the expected value, the operation contradicts itself.
      */
     private Act conflict(Operation operation) {
         int expected = number(operation.expect());

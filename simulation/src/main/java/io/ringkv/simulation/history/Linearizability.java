@@ -9,17 +9,17 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /**
- * Judges whether each key behaved like one variable. That needs an order of its operations that respects real time and
- * explains every answer. An operation with an unknown outcome may stand anywhere after its call, or nowhere. Keys are
- * judged separately: a history is linearizable if the history of each key is.
+ * Checks whether each key behaved like one register. That requires a linearization: an order of its operations that
+ * respects real time and is consistent with every reply. An operation with an unknown outcome may take effect at any
+ * time after its call, or never. Keys are checked separately: a history is linearizable if the history of each key is.
  */
 public final class Linearizability {
     /**
-     * A key whose operations no order explains, with the first return that shows it. Everything that returned before
-     * can be explained. If that return takes too long to find, the return at which the search ended stands for it, and
-     * the possible values are left out.
+     * A key that is not linearizable, with the first return that shows it. Everything that returned earlier can be
+     * linearized. If that return takes too long to find, the return at which the search failed is reported instead,
+     * without possible values.
      *
-     * @param unexplained the operation whose answer no order explains
+     * @param unexplained the operation whose reply fits no linearization
      * @param possible the values that it could have observed, with null for absent; at most a few
      * @param more whether it could have observed others
      * @param around related operations: those that overlap it, and the writes right before
@@ -64,7 +64,7 @@ public final class Linearizability {
         return check(history, judged -> {});
     }
 
-    /** Like {@link #check(List)}. Also reports, after each key, how many operations are judged. */
+    /** Like {@link #check(List)}. Also reports, after each key, how many operations have been checked. */
     public static List<Violation> check(List<Operation> history, IntConsumer judged) {
         Map<String, List<Operation>> byKey = new TreeMap<>();
         for (Operation operation : history) {

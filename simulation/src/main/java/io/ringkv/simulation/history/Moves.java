@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The possible next steps from a configuration. Reads happen as soon as they fit, because they change nothing for other
- * acts. A write waits until an open act needs its value, or until it returns. A write that another one follows at once
- * need not be placed at all. So configurations differ in what was observed, not in every order of writes.
+ * The transitions of the linearizability search: the possible next steps from a configuration. A read is linearized as
+ * soon as the register's value allows it, because it does not affect other accesses. A write is deferred until a
+ * pending access needs its value, or until it returns. A write that is overwritten at once (a covered write) need not
+ * be linearized explicitly. So configurations differ in what was observed, not in every order of writes.
+ *
+ * <p>A slot here is the index of a pending access in the bit sets of a {@link Point}.
  */
 final class Moves {
     private final Values values;
@@ -20,14 +23,14 @@ final class Moves {
 
     private final int words;
 
-    /** @param mostOpen the largest number of known acts that are open at once */
+    /** @param mostOpen the maximum number of accesses with a known outcome that are pending at once */
     Moves(Values values, Unknowns unknowns, int mostOpen) {
         words = (mostOpen + 63) / 64;
         this.values = values;
         this.unknowns = unknowns;
     }
 
-    /** Gives the act the lowest free place. */
+    /** Assigns the lowest free slot to the access. */
     int open(Act act) {
         int slot = slots.indexOf(null);
         if (slot < 0) {
@@ -52,7 +55,7 @@ final class Moves {
         return slot;
     }
 
-    /** Returns the places of the open acts of a kind, as bits. */
+    /** Returns the slots of the pending accesses of one kind, as a bit set. */
     long[] slotsOf(Kind kind) {
         long[] bits = new long[words];
         for (int slot = 0; slot < slots.size(); slot++) {
@@ -64,7 +67,7 @@ final class Moves {
         return bits;
     }
 
-    /** Marks a read that was just called as done, if it fits. */
+    /** Marks a read that was just called as done, if the register's value allows it. */
     Configuration called(Configuration before, int slot, Act act) {
         if (act.leaves() || !act.fits(before.value())) {
             return before;
@@ -74,7 +77,7 @@ final class Moves {
         return before.at(new Point(before.value(), changed));
     }
 
-    /** Lets an open act happen now. Returns null if other acts would then miss a value that they need. */
+    /** Linearizes a pending access now. Returns null if that overwrites a value that other accesses still need. */
     @Nullable
     Configuration place(Configuration before, int slot, Act act) {
         long[] changed = before.point().copyOfSlots();
@@ -120,8 +123,8 @@ final class Moves {
     }
 
     /**
-     * Returns the configurations after one more step. Steps that only place {@code returning} for its own sake are left
-     * out.
+     * Returns the configurations after one more step. Steps that linearize {@code returning} only because it returns
+     * are omitted.
      */
     List<Configuration> next(Configuration here, Act returning, boolean helped) {
         findNeeds(here);
@@ -168,8 +171,8 @@ final class Moves {
     }
 
     /**
-     * Whether another act needs the value that this one leaves, right after it. A write of the present value keeps that
-     * value for a compare-and-set, and covers other writes.
+     * Whether another access needs the value that this one writes, right after it. A write of the current value keeps
+     * that value for a compare-and-set, and covers other writes.
      */
     private boolean useful(Configuration here, Act act) {
         int value = values.now(act.writes());

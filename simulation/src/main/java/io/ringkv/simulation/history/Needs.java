@@ -2,7 +2,10 @@ package io.ringkv.simulation.history;
 
 import java.util.Arrays;
 
-/** The values that acts wait for in a configuration. Each of them would let an act happen right away. */
+/**
+ * The register values that pending accesses wait for in a configuration. Each of these values would let an access take
+ * effect right away.
+ */
 final class Needs {
     private int[] swapped = new int[8];
     private int[] read = new int[8];

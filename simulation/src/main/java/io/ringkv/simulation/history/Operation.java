@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param input the written value; null for get and delete
  * @param expect the value that a compare-and-set expects; null for absent
  * @param output the value that a get saw; null for absent
- * @param returned the time of the answer; {@link Long#MAX_VALUE} if the outcome is unknown
+ * @param returned the time of the reply; {@link Long#MAX_VALUE} if the outcome is unknown
  */
 public record Operation(
         int client,

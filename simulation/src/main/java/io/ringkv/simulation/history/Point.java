@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * A position of the search: the value of the register, and the state of each open act. An act may be done. A write may
- * also be covered, if another write was placed since its call. It may then count as done right before that one.
+ * A state of the linearizability search: the value of the register, and two bits for each pending access, at the index
+ * called its slot. An access is done once it is linearized. A write is covered if another write was linearized since
+ * its call; it can then be treated as done right before that write.
  */
 final class Point {
     private final int value;
@@ -19,7 +20,7 @@ final class Point {
         hash = Arrays.hashCode(slots) * 31 + value;
     }
 
-    /** Returns the first point. No act is done yet, and there is room for this many open acts. */
+    /** Returns the initial state, in which no access is done, with capacity for this many pending accesses. */
     static Point first(int value, int open) {
         return new Point(value, new long[2 * ((open + 63) / 64)]);
     }
@@ -40,7 +41,7 @@ final class Point {
         return slots.clone();
     }
 
-    /** Marks an act as done, which then needs no cover. */
+    /** Marks an access as done, and clears its covered bit. */
     static void setDone(long[] slots, int slot) {
         slots[slot >> 6] |= 1L << slot;
         slots[slots.length / 2 + (slot >> 6)] &= ~(1L << slot);
@@ -62,9 +63,9 @@ final class Point {
     }
 
     /**
-     * Whether everything that can follow the other point can also follow this one. For that, this point must have the
-     * same reads done, or more. Each write must be in its best state, which is covered: it may count as done without
-     * being so.
+     * Whether this state dominates the other: every continuation of the other is also possible from this one. For that,
+     * this state must have the same reads done, or more. Each write must be in the same state or covered, which is
+     * best, because a covered write can count as done or not.
      */
     boolean asGoodAs(Point other, long[] writes, long[] swaps) {
         if (value != other.value) {

@@ -10,15 +10,16 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Looks for an order of one key's acts that explains everything they observed. This is the search of Wing and Gong
- * (1993) with Lowe's cache of configurations (2016), along the timeline instead of into the depth.
+ * Searches for a linearization of one key's accesses. This is the algorithm of Wing and Gong (1993) with Lowe's cache
+ * of configurations (2016), breadth-first along the timeline instead of depth-first.
  *
- * <p>After each return, the search keeps every configuration in which the returned act is done. Acts happen only when a
- * return asks for them. So the search needs the memory of one moment, however long the history is. If one configuration
- * is left, all others are forgotten. If none is left, the search has found the return that nothing explains.
+ * <p>After each return, the search keeps every configuration in which the returned access is done. Accesses are
+ * linearized only when a return requires it. So the search needs memory for one moment only, however long the history
+ * is. If one configuration is left, all others are forgotten. If none is left, the search has found the return that
+ * cannot be linearized.
  */
 final class Search {
-    /** How often the weights change before all ways are tried. */
+    /** How often the weights are adjusted before the search tries all paths. */
     private static final int WEIGHINGS_MAX = 50;
 
     /** The limit of steps for a return, if fewer steps find nothing. */
@@ -50,8 +51,8 @@ final class Search {
     }
 
     /**
-     * Like {@link #unexplained()}, but with no more effort than necessary. Unknown acts make a search large, mostly for
-     * nothing. For nearly every history, the answer is clear without counting them.
+     * Like {@link #unexplained()}, but with no more effort than necessary. Accesses with an unknown outcome make a
+     * search large, mostly for nothing. For nearly every history, the verdict is clear without counting them.
      */
     static @Nullable Act unexplained(KeyHistory history, Budget budget) {
         boolean known = history.allKnown();
@@ -65,14 +66,17 @@ final class Search {
     }
 
     /**
-     * Whether a bounded search finds an explanation. It takes a bounded time for each operation, and a failure proves
+     * Whether a bounded search finds a linearization. It takes a bounded time for each operation, and a failure proves
      * nothing.
      */
     private static boolean explained(KeyHistory history, Effort effort) {
         return new Search(history, effort, Budget.UNLIMITED).unexplained() == null;
     }
 
-    /** Looks for weights that show the answer, from both sides. If no weights do, every way is tried. */
+    /**
+     * Searches for weights with which either a relaxed search fails or a restricted search succeeds. If no weights
+     * decide, every path is tried.
+     */
     private static @Nullable Act unexplainedByWeight(KeyHistory history, Budget budget) {
         Weights weights = new Weights();
         for (int i = 0; i < WEIGHINGS_MAX; i++) {
@@ -109,7 +113,7 @@ final class Search {
         return most;
     }
 
-    /** Returns the act whose return nothing explains, or null if an order explains everything. */
+    /** Returns the access whose return cannot be linearized, or null if the history is linearizable. */
     @Nullable
     Act unexplained() {
         int[][] ends = values.ends();
@@ -152,7 +156,10 @@ final class Search {
         held = after.all();
     }
 
-    /** A configuration on the way to a return. It also has whether the act could be left out before that, too. */
+    /**
+     * A configuration on the path to a return, and whether the returning write was already covered in the previous
+     * step.
+     */
     private record Step(Configuration configuration, boolean hiddenBefore) {}
 
     private void returned(Act act) {
@@ -171,7 +178,7 @@ final class Search {
         }
     }
 
-    /** Returns the configurations after a return, with or without the help of unknown acts. */
+    /** Returns the configurations after a return, with or without using accesses of unknown outcome. */
     private Front returned(Act act, int slot, boolean helped, int stepsMax) {
         boolean write = act.kind() == Act.Kind.WRITE;
         boolean mayHide = write && !(values.leftOnce(act.writes()) && values.wanted(act.writes()));
@@ -214,7 +221,7 @@ final class Search {
         return after;
     }
 
-    /** Removes the configurations for which another one is as good. */
+    /** Removes the configurations that another one dominates. */
     private List<Configuration> best(List<Configuration> all) {
         long[] writes = moves.slotsOf(Act.Kind.WRITE);
         long[] swaps = moves.slotsOf(Act.Kind.SWAP);

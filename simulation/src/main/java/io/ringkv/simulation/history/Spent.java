@@ -3,8 +3,9 @@ package io.ringkv.simulation.history;
 import java.util.Arrays;
 
 /**
- * The unknown acts that were used on the way to a point: the number for each class, and their total weight. If classes
- * are not counted one by one, it also has the number of used acts that had not been called.
+ * The unknown-outcome accesses that a search has used on its path to a state: the count for each class of {@link
+ * Unknowns}, and their total weight. If classes are not limited one by one, it also counts the missing accesses: those
+ * that were used but had not been called.
  */
 final class Spent {
     static final Spent NOTHING = new Spent(new long[0], new long[0], 0);
@@ -37,13 +38,13 @@ final class Spent {
         return weight;
     }
 
-    /** Adds one act of a class. */
+    /** Adds one access of a class. */
     Spent plus(int kin, long itsWeight, boolean there) {
         long[] lacking = there ? missing : plus(missing, kin, 1);
         return new Spent(plus(used, kin, 1), lacking, weight + itsWeight);
     }
 
-    /** Removes a class that is of no more use. */
+    /** Removes a class that can no longer be used. */
     Spent forgetting(int kin, long itsWeight) {
         int count = used(kin);
         return count == 0 ? this : new Spent(less(used, kin), missing, weight - count * itsWeight);
@@ -60,7 +61,7 @@ final class Spent {
                         weight + count * (otherWeight - itsWeight));
     }
 
-    /** Whether no class was used more than in the other. */
+    /** Whether no class was used more often here than in {@code other}. */
     boolean nowhereMoreThan(Spent other) {
         for (long entry : used) {
             if (other.used((int) (entry >>> COUNT_BITS)) < (int) entry) {

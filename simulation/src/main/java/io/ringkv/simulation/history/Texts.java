@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 
-/** Operations and values as text for users: short, and in one line, whatever they contain. */
+/** Formats operations and values for users: short, and on one line, whatever they contain. */
 final class Texts {
     private static final int VALUE_CHARS_MAX = 40;
 
     private Texts() {}
 
-    /** Returns a value in quotes, cut if it is long; null means absent. */
+    /** Returns a value in quotes, truncated if it is long; null means absent. */
     static String quoted(@Nullable String value) {
         if (value == null) {
             return "absent";
@@ -32,7 +32,7 @@ final class Texts {
         return text.append(shown < value.length() ? "...\"" : "\"").toString();
     }
 
-    /** Returns the request with its client and times, and the answer. */
+    /** Returns the request with its client and times, and the reply. */
     static String told(Operation operation) {
         String returned = operation.status() == Status.UNKNOWN
                 ? ", outcome unknown"

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The operations with an unknown outcome that were called so far. They never return, so nothing distinguishes those
- * that do the same. They form a class, and a configuration counts how many of each class it used.
+ * The accesses with an unknown outcome that were called so far. They never return, so accesses with the same effect are
+ * interchangeable. They form an equivalence class, and a configuration counts how many of each class it used.
  */
 final class Unknowns {
-    /** The acts that do the same. */
+    /** A class of accesses with the same effect. */
     final class Kin {
         private final int number;
         private final Act act;
@@ -27,7 +27,7 @@ final class Unknowns {
             weight = weights.of(number, act);
         }
 
-        /** Returns one act, which stands for all. */
+        /** Returns a representative of the class. */
         Act act() {
             return act;
         }
@@ -45,7 +45,7 @@ final class Unknowns {
             return called > configuration.spent().used(number);
         }
 
-        /** Returns the configuration after one more act of this class. */
+        /** Returns the configuration after one more access of this class. */
         Configuration used(Configuration before) {
             return counting == Counting.NONE
                     ? before
@@ -74,7 +74,7 @@ final class Unknowns {
         return all.size();
     }
 
-    /** Returns the classes that have a called act, and can still be of use. */
+    /** Returns the classes that have a called access and can still be used. */
     List<Kin> live() {
         return live;
     }
@@ -100,8 +100,8 @@ final class Unknowns {
     }
 
     /**
-     * Ends a value that no act can observe any more. The writes that leave it join all other such writes, and the acts
-     * that need it cannot happen.
+     * Retires a value that no access can observe any more. Its writes are merged into the class of unobserved writes,
+     * and the accesses that require it can no longer take effect.
      */
     List<Kin> end(int value) {
         List<Kin> kins = byValue.getOrDefault(value, List.of());
@@ -124,7 +124,7 @@ final class Unknowns {
     }
 
     /**
-     * Returns the spent acts after {@link #end}. If all classes are weighed together, called and used acts keep their
+     * Returns the usage after {@link #end}. If all classes share one weight limit, called and used accesses keep their
      * weight.
      */
     Spent after(Spent before, List<Kin> ended) {

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Removes writes with an unknown outcome that no explanation needs: every explanation with such a write also works
- * without it. Such a write can help in two ways. A later act may observe its value. Or a compare-and-set may find
- * another value than it expected, because the write replaced that. If neither follows, the write is left out. The
- * search would find the same result, at a higher cost.
+ * Prunes writes with an unknown outcome that no linearization needs: every linearization with such a write is also
+ * valid without it. Such a write can matter in two ways. A later access may observe its value. Or a compare-and-set may
+ * fail because the write replaced the expected value. If neither can follow, the write is removed. The search would
+ * find the same result, at a higher cost.
  */
 final class Unneeded {
     private final List<Act> acts;

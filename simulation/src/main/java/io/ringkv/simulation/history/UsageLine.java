@@ -2,7 +2,9 @@ package io.ringkv.simulation.history;
 
 import picocli.CommandLine;
 
-/** Creates commands that answer wrong usage briefly, with the command's name, the problem, and where to read on. */
+/**
+ * Creates command lines that report a usage error briefly: the command's name, the problem, and a hint to run --help.
+ */
 public final class UsageLine {
     private UsageLine() {}
 

@@ -7,18 +7,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The values of one key, distinguished by time as well. A written value is gone, in every explanation, when a later
- * write that is known to have happened has returned. So two writes of "a" far from each other leave different values
- * here. A write whose value no act can have observed leaves {@link #UNASKED}.
+ * The values of one key, distinguished by time as well as by content. In every linearization, a written value is gone
+ * once a later write that is known to have taken effect has returned. So two writes of "a" far from each other count as
+ * different values here. A write whose value no access can have observed writes {@link #UNASKED}.
  *
- * <p>Therefore most values are written once, which makes the search short: such a value cannot be replaced before all
- * acts that want it have seen it.
+ * <p>Therefore most values are written once, which keeps the search small: such a value cannot be overwritten before
+ * all accesses that require it have seen it.
  */
 final class Values {
-    /** Any value that no act observes. */
+    /** Any value that no access observes. */
     static final int UNASKED = 0;
 
-    /** One value: where it may be observed, and how many acts observe or leave it. */
+    /** One value: the part of the timeline in which it may be observed, and how many accesses observe or write it. */
     private static final class Span {
         private final int number;
         private int reach;
@@ -71,7 +71,7 @@ final class Values {
         over = new boolean[spans.size()];
     }
 
-    /** Returns, for each place, the first return of a known write that is called there or later. */
+    /** Returns, for each timeline index, the first return of a known write that is called there or later. */
     private static int[] replacedAfter(Act[] line) {
         int[] after = new int[line.length + 1];
         after[line.length] = Act.NEVER;
@@ -124,7 +124,9 @@ final class Values {
         return first;
     }
 
-    /** Records the call of an act that wants this value. From now on it is one of the open acts. */
+    /**
+     * Records the call of an access. If it requires a value, it now counts as pending instead of as a future reader.
+     */
     void called(Act act) {
         if (act.wants() && act.known()) {
             wantedLater[act.observes()]--;
@@ -135,7 +137,10 @@ final class Values {
         return wantedLater[value] > 0;
     }
 
-    /** Whether a single write left the value, so that all acts that want it must see it from there. */
+    /**
+     * Whether only one write produces the value, so that all accesses that require the value must read it from that
+     * write.
+     */
     boolean leftOnce(int value) {
         return spans.get(value).writers == 1;
     }
@@ -144,7 +149,7 @@ final class Values {
         return spans.get(value).wanted > 0;
     }
 
-    /** Returns the value as it counts now. All values that no act can observe any more are the same. */
+    /** Returns the canonical id of a value: all values that no access can observe any more are treated as one. */
     int now(int value) {
         return over[value] ? UNASKED : value;
     }
@@ -153,7 +158,7 @@ final class Values {
         over[value] = true;
     }
 
-    /** Returns, for each place of the timeline, the values that no act can observe after it. */
+    /** Returns, for each timeline index, the values that no access can observe after it. */
     int[][] ends() {
         int[][] ends = new int[timeline.length][];
         int[] none = {};

@@ -3,10 +3,10 @@ package io.ringkv.simulation.history;
 import java.util.Arrays;
 
 /**
- * The weight of one act in each class of unknown acts. A way that uses no more acts of any class than were called also
- * stays within their total weight, whatever the weights are. This condition is a single number, so the lightest way to
- * each point is enough. If no way meets it, nothing explains the history. If a way meets it by using too many acts of
- * some classes, those classes get heavier.
+ * The weight of one access in each class of unknown-outcome accesses. A path that uses no more accesses of any class
+ * than were called also stays within their total weight, whatever the weights are. This condition is a single number,
+ * so it is enough to keep the lightest path to each state. If no path meets it, the history is not linearizable. If a
+ * path meets it by using too many accesses of some classes, those classes get heavier.
  */
 final class Weights {
     private static final long FIRST = 1 << 16;
@@ -15,8 +15,8 @@ final class Weights {
     private int rounds;
 
     /**
-     * When the value of a write is over, the write joins those that no act observes. It must not get heavier by that,
-     * so they weigh 0.
+     * When a write's value is retired, the write is merged into the class of unobserved writes. That must not make it
+     * heavier, so unobserved writes weigh 0.
      */
     long of(int kin, Act act) {
         if (act.kind() == Act.Kind.WRITE && act.writes() == Values.UNASKED) {
@@ -26,7 +26,7 @@ final class Weights {
     }
 
     /**
-     * Raises the weight of classes with missing acts, and lowers the others, each time by a smaller part.
+     * Raises the weight of overused classes, and lowers the others, by a smaller step in each round.
      *
      * @param classes the number of classes, which are numbered from 0
      */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The cost of a cluster of this size for its coordinator. It covers the bytes of a view, the changes by a node's death
- * in the view and the log, and the time of a heartbeat. Times depend on this machine.
+ * The cost of a cluster of this size for its coordinator: the size of a view, the view change and log entries that a
+ * node's death causes, and the time to process a heartbeat. Times depend on this machine.
  *
  * @param viewBytes the size of the whole view
  * @param ranges the number of slot sets with the same assignment

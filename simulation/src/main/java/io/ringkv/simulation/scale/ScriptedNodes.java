@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A coordinator core, with nodes that do only what they must. They register, answer pings, send heartbeats, and are
- * active at once in every term. The log commits every entry. The class counts the bytes that the coordinator sends.
+ * A coordinator core with stub nodes. They register, reply to pings, send heartbeats, and report every term as active
+ * at once. The log commits every entry. The class counts the bytes that the coordinator sends.
  */
 final class ScriptedNodes implements Network {
     static final long SECOND = 1_000_000_000L;
@@ -104,7 +104,7 @@ final class ScriptedNodes implements Network {
                         .argument("5001"));
     }
 
-    /** Returns a heartbeat as a node in sync sends it. */
+    /** Returns the heartbeat of a node that is in sync. */
     Request.Builder heartbeat(int node) {
         return Request.builder(Verb.HEARTBEAT)
                 .option(Option.NODE, "n" + node)
@@ -146,7 +146,7 @@ final class ScriptedNodes implements Network {
         request(node, Request.builder(Verb.SUBSCRIBE_VIEW));
     }
 
-    /** Silences a node. The others go on until the coordinator has declared the node DOWN. */
+    /** Stops a node's heartbeats. The others continue until the coordinator has declared the node DOWN. */
     void die(int node) {
         gone.put(node, true);
         for (int i = 0; i < 8; i++) {
@@ -174,7 +174,7 @@ final class ScriptedNodes implements Network {
         turn();
     }
 
-    /** Runs until nothing more follows from the last event. */
+    /** Runs event loop turns until the last event has no more consequences. */
     private void turn() {
         core.endTurn(now);
         byte[] entry = log.next();
@@ -227,6 +227,6 @@ final class ScriptedNodes implements Network {
 
     @Override
     public void close(long connection) {
-        // A closed connection leaves nothing behind.
+        // There is no per-connection state to release.
     }
 }

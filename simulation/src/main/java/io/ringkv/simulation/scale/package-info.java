@@ -1,4 +1,4 @@
-/** The work of a coordinator with many nodes. A script plays the nodes, and there is no data path. */
+/** Measures a coordinator with many nodes. The nodes are stubs, and there is no data path. */
 @NullMarked
 package io.ringkv.simulation.scale;
 

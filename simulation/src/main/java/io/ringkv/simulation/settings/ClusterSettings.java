@@ -12,15 +12,15 @@ import java.util.SplittableRandom;
 /**
  * The machines of a run.
  *
- * @param copyChunkBytes the size of one piece of a slot's copy
+ * @param copyChunkBytes the size of one chunk of a slot transfer
  * @param sessionLifeNanos the minimum time for which request ids are recognised
- * @param syncNanosMax the longest time of one sync of a disk
+ * @param syncNanosMax the maximum duration of one disk sync
  * @param driftPpm the largest error of a clock's rate, fast or slow
- * @param clockAheadMs how far the first node's time of day runs ahead of all others; below 0 if it is behind
- * @param sweepNanos the time in which nodes compare all slots with their replicas, again and again
+ * @param clockAheadMs how far the first node's wall clock runs ahead of all others; negative if it is behind
+ * @param sweepNanos the period in which nodes scrub all slots, by comparing their replicas
  * @param coordinators the number of coordinators that keep the metadata log
- * @param leaseNanos the length of leases for reads; 0 for a confirmation of each read
- * @param slots the number of slots, a power of two; each slot costs time, and keys meet in few of them
+ * @param leaseNanos the length of read leases; 0 to confirm each read with a majority
+ * @param slots the number of slots, a power of two; each slot costs simulation time, and the keys use only a few
  * @param storeLimit how much each node stores; clients find evicted keys absent
  */
 public record ClusterSettings(
@@ -39,7 +39,6 @@ public record ClusterSettings(
         StoreLimit storeLimit) {
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
-    /** Longer than any run. */
     static final long SELDOM = 86_400 * SECOND;
     /** With fewer slots, a node may have none. */
     public static final int SLOTS_MIN = 64;
@@ -93,7 +92,7 @@ public record ClusterSettings(
         return with(nodes, replicas, sessionLifeNanos, coordinators, leaseNanos, slots, limit);
     }
 
-    /** Sets the first node's time of day back behind all others. */
+    /** Sets the first node's wall clock behind all others. */
     public ClusterSettings withClockBehind(long millis) {
         return new ClusterSettings(
                 nodes,
@@ -135,7 +134,9 @@ public record ClusterSettings(
                 newStoreLimit);
     }
 
-    /** Returns the slots of the cluster: some of database 0, with a share for each node, and all of the others. */
+    /**
+     * Returns the slots of the cluster: an evenly spread subset of database 0, and all slots of the other databases.
+     */
     public SlotSet slotSet() {
         BitSet spread = new BitSet(SlotSet.SLOTS);
         for (int slot = 0; slot < Slots.COUNT; slot += Slots.COUNT / slots) {
@@ -145,18 +146,18 @@ public record ClusterSettings(
         return SlotSet.of(spread);
     }
 
-    /** Returns small bounds, so that runs reach them. */
+    /** Returns small limits, so that runs reach them. */
     public NodeBounds bounds() {
         return new NodeBounds(1 << 12, 1 << 20, copyChunkBytes, 1 << 12, 1 << 20, 10_000, 2_000)
                 .withWholeCopies(copyChunkBytes);
     }
 
-    /** Returns how far the nodes' agreed time can run ahead in a minute without news of other clocks. */
+    /** Returns how far the cluster clock can drift ahead in a minute without readings of other nodes' clocks. */
     public long clockErrorMs() {
         return 5 + driftPpm * 60_000L / 1_000_000;
     }
 
-    /** Whether acknowledged writes survive a power cut. A single copy without sync gives no such promise. */
+    /** Whether acknowledged writes survive a power cut. A single replica without fsync gives no such guarantee. */
     boolean survivesPowerCut() {
         return replicas > 1 || durability == Durability.FSYNC;
     }
@@ -167,7 +168,7 @@ public record ClusterSettings(
                 + replicas + " replicas, " + slots + " slots, durability " + durability
                 + ", syncs of up to "
                 + syncNanosMax / MS + " ms, sessions of " + sessionLifeNanos / SECOND
-                + " s, copies in pieces of " + copyChunkBytes + " B, clocks off by up to "
+                + " s, slot transfers in chunks of " + copyChunkBytes + " B, clocks off by up to "
                 + driftPpm
                 + " ppm and " + clockAheadMs + " ms"
                 + (leaseNanos == 0 ? "" : ", leases of " + leaseNanos / MS + " ms")
@@ -175,6 +176,6 @@ public record ClusterSettings(
                         ? ""
                         : ", " + storeLimit.eviction().optionName() + " above "
                                 + storeLimit.bytesMax() + " B")
-                + (sweepNanos == SELDOM ? "" : ", a sweep in " + sweepNanos / SECOND + " s");
+                + (sweepNanos == SELDOM ? "" : ", a scrub every " + sweepNanos / SECOND + " s");
     }
 }

@@ -6,28 +6,28 @@ import java.util.Locale;
 
 /** The kinds of faults in a run. Each kind has its own rate and its own random stream. */
 public enum Fault {
-    /** A connection breaks, and the messages under way are lost. */
+    /** A connection breaks, and the messages in flight are lost. */
     CONNECTION(2, 20),
-    /** Messages from one machine to some others are held back, one way or both. */
+    /** Messages from one machine to some others are held back, in one direction or both. */
     CUT(4, 30),
     /**
      * Two machines cannot reach each other, and one of them cannot reach the coordinator either. Other machines reach
      * both.
      */
     APART(6, 30),
-    /** A machine is cut off from all others. Later it is alone with another one, which may have been killed. */
+    /** A machine is partitioned from all others. Later a second machine joins its side, and may be killed there. */
     SPLIT(6, 30),
     /** A node is killed with kill -9. */
     CRASH(6, 40),
-    /** A node is told to stop, and hands its slots over. */
+    /** A node shuts down gracefully, and hands off its slots. */
     STOP(12, 60),
     /** A node's process is paused. */
     PAUSE(6, 40),
-    /** A call to a node's disk does not return. */
+    /** A call to a node's disk blocks. */
     HANG(12, 60),
     /** A node's disk is nearly full for a while. */
     FULL_DISK(12, 60),
-    /** A sync fails, which ends the node. Unsynced writes may be lost. */
+    /** A sync fails, which terminates the node. Unsynced writes may be lost. */
     SYNC_ERROR(15, 80),
     /** A machine loses its power and its unsynced writes. */
     POWER(10, 50),
@@ -47,11 +47,11 @@ public enum Fault {
     LEADER(5, 40),
     /** One more node joins. */
     GROW(15, 80),
-    /** A node is drained, and later told to stay. */
+    /** A node is drained, and the drain is cancelled later. */
     DRAIN(10, 60),
-    /** The number of copies grows, or shrinks again. */
+    /** The replica count grows, or shrinks again. */
     COPIES(20, 80),
-    /** Moves are paused or given up, slowed, and resumed. */
+    /** Slot moves are paused or cancelled, throttled, and resumed. */
     STEER(10, 60),
     /** A node is stopped, and returns with another weight and zone. */
     RELOCATE(20, 80),
@@ -61,7 +61,7 @@ public enum Fault {
     COORDINATOR_CUT(4, 30),
     /** One of several coordinators is removed, and added again with an empty directory. */
     COORDINATOR_MEMBERS(8, 40),
-    /** A node is removed, by force if its disk is lost, and joins anew. */
+    /** A node is removed, by force if its disk is lost, and rejoins with an empty disk. */
     REMOVE(20, 80);
 
     final int fromSeconds;
@@ -73,7 +73,7 @@ public enum Fault {
         this.toSeconds = toSeconds;
     }
 
-    /** Whether the fault changes the lists of many slots, one after the other. */
+    /** Whether the fault changes the replica sets of many slots, one after the other. */
     boolean movesData() {
         return switch (this) {
             case GROW, DRAIN, COPIES, STEER -> true;
@@ -82,7 +82,8 @@ public enum Fault {
     }
 
     /**
-     * Whether the fault happens in few runs. It is drawn separately, so that older seeds without it keep their runs.
+     * Whether the fault happens in few runs. It is drawn from a separate random stream, so that seeds without it keep
+     * producing the same runs.
      */
     boolean isRare() {
         return this == APART || this == SPLIT || this == RELOCATE || this == REMOVE;

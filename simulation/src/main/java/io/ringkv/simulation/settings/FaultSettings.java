@@ -37,7 +37,9 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
         return new FaultSettings(meanNanos, 5 * (1 + random.nextInt(4)));
     }
 
-    /** Adds the rare faults, each in one of six runs. A disk is lost for good only if a majority has other disks. */
+    /**
+     * Adds the rare faults, each in one of six runs. A disk is lost permanently only if the other disks are a majority.
+     */
     FaultSettings withRare(SplittableRandom random, int replicas) {
         Map<Fault, Long> more = new EnumMap<>(Fault.class);
         more.putAll(meanNanos);
@@ -71,7 +73,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
                 meanNanos.keySet().stream().filter(fault -> !fault.ofGroups()).toList());
     }
 
-    /** Returns the settings without faults that the cluster does not promise to survive. */
+    /** Returns the settings without faults that the cluster does not guarantee to survive. */
     FaultSettings survived(int replicas, boolean survivesPowerCut) {
         return only(meanNanos.keySet().stream()
                 .filter(fault -> isSurvived(fault, replicas, survivesPowerCut))
@@ -97,7 +99,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
         return new FaultSettings(fewer, appendPercent);
     }
 
-    /** Returns settings with exactly these kinds. */
+    /** Returns settings with exactly these kinds of faults, at nearly their highest rates. */
     FaultSettings often(SplittableRandom random, Collection<Fault> kinds) {
         Map<Fault, Long> means = new EnumMap<>(Fault.class);
         kinds.forEach(fault ->
@@ -105,7 +107,10 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
         return new FaultSettings(means, appendPercent);
     }
 
-    /** Returns settings with three times as many faults. A rule that is left out shows its damage where faults meet. */
+    /**
+     * Returns settings with three times as many faults. A disabled safety rule causes violations mostly where faults
+     * overlap.
+     */
     FaultSettings oftener() {
         Map<Fault, Long> shorter = new EnumMap<>(Fault.class);
         meanNanos.forEach((fault, mean) -> shorter.put(fault, mean / 3));

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The settings for a run without one rule. Most damage shows when any faults meet three times as often as elsewhere.
- * Some damage needs a rare combination, so the hunt draws from fewer kinds of faults. The time, the machines and the
- * order of the faults stay random.
+ * The settings for a hunt: a mutation test that disables one safety rule and searches for a violation. Most violations
+ * show when all faults occur three times as often as usual. Some need a rare combination, so their hunt uses fewer
+ * kinds of faults. The timing, the machines and the order of the faults stay random.
  *
- * @param drawn the settings that the seed draws by itself
+ * @param drawn the settings that the seed produces without a hunt
  */
 public record Hunt(SimSettings drawn, SplittableRandom random) {
     public static final long LONG_LEASE = 8_000_000_000L;
@@ -40,23 +40,23 @@ public record Hunt(SimSettings drawn, SplittableRandom random) {
                     G4,
                     G5,
                     G7 -> drawn.faults(drawn.faults().oftener());
-            // This lease lasts longer than the cluster needs to notice that a node has gone.
+            // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))
                         .faults(drawn.faults().oftener());
-            // Slots go to the node whose clock is behind, and come back.
+            // Slots are handed off to the node whose clock is behind, and back.
             case G6 ->
                 drawn.cluster(withOneClockBehind(drawn.cluster())
                                 .withSlots(ClusterSettings.SLOTS_MIN))
                         .faults(drawn.faults().often(random.split(), List.of(Fault.STOP)));
-            // The node that forgot the next term must meet the old primary first. Any other node
-            // would tell the primary of that term.
+            // The node that forgot the next term must contact the old primary first. Any other node
+            // would inform the primary of that term.
             case E3 -> amongThree(Fault.SPLIT);
-            // The old primary asks a replica that already knows the next term, and learns of the
-            // term a moment later.
+            // The old primary contacts a replica that already knows the next term, and learns of
+            // the term a moment later.
             case E4, Q1_LEFT -> amongThree(Fault.APART);
-            // The same, but clients ask for conditions that the old state denies. A request with an
-            // id would count as a write.
+            // The same, but clients send conditional writes that fail against the stale state. A
+            // request with an id would count as a write.
             case I4 -> amongThree(Fault.APART).workload(mostConditionsFail());
             // The next write of a key replaces a leftover value, but not the row of a request id
             // while that row is kept.
@@ -68,7 +68,8 @@ public record Hunt(SimSettings drawn, SplittableRandom random) {
     }
 
     /**
-     * Of three clocks, the median would be right. Sessions of the node that is behind must not count as old.
+     * Uses two nodes, because the median of three clocks would be correct. Sessions must be long enough not to expire
+     * because of the clock that is behind.
      */
     public static ClusterSettings withOneClockBehind(ClusterSettings cluster) {
         return cluster.sized(2, 2)
@@ -76,7 +77,7 @@ public record Hunt(SimSettings drawn, SplittableRandom random) {
                 .withClockBehind(CLOCK_BEHIND_MS);
     }
 
-    /** Among more machines, most lists would lack one of the three that must meet. */
+    /** Uses three nodes. With more, most replica sets would lack one of the three nodes that the scenario involves. */
     private SimSettings amongThree(Fault... kinds) {
         return drawn.sized(3, 3).faults(drawn.faults().often(random.split(), List.of(kinds)));
     }

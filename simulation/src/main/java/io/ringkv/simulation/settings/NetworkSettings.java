@@ -6,9 +6,9 @@ import java.util.SplittableRandom;
  * The network's effects on messages. A connection behaves like TCP: a lost packet delays the bytes after it, but
  * nothing is lost, repeated or reordered. Messages on different connections have no order.
  *
- * @param delayNanosMax the longest delay of a message, one way
- * @param lostPercent the percentage of messages that are sent again, and take up to 20 times as long
- * @param slowNode the node whose messages all take longer by the factor; 0 for none
+ * @param delayNanosMax the longest one-way delay of a message
+ * @param lostPercent the percentage of messages that are retransmitted, and take up to 20 times as long
+ * @param slowNode the node whose messages all take {@code slowFactor} times as long; 0 for none
  * @param silentBreakNanos the time until the other end notices that a machine has lost its power
  */
 public record NetworkSettings(
@@ -31,6 +31,6 @@ public record NetworkSettings(
                 + (slowNode == 0
                         ? "no slow machine"
                         : "n" + slowNode + " " + slowFactor + " times as slow")
-                + ", " + silentBreakNanos / MS + " ms until a machine without power is missed";
+                + ", " + silentBreakNanos / MS + " ms until peers notice a power cut";
     }
 }

@@ -12,9 +12,9 @@ import java.util.Collection;
 import java.util.SplittableRandom;
 
 /**
- * All settings of one run, drawn from its seed and printed first.
+ * All settings of one run. They are drawn at random from its seed, and printed first.
  *
- * @param seconds the time of faults, after which everything is healed
+ * @param seconds how long faults are injected, after which all are healed
  */
 public record SimSettings(
         long seed,
@@ -49,7 +49,7 @@ public record SimSettings(
                 : new Hunt(drawn, random.split()).without(leftOut);
     }
 
-    /** One run in six has less room than its keys need. */
+    /** In one run of six, the store limit is too small for all keys. */
     private static StoreLimit storeLimit(long seed) {
         SplittableRandom random = apart(seed, 5);
         return random.nextInt(6) == 0
@@ -61,7 +61,7 @@ public record SimSettings(
         return apart(seed, 2);
     }
 
-    /** Returns a separate random stream, so that a later addition leaves all other draws as they were. */
+    /** Returns a separate random stream, so that adding a setting leaves all other random choices unchanged. */
     private static SplittableRandom apart(long seed, int number) {
         return new SplittableRandom(seed * 0x9E3779B97F4A7C15L + number);
     }
@@ -124,7 +124,9 @@ public record SimSettings(
         return new SimSettings(seed, cluster, network, newWorkload, faults, seconds, rules);
     }
 
-    /** Sets the size of the cluster, and drops faults that fewer replicas do not promise to survive. */
+    /**
+     * Sets the size of the cluster, and drops faults that the cluster is not guaranteed to survive with fewer replicas.
+     */
     public SimSettings sized(int nodes, int replicas) {
         ClusterSettings other = cluster.sized(nodes, replicas);
         return cluster(other).faults(faults.survived(other.replicas(), other.survivesPowerCut()));
@@ -139,17 +141,19 @@ public record SimSettings(
         return new SimSettings(seed, cluster, network, workload, faults, seconds, newRules);
     }
 
-    /** Returns the time of a sweep. Without a rule there are no sweeps, because they would repair the damage. */
+    /** Returns the scrub period. A run with a disabled rule has no scrubs, because they would repair the damage. */
     public long sweepNanos() {
         return compares() ? cluster.sweepNanos() : ClusterSettings.SELDOM;
     }
 
-    /** Returns the clients' settings. Without a rule, no read has its slot compared, for the same reason. */
+    /**
+     * Returns the clients' settings. With a disabled rule, no read triggers a replica comparison, for the same reason.
+     */
     public WorkloadSettings ofClients() {
         return compares() ? workload : workload.withoutChecks();
     }
 
-    /** Whether replicas are compared: always with all rules, and without a rule only if the rule is about comparing. */
+    /** Whether replicas are compared: if no rule is disabled, or if the disabled rule is about that comparison. */
     private boolean compares() {
         return rules.areAll() || !rules.keep(Rule.B2);
     }

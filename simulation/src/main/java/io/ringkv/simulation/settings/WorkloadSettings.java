@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
  * The clients' operations.
  *
  * @param hotPercent the percentage of clients that use the same key in a round
- * @param idPercent the percentage of writes with a request id; these are repeated after an unknown outcome
- * @param againPercent the percentage of those writes that are delivered once more after their answer
+ * @param idPercent the percentage of writes with a request id; these are retried after an unknown outcome
+ * @param againPercent the percentage of those writes that are delivered once more after their reply
  * @param allPercent the percentage of gets at level {@code all}
  */
 public record WorkloadSettings(
@@ -81,7 +81,7 @@ public record WorkloadSettings(
                 allPercent);
     }
 
-    /** Returns settings in which no read has its slot compared. */
+    /** Returns settings without reads at level {@code all}, which make the primary compare the slot's replicas. */
     WorkloadSettings withoutChecks() {
         return new WorkloadSettings(
                 clients,

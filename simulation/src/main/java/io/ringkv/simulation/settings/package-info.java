@@ -1,4 +1,4 @@
-/** The settings that a seed draws: the cluster, the network, the workload and the faults. */
+/** The settings that are drawn at random from a seed: the cluster, the network, the workload and the faults. */
 @NullMarked
 package io.ringkv.simulation.settings;
 

@@ -7,12 +7,12 @@ public enum AppendFate {
     COMMITTED,
     /** A layer below the log appended the entry again. */
     COMMITTED_TWICE,
-    /** The answer was lost, but the entry was committed. */
+    /** The reply was lost, but the entry was committed. */
     FAILED_BUT_COMMITTED,
     /** The entry is committed after the proposer's next actions. */
     FAILED_AND_COMMITTED_LATER,
     FAILED_AND_LOST,
-    /** The leader is deposed before it answers. The entry is committed or lost. */
+    /** The leader is deposed before it replies. The entry is committed or lost. */
     LEADER_LOST;
 
     private static final AppendFate[] FAULTS = {

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The machines that cannot reach each other, and the messages that wait. No message is lost; it only arrives late. */
+/**
+ * The network partitions, as directed links that are cut, and the messages that wait for them to heal. No message is
+ * lost; it only arrives late.
+ */
 public final class Cuts {
     private record Held(String link, Runnable action) {}
 
@@ -15,7 +18,7 @@ public final class Cuts {
     private final Set<String> cut = new LinkedHashSet<>();
     private final List<Held> held = new ArrayList<>();
 
-    /** @param later runs a held action, a little after its way was healed */
+    /** @param later schedules a held action shortly after its link was healed */
     Cuts(Consumer<Runnable> later) {
         this.later = later;
     }
@@ -29,7 +32,7 @@ public final class Cuts {
         cut.add(link(from, to));
     }
 
-    /** Cuts both ways between two hosts. */
+    /** Cuts both directions between two hosts. */
     public void cutApart(SimHost one, SimHost other) {
         cut(one, other);
         cut(other, one);
@@ -43,7 +46,7 @@ public final class Cuts {
         return !cut.isEmpty();
     }
 
-    /** Holds the action back until this way is healed. */
+    /** Holds the action back until this link is healed. */
     void hold(SimHost from, SimHost to, Runnable action) {
         held.add(new Held(link(from, to), action));
     }
@@ -53,7 +56,7 @@ public final class Cuts {
         letGo(waiting -> true);
     }
 
-    /** Heals both ways between two hosts. Other cuts stay. */
+    /** Heals both directions between two hosts. Other cuts stay. */
     public void heal(SimHost one, SimHost other) {
         List<String> both = List.of(link(one, other), link(other, one));
         both.forEach(cut::remove);

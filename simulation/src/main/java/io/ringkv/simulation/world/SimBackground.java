@@ -5,9 +5,9 @@ import io.ringkv.node.port.Background;
 import java.util.SplittableRandom;
 
 /**
- * Runs long work in the one thread of the simulator. The work reads at one random time, and the core learns of its end at
- * a later one. So anything can happen between its beginning, its reads and its end. How long it takes depends on how
- * often it asked whether it is over.
+ * Runs background work in the simulator's single thread. The work runs at one random time, and the core is notified of
+ * its completion at a later one. So any event can happen between its submission, its reads and its completion. Its
+ * duration depends on the number of its cancellation checks.
  */
 public final class SimBackground implements Background {
     private static final int ASKED_MAX = 200;
@@ -45,7 +45,7 @@ public final class SimBackground implements Background {
             this.work = work;
         }
 
-        /** Runs an action within a turn of the process, unless it ends before. */
+        /** Runs an action in a later event loop turn of the process, unless the process exits first. */
         void later(Runnable action) {
             long delay = random.nextLong((1 + asked) * NANOS_OF_A_QUESTION);
             world.after(delay, () -> {

@@ -64,9 +64,7 @@ public final class SimDisk implements NodeDisk {
         this.settings = settings;
     }
 
-    /**
-     * Returns the store for the next process on this disk. Opening it makes durable what the last process has written.
-     */
+    /** Returns the store for the next process on this disk. Opening it syncs what the previous process wrote. */
     public KeyValueStore store() {
         syncAll();
         bootedBefore = true;
@@ -106,7 +104,7 @@ public final class SimDisk implements NodeDisk {
         return lost;
     }
 
-    /** Ensures that no unsynced change survives a power cut. Otherwise, chance decides. */
+    /** Ensures that no unsynced change survives a power cut. Otherwise, a random prefix does. */
     public void loseUnsynced() {
         unsynced.clear();
     }
@@ -116,8 +114,10 @@ public final class SimDisk implements NodeDisk {
         sync(unsynced.size());
     }
 
-    /** The content of the disk at one moment, for {@link #restore}. It has neither a list of keys nor states of slots, as
-     * data of old versions. */
+    /**
+     * A snapshot of the disk, for {@link #restore}. Like data from old releases, it has neither a key index nor slot
+     * states.
+     */
     public record Copy(MemoryStore store, @Nullable View view, long lastRegistered) {}
 
     Copy copy() {
@@ -126,7 +126,7 @@ public final class SimDisk implements NodeDisk {
         return new Copy(rows, view, lastRegistered);
     }
 
-    /** Puts an old copy back, as an operator might. */
+    /** Restores an old copy, as an operator might. */
     void restore(Copy copy) {
         durable = rowsOf(copy.store);
         live = rowsOf(copy.store);
@@ -217,19 +217,13 @@ public final class SimDisk implements NodeDisk {
         return users;
     }
 
-    /**
-     * Without rule E3, promises need not survive a crash: the newest view is not on the disk yet when the next one
-     * comes.
-     */
+    /** With rule E3 disabled, promises need not survive a crash: the disk lags one view behind. */
     private void keepView(View next) {
         view = settings.rules().keep(Rule.E3) ? next : lateView;
         lateView = next;
     }
 
-    /**
-     * @param ends receives the reason when a process reports that its rows are not what it wrote; the process ends with
-     *     that
-     */
+    /** @param ends receives the reason when a process reports corrupt rows; the process then exits */
     public void whenDistrusted(Consumer<String> ends) {
         whenDistrusted = ends;
     }
@@ -245,7 +239,7 @@ public final class SimDisk implements NodeDisk {
         });
     }
 
-    /** Removes a row without any notice. */
+    /** Silently removes a row. */
     public void loseRow(int slot, byte[] key) {
         damage(batch -> batch.delete(RowSpace.DATA, slot, key));
     }
@@ -256,12 +250,12 @@ public final class SimDisk implements NodeDisk {
                 .clone();
     }
 
-    /** Replaces a row by an older one, without any notice. */
+    /** Silently replaces a row by an older one. */
     public void fallBack(int slot, byte[] key, byte[] olderRow) {
         damage(batch -> batch.put(RowSpace.DATA, slot, key, olderRow));
     }
 
-    /** Flips one bit of a row, without any notice. */
+    /** Silently flips one bit of a row. */
     public void flipBit(int slot, byte[] key, int bit) {
         byte[] row = row(slot, key);
         row[bit / 8] ^= (byte) (1 << bit % 8);
@@ -277,7 +271,9 @@ public final class SimDisk implements NodeDisk {
         }
     }
 
-    /** A doubt outlives the process that began with it, until the store is in sync again. */
+    /**
+     * Returns the store's health at startup. A suspect store stays suspect across restarts, until it is in sync again.
+     */
     public StoreHealth judge(StoreHealth health) {
         markedDoubtful |= condemned || health == StoreHealth.DOUBTFUL;
         condemned = false;
@@ -303,7 +299,9 @@ public final class SimDisk implements NodeDisk {
         });
     }
 
-    /** @param fails is asked at each sync until it returns true; the sync has then failed, and the process is gone */
+    /**
+     * @param fails is called at each sync until it returns true; the sync has then failed, and the process has exited
+     */
     public void failSync(BooleanSupplier fails) {
         syncFails = fails;
     }
@@ -322,7 +320,7 @@ public final class SimDisk implements NodeDisk {
         });
     }
 
-    /** Applies each change at once for the process to read, and remembers it until it is synced. */
+    /** Makes each change readable at once, and tracks it until it is synced. */
     private final class Store implements KeyValueStore {
         @Override
         public byte @Nullable [] get(RowSpace space, int slot, byte[] key) {
@@ -347,7 +345,9 @@ public final class SimDisk implements NodeDisk {
             SimDisk.this.sync(unsynced.size());
         }
 
-        /** Half of the seeds have a store like RocksDB, and half one like the log. */
+        /**
+         * With even seeds the store saves slot states, like RocksDB; with odd seeds it does not, like the log store.
+         */
         @Override
         public boolean keepsSlotStates() {
             return settings.seed() % 2 == 0;

@@ -39,12 +39,12 @@ public final class SimDisks {
         return new Disk(node.name(), dataId(node));
     }
 
-    /** Returns a copy of the disk of a node that does not run. */
+    /** Returns a copy of the disk of a node that is not running. */
     public DiskCopy copy(SimHost node) {
         return new DiskCopy(dataId(node), of(node).copy());
     }
 
-    /** Puts an old copy of the disk back, which looks undamaged. */
+    /** Restores an old copy of the disk, which looks undamaged. */
     public void restore(SimHost node, DiskCopy copy) {
         dataIds.put(node.name(), copy.dataId());
         of(node).restore(copy.content());

@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * One process on a machine, or the place for one. The host gives the process its turns and ticks, and can pause or kill
+ * The host of one simulated process. It drives the process's event loop turns and ticks, and can start, pause or kill
  * it. Its clock starts at a random time, and drifts.
  */
 public final class SimHost {
@@ -52,7 +52,7 @@ public final class SimHost {
         return machine;
     }
 
-    /** Returns the time since the process last ended a turn. */
+    /** Returns the time since the process last finished a turn. */
     public long turnAgeNanos() {
         return world.now() - turnEndedAt;
     }
@@ -105,7 +105,7 @@ public final class SimHost {
         });
     }
 
-    /** Ends the process. Everything that it had not handed out is lost with it. */
+    /** Kills the process. Everything that it had not sent or written is lost. */
     public void kill() {
         actor = null;
         life++;
@@ -125,7 +125,7 @@ public final class SimHost {
         }
     }
 
-    /** Runs an action on the process, now or when it wakes. The action is dropped if the process dies before. */
+    /** Runs an action on the process, now or when it resumes. The action is dropped if the process dies first. */
     public void deliver(Consumer<Actor> action) {
         Actor current = actor;
         if (current == null) {
@@ -177,12 +177,15 @@ public final class SimHost {
         turned = observer;
     }
 
-    /** Sets an observer for a process that the cluster refuses. Such a process ends. */
+    /** Sets an observer for a process that the cluster rejects. Such a process exits. */
     public void whenRefused(Consumer<RefusedByCluster> observer) {
         refused = observer;
     }
 
-    /** Returns a number that changes with every start. Callbacks use it to avoid a later process. */
+    /**
+     * Returns a number that changes with every start and kill. Callbacks compare it so that they never reach a later
+     * process.
+     */
     public long life() {
         return life;
     }

@@ -14,10 +14,11 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /**
- * The metadata log without its protocol: one list of committed entries, of which each member knows a first part.
- * Everything that the contract allows can go wrong. A leader may be deposed at any point, the outcome of an append may
- * be unknown, an entry may be committed twice, and a process may be behind until it leads. Of several members, one that
- * reaches a majority leads. A member that does not reach it may still believe for a while that it leads.
+ * A model of the metadata log without its consensus protocol: one list of committed entries, of which each member knows
+ * a prefix. Every failure that the log's contract allows can happen. A leader may be deposed at any point, the outcome
+ * of an append may be unknown, an entry may be committed twice, and a process may lag until it becomes leader. Of
+ * several members, one that reaches a majority is the leader. A member that has lost its majority may still believe for
+ * a while that it is the leader.
  */
 public final class SimLog {
     private static final long ELECTION_NANOS_MAX = 300_000_000L;
@@ -25,7 +26,7 @@ public final class SimLog {
     private static final long WATCH_NANOS = 100_000_000L;
     private static final long BEHIND_NANOS_MAX = 300_000_000L;
 
-    /** The right of one process to append. It lasts until the process dies or is deposed. */
+    /** One process's term as leader. It lasts until the process dies or is deposed. */
     record Reign(long number, @Nullable SimLogMember member, long life) {}
 
     private final World world;
@@ -41,7 +42,7 @@ public final class SimLog {
     private long lives;
     private boolean electing;
 
-    /** @param cut whether messages from the first host do not reach the second now */
+    /** @param cut whether messages from the first host to the second are currently blocked */
     public SimLog(World world, SimSettings settings, BiPredicate<SimHost, SimHost> cut) {
         this.world = world;
         this.settings = settings;
@@ -50,7 +51,7 @@ public final class SimLog {
                 entry -> AppendFate.draw(world.machines(), settings.faults().appendFaults());
     }
 
-    /** Adds a member for the process on this host. From the second member on, the members watch each other. */
+    /** Adds a member for the process on this host. The second member starts the periodic failure detection. */
     public SimLogMember join(SimHost host) {
         SimLogMember member = new SimLogMember(this, host);
         members.add(member);
@@ -60,7 +61,7 @@ public final class SimLog {
         return member;
     }
 
-    /** Sets the fates of later entries, which are random otherwise. */
+    /** Sets the outcomes of later appends, which are random otherwise. */
     public void decide(Function<byte[], AppendFate> decided) {
         fates = decided;
     }
@@ -98,7 +99,7 @@ public final class SimLog {
         return members.size() == 1;
     }
 
-    /** Removes all committed entries, as if all disks were lost. Entries on their way to the disks never arrive. */
+    /** Removes all committed entries, as if all disks were lost. Appends in flight are dropped. */
     public void wipe() {
         reigns++;
         leader = null;
@@ -152,8 +153,8 @@ public final class SimLog {
     }
 
     /**
-     * Whether the member reaches a majority, itself included. The majority is one of all members, including those that
-     * lost their disks.
+     * Whether the member reaches a majority, itself included. Members that lost their disks still count toward the size
+     * of the group.
      */
     boolean reachesMajority(SimLogMember member) {
         List<SimLogMember> all = group();
@@ -170,12 +171,12 @@ public final class SimLog {
                 && !cut.test(other.host(), one.host());
     }
 
-    /** Lets the members notice each other's state as time passes. */
+    /** Periodically detects a leader without a majority, starts elections, and updates the members. */
     private void watch() {
         world.after(WATCH_NANOS + world.network().nextLong(WATCH_NANOS), () -> {
             SimLogMember leads = leader;
             if (leads != null && !reachesMajority(leads)) {
-                // The member may go on for a while, and believe that it leads.
+                // The deposed member may believe for a while that it is still the leader.
                 depose();
             }
             if (leader == null && !electing) {
@@ -206,7 +207,7 @@ public final class SimLog {
         }
     }
 
-    /** Returns the member that leads. If there are several members, it reaches a majority. */
+    /** Returns the leader. If there are several members, it reaches a majority. */
     public @Nullable SimLogMember leader() {
         return leader;
     }
@@ -228,7 +229,9 @@ public final class SimLog {
 
     // ---- members
 
-    /** Changes the group a little later, if the proposer still leads then. The report to the proposer may get lost. */
+    /**
+     * Changes the group after a delay, if the proposer is still the leader then. The result may not reach the proposer.
+     */
     void change(SimLogMember proposer, long number, String id, Predicate<SimLogMember> made) {
         long delay =
                 settings.syncNanos(world.network()) + world.network().nextLong(BEHIND_NANOS_MAX);
@@ -257,7 +260,7 @@ public final class SimLog {
             return;
         }
         AppendFate fate = fates.apply(entry);
-        // A later append is settled later.
+        // Appends complete in order.
         lastSettles = Math.max(lastSettles, world.now() + settings.syncNanos(world.network()));
         long life = lives;
         world.after(lastSettles - world.now(), () -> settle(entry, fate, mine, life));

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 
 /**
  * One member of the simulated log: the entries that its process knows, the state on its disk, and whether it believes
- * that it leads. A member that lost its disk has no vote until the leader has brought it up to date.
+ * that it is the leader. A member that lost its disk has no vote until the leader has brought it up to date.
  */
 public final class SimLogMember implements MetadataLog {
-    /** The number of entries between two snapshots. It is small, so that most restarts begin with a snapshot. */
+    /** The number of entries between two snapshots. It is small, so that most restarts load a snapshot. */
     private static final int SNAPSHOT_EVERY = 5;
 
     private final SimLog log;
@@ -59,8 +59,8 @@ public final class SimLogMember implements MetadataLog {
     }
 
     /**
-     * Removes the member from the group. Its process and its disk are then of no more use. Returns false if the leader
-     * reaches no majority of the remaining members, which must agree.
+     * Removes the member from the group, and discards its disk. Returns false if the leader reaches no majority of the
+     * remaining members, which must agree.
      */
     boolean leave(SimLogMember leader) {
         inGroup = false;
@@ -73,8 +73,8 @@ public final class SimLogMember implements MetadataLog {
     }
 
     /**
-     * Adds the member to the group, once the leader has brought it up to date. Returns false while the leader does not
-     * reach it.
+     * Adds the member to the group, once the leader has brought it up to date. Returns false if the leader cannot reach
+     * it.
      */
     boolean enter(SimLogMember leader) {
         if (!log.reach(leader, this)) {
@@ -85,7 +85,7 @@ public final class SimLogMember implements MetadataLog {
         return true;
     }
 
-    /** Whether the member believes that it leads. It does until it learns otherwise, or a process starts on it. */
+    /** Whether the member believes that it is the leader, which it does until it learns otherwise or restarts. */
     boolean believesToLead() {
         return leading;
     }
@@ -101,7 +101,7 @@ public final class SimLogMember implements MetadataLog {
         return new Copy(List.copyOf(log.committed()), snapshot, snapshotAt);
     }
 
-    /** Puts an old copy back, while no process runs on it. */
+    /** Restores an old copy. No process may be running. */
     public void restore(Copy copy) {
         log.wipe();
         log.committed().addAll(copy.committed);
@@ -123,8 +123,8 @@ public final class SimLogMember implements MetadataLog {
     }
 
     /**
-     * Starts a process on this disk. The process gets the entries that the member knows, and the others before it
-     * leads.
+     * Starts a process on this disk. The process gets a random prefix of the committed entries now, and the rest before
+     * it becomes leader.
      */
     public void attach() {
         leading = false;

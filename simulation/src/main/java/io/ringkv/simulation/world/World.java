@@ -4,9 +4,9 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * Virtual time. Events run in the order of their times, and at equal times in the order of their creation. The network,
- * the machines, the workload and each kind of fault draw from separate random streams of one seed. A change in one
- * therefore leaves the others alone.
+ * The simulator's virtual clock and event queue. Events run in the order of their times, and at equal times in the
+ * order of their creation. The network, the machines, the workload and each kind of fault draw from separate random
+ * streams of one seed. A change in one therefore does not affect the others.
  */
 public final class World {
     private record Event(long at, long number, Runnable action) implements Comparable<Event> {
@@ -38,7 +38,7 @@ public final class World {
         return new SplittableRandom(seed * 0x9E3779B97F4A7C15L ^ (long) name.hashCode() << 32);
     }
 
-    /** Returns the nanoseconds since the beginning. */
+    /** Returns the nanoseconds since the start of the run. */
     public long now() {
         return now;
     }
@@ -51,7 +51,7 @@ public final class World {
         return network;
     }
 
-    /** Returns the stream for clocks, disks and the log, which are the machines' own behaviour. */
+    /** Returns the random stream for clocks, disks and the log. */
     public SplittableRandom machines() {
         return machines;
     }

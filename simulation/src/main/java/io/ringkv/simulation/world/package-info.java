@@ -1,4 +1,4 @@
-/** The simulated surroundings: time, machines, network, disks and the coordinators' log. */
+/** The simulated environment: time, machines, network, disks and the coordinators' log. */
 @NullMarked
 package io.ringkv.simulation.world;
 
