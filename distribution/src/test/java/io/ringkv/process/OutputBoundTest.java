@@ -53,7 +53,7 @@ class OutputBoundTest {
             Await.until(
                     "one that reads nothing is closed",
                     PATIENCE,
-                    () -> node.logged().contains("it does not read its answers"));
+                    () -> node.logged().contains("it does not read its replies"));
             assertThat(askUntilServed(client, "GET lively:7").block())
                     .asString()
                     .isEqualTo("x");

@@ -101,7 +101,7 @@ class TlsClientsTest {
             Tool.Result refused = kv("load", from);
             assertThat(refused.exitCode()).as("%s", refused).isEqualTo(3);
             assertThat(refused.err())
-                    .contains("no authority that is trusted here; name that with --redis-tls-ca");
+                    .contains("not signed by a trusted CA; specify the CA with --redis-tls-ca");
             Tool.Result copied = kv("load", from, "--redis-tls-ca=" + certificate);
             assertThat(copied.exitCode()).as("%s", copied).isZero();
             assertThat(redisCli("GET", "moved")).isEqualTo("there\n");

@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * One thread that drives one actor. Every event of the actor passes through it, so the actor needs no lock. This class
- * owns the event loop and the listening socket; {@link Connections} owns the connections, and {@link Turns} the turns.
+ * The event loop thread that drives one actor. Every event of the actor passes through it, so the actor needs no lock.
+ * This class owns the event loop and the listening sockets; {@link Connections} owns the connections, and {@link Turns}
+ * groups events into turns, which are iterations of the event loop.
  */
 public final class ActorLoop implements AutoCloseable {
     private static final int BACKLOG = 1024;
@@ -61,7 +62,7 @@ public final class ActorLoop implements AutoCloseable {
         return create(name, limits, SlowLog.SLOW_AFTER, onFailure);
     }
 
-    /** @param slowAfter {@code SLOWLOG} remembers requests that take this long; zero remembers every request */
+    /** @param slowAfter {@code SLOWLOG} records requests that take at least this long; zero records every request */
     public static ActorLoop create(
             String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
         long bytesMax = UnsentOutput.bytesMax(limits);
@@ -71,7 +72,8 @@ public final class ActorLoop implements AutoCloseable {
     /**
      * For tests of the memory limits.
      *
-     * @param bytesMax limit for the unread answers of all clients together, and again for their incomplete requests
+     * @param bytesMax the limit for the unread replies of all clients together, and separately for their incomplete
+     *     requests
      * @param stallClock the clock by which a client counts as stalled, in nanoseconds
      */
     static ActorLoop create(long bytesMax, LongSupplier stallClock, Consumer<Throwable> onFailure) {
@@ -79,12 +81,15 @@ public final class ActorLoop implements AutoCloseable {
         return new ActorLoop("test", Limits.DEFAULT, bytesMax, stallClock, slowLog, onFailure);
     }
 
-    /** Returns the network that the actor sends by; for the loop's own thread only. */
+    /** Returns the network through which the actor sends; for the event loop thread only. */
     public Network network() {
         return connections;
     }
 
-    /** Starts the actor and its ticks. From now on, connections to a bound port are accepted, waiting ones included. */
+    /**
+     * Starts the actor and its ticks. From now on, connections to a bound port are accepted, including those in the
+     * backlog.
+     */
     public void run(Actor actor) {
         loop.execute(() -> {
             turns.begin(actor);
@@ -102,22 +107,25 @@ public final class ActorLoop implements AutoCloseable {
         connections.unsentOutput().tick();
     }
 
-    /** Decides how the connections that the actor opens are protected; before {@link #run}. Without it, they are plain. */
+    /**
+     * Sets the TLS policy for the connections that the actor opens; call it before {@link #run}. The default is
+     * plaintext.
+     */
     public void protectBy(Outgoing outgoing) {
         loop.execute(() -> connections.protectBy(outgoing));
     }
 
-    /** Protects the connections of a server in both directions; before {@link #run}. */
+    /** Enables TLS for a server's inbound and outbound connections; call it before {@link #run}. */
     public void protectBy(ServerTls tls) {
         loop.execute(() -> connections.protectBy(tls));
     }
 
-    /** Listens on the main port; 0 takes a free one. Connections are not accepted before {@link #run}. */
+    /** Listens on the main port; 0 picks a free one. Connections are not accepted before {@link #run}. */
     public void bind(String host, int port) throws IOException {
         bind(host, port, PortKind.MAIN);
     }
 
-    /** Listens on one more port; 0 takes a free one. Returns the port. */
+    /** Listens on one more port; 0 picks a free one. Returns the port. */
     public int bind(String host, int port, PortKind kind) throws IOException {
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
@@ -174,12 +182,12 @@ public final class ActorLoop implements AutoCloseable {
         return listening.isEmpty() ? -1 : portOf(listening.get(0));
     }
 
-    /** For tests, on the loop's own thread: the bytes of answers that clients have not taken. */
+    /** For tests, on the event loop thread: the bytes of replies that clients have not read. */
     long unsentBytes() {
         return connections.unsentOutput().bytes();
     }
 
-    /** For tests, on the loop's own thread: the bytes of incomplete requests. */
+    /** For tests, on the event loop thread: the bytes of incomplete requests. */
     long unfinishedBytes() {
         return connections.unfinishedInput().bytes();
     }
@@ -191,19 +199,19 @@ public final class ActorLoop implements AutoCloseable {
 
     /**
      * Runs an input on the loop, as part of a turn; callable from any thread. The input is dropped if the actor has
-     * failed or the loop has ended.
+     * failed or the loop has stopped.
      */
     public void execute(Consumer<Actor> input) {
         try {
             loop.execute(() -> turns.input(input));
         } catch (RejectedExecutionException ended) {
-            // The loop has ended, so the input is dropped.
+            // The loop has stopped, so the input is dropped.
         }
     }
 
     /**
-     * Asks the actor, as a client on this machine would; callable from any thread. The answer never comes if the actor has
-     * failed or the loop has ended, so the caller limits the time.
+     * Sends a request to the actor, as a local client would; callable from any thread. The future never completes if
+     * the actor has failed or the loop has stopped, so the caller must set a timeout.
      */
     public CompletableFuture<Reply> ask(Request request) {
         CompletableFuture<Reply> answer = new CompletableFuture<>();
@@ -211,24 +219,27 @@ public final class ActorLoop implements AutoCloseable {
         return answer;
     }
 
-    /** Asks for somebody who uses the HTTP port. The answer is an error if that user may not ask this. */
+    /** Sends a request on behalf of an HTTP client. The reply is an error if that user lacks the permission. */
     public CompletableFuture<Reply> ask(Request request, Visitor visitor) {
         CompletableFuture<Reply> answer = new CompletableFuture<>();
         execute(actor -> connections.own().ask(actor, request, visitor, answer));
         return answer;
     }
 
-    /** Asks for somebody who uses the HTTP port, and gets pushes until one of the two sides ends that. */
+    /**
+     * Sends a request on behalf of an HTTP client, and delivers pushes to it until either side cancels the
+     * subscription.
+     */
     public void subscribe(Request request, Visitor visitor, Subscriber subscriber) {
         execute(actor -> connections.subscribe(actor, request, visitor, subscriber));
     }
 
-    /** Ends what a subscriber has; callable from any thread. */
+    /** Cancels the subscriber's subscription; callable from any thread. */
     public void unsubscribe(Subscriber subscriber) {
         execute(actor -> connections.subscriptions().leave(actor, subscriber));
     }
 
-    /** Returns what this loop has counted; callable from any thread. The caller limits the time, as for {@link #ask}. */
+    /** Returns this loop's metrics; callable from any thread. The caller must set a timeout, as for {@link #ask}. */
     public CompletableFuture<LoopFigures> figures() {
         CompletableFuture<LoopFigures> figures = new CompletableFuture<>();
         execute(actor -> figures.complete(connections.figures(
@@ -242,17 +253,17 @@ public final class ActorLoop implements AutoCloseable {
     }
 
     /**
-     * Returns the time since a turn last ended; callable from any thread. It exceeds a tick only while the loop is held
-     * up.
+     * Returns the time since the last turn finished; callable from any thread. It exceeds a tick only while the loop is
+     * blocked.
      */
     public long turnAgeNanos() {
-        // Read before the clock. Otherwise a turn that ends in between would have an age below
-        // zero.
+        // Read this before the clock. Otherwise a turn that finishes in between would have a
+        // negative age.
         long ended = turns.endedAt();
         return ended == 0 ? 0 : System.nanoTime() - ended;
     }
 
-    /** Ends the loop and breaks every connection. The loop itself must not call this. */
+    /** Stops the loop and closes every connection. Must not be called on the event loop thread. */
     @Override
     public void close() {
         execute(actor -> turns.stop());

@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Orders the addresses of a name for one connection. A silent address can use up the whole connect timeout, so the next
- * connection starts with another one. For one thread only.
+ * Orders the addresses of a host name for one connection attempt. An unresponsive address can use up the whole connect
+ * timeout, so the next attempt starts with another one. Not thread-safe.
  */
 public final class AddressOrder {
     private static final int FAILED_MAX = 256;
@@ -19,7 +19,7 @@ public final class AddressOrder {
     /** The addresses whose last attempt has not succeeded, the latest attempt last. */
     private final List<InetSocketAddress> failed = new ArrayList<>();
 
-    /** Asks the name service, which may block. Returns no address for an unknown name. */
+    /** Resolves the name, which may block. Returns no address for an unknown name. */
     public static List<InetAddress> lookUp(String host) {
         try {
             return List.of(InetAddress.getAllByName(host));
@@ -40,7 +40,7 @@ public final class AddressOrder {
         return new ArrayDeque<>(all);
     }
 
-    /** Counts the attempt as failed until {@link #connected}, because its owner may abandon it. */
+    /** Counts the attempt as failed until {@link #connected}, because the caller may abandon it. */
     public void connecting(InetSocketAddress address) {
         failed.remove(address);
         failed.add(address);

@@ -1,14 +1,14 @@
 package io.ringkv.transport;
 
 /**
- * The time at which answers are given. An actor gives many in a row, and reading the clock would be a large part of each. So the
- * first answer after each event reads it for all. For the loop's own thread.
+ * A cached clock for timing replies. An actor sends many replies in a row, and reading the clock would be a large part
+ * of each one's cost. So the first reply after each event reads the clock for all. For the event loop thread only.
  */
 final class AnswerClock {
     private boolean isRead;
     private long nanos;
 
-    /** Notes that the actor gets an event, which may take it any time. */
+    /** Discards the cached time before the actor gets an event, which may take arbitrarily long. */
     void event() {
         isRead = false;
     }

@@ -6,17 +6,21 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a request about all keys in its place among the other requests of its connection. A slot orders the requests about its
- * own keys, but a list or a delete of all keys reaches the slots one after the other, and would pass those or be passed. So it
- * begins when the earlier requests are answered, and later ones begin when it is. Several of one verb need no order.
+ * Keeps a keyspace-wide request in order with the other requests of its connection. A slot orders the requests for its
+ * own keys, but a scan or a delete of all keys reaches the slots one after the other, and could overtake those requests
+ * or be overtaken. So it starts only after the earlier requests have their replies, and later ones start only after its
+ * reply. Several requests with the same verb need no order.
  */
 final class Barrier {
-    /** The verb of the open requests if they are about all keys. */
+    /** The verb of the in-flight requests if they are keyspace-wide. */
     private @Nullable Verb open;
 
     private @Nullable Request waiting;
 
-    /** Returns whether the request may begin. If not, it is kept for {@link #release}, and none may be read before. */
+    /**
+     * Returns whether the request may start. If not, it is kept for {@link #release}, and no further request may be
+     * read until then.
+     */
     boolean lets(Request request, boolean othersAreOpen) {
         Verb verb = needsOrder(request.verb()) ? request.verb() : null;
         if (othersAreOpen && verb != open) {
@@ -27,7 +31,7 @@ final class Barrier {
         return true;
     }
 
-    /** A change of the users goes to a coordinator, and would be passed in the same way. */
+    /** An ACL change goes to a coordinator, and could be overtaken in the same way. */
     private static boolean needsOrder(Verb verb) {
         return switch (verb) {
             case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER -> true;
@@ -44,7 +48,7 @@ final class Barrier {
         return waiting == null ? 0 : waiting.valueBytes();
     }
 
-    /** Returns the request that has waited, if there is one. */
+    /** Removes and returns the waiting request, if there is one. */
     @Nullable
     Request release() {
         Request next = waiting;

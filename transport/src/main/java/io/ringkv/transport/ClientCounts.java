@@ -4,7 +4,7 @@ import io.ringkv.protocol.Item;
 
 import java.util.List;
 
-/** Counts the connections and commands of clients, without those of other servers. For the loop's own thread. */
+/** Counts the connections and commands of clients, excluding those of other servers. For the event loop thread only. */
 final class ClientCounts {
     private int connected;
     private long received;
@@ -19,7 +19,7 @@ final class ClientCounts {
         connected--;
     }
 
-    /** Takes back a connection that has turned out to be a server's. */
+    /** Undoes the count of a connection that turned out to come from a server. */
     void wasServer() {
         connected--;
         received--;

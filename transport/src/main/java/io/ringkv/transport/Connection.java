@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The common part of both kinds of connections: received bytes that are not decoded yet, output that leaves at the end
- * of the turn, and the ways to close. Subclasses give the bytes their meaning.
+ * The base class of inbound and outbound connections: the input buffer, the output buffer that is flushed at the end of
+ * each event loop turn, and closing. Subclasses implement the protocol.
  */
 abstract class Connection extends ChannelInboundHandlerAdapter {
-    /** The memory that Netty counts for each waiting write, besides its bytes. */
+    /** The memory that Netty counts for each pending write, besides its bytes. */
     private static final int ENTRY_BYTES =
             Integer.getInteger("io.netty.transport.outboundBufferEntrySizeOverhead", 96);
 
@@ -51,7 +51,9 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     private long dropped;
     private long handedBytes;
 
-    /** The first size of a turn's buffer, which is about that of the last output, so that it seldom has to grow. */
+    /**
+     * The initial capacity of a turn's output buffer: about the size of the last output, so that it seldom has to grow.
+     */
     private int expectedBytes = OUT_BYTES_MIN;
 
     Connection(long id, Connections owner) {
@@ -62,10 +64,10 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     /** Decodes as much of the received bytes as possible. */
     abstract void decode(Actor actor, ByteBuf bytes);
 
-    /** The other side sends nothing more. */
+    /** Called when the peer has shut down its output. */
     abstract void inputEnded();
 
-    /** The output of this turn has been passed on. */
+    /** Called after this turn's output was flushed to the channel. */
     abstract void flushed();
 
     final long id() {
@@ -90,18 +92,21 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         return out == null ? 0 : out.readableBytes();
     }
 
-    /** Returns the untaken bytes of earlier turns above the low water mark. */
+    /** Returns the unsent bytes of earlier turns above the low water mark. */
     final long backlogBytes() {
         return channel == null ? 0 : channel.bytesBeforeWritable();
     }
 
-    /** Returns the untaken bytes of earlier turns. Their memory is freed a whole turn's output at a time. */
+    /** Returns the unsent bytes of earlier turns. Their memory is freed one whole turn's output at a time. */
     final long pendingBytes() {
         ChannelOutboundBuffer buffer = buffer();
         return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }
 
-    /** Returns the bytes that the other side has taken so far. The number grows only when the other side takes more. */
+    /**
+     * Returns the bytes that the socket has accepted so far. Once the socket buffers are full, the number grows only
+     * when the peer reads.
+     */
     final long takenBytes() {
         ChannelOutboundBuffer buffer = buffer();
         return buffer == null
@@ -163,7 +168,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
             flushed();
             return;
         }
-        // The close comes after the output of earlier turns, even if this turn wrote nothing.
+        // The close must follow the output of earlier turns, even if this turn wrote nothing.
         ChannelFuture sent = to.writeAndFlush(bytes == null ? Unpooled.EMPTY_BUFFER : bytes);
         if (to instanceof DuplexChannel duplex
                 && !forgotten
@@ -180,8 +185,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Reads and drops further input for a moment before closing. A connection that closes with unread input discards
-     * what the other side has not read yet, answers included.
+     * Reads and discards further input for a moment before closing. Closing a socket with unread input resets the
+     * connection, which discards the replies that the peer has not read yet.
      */
     private void linger(DuplexChannel to) {
         lingers = true;
@@ -189,7 +194,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         if (tls == null) {
             ChannelFuture unused = to.shutdownOutput();
         } else {
-            // Without this last message, its client would take the answers for cut off.
+            // Without the close_notify alert, a TLS client would treat the replies as truncated.
             tls.closeOutbound().addListener(sent -> {
                 ChannelFuture unused = to.shutdownOutput();
             });
@@ -203,13 +208,13 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         ChannelFuture unused = broken.close();
     }
 
-    /** Closes once the output has left, or cannot leave. */
+    /** Closes the connection once its output is sent, or cannot be sent. */
     final void close() {
         closing = true;
         mark();
     }
 
-    /** Gives the channel up for another one, without a word to the actor. */
+    /** Closes the channel so that another one can replace it, without notifying the actor. */
     final void leaveChannel() {
         Channel left = channel;
         ByteBuf unsent = out;
@@ -224,13 +229,13 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Closes on the actor's request, so the actor is not told about the end. */
+    /** Closes the connection at the actor's request, so the actor gets no disconnect event. */
     final void forget() {
         forgotten = true;
         close();
     }
 
-    /** Returns the direction and the other side's address, for people. */
+    /** Returns the direction and the peer's address, for logs. */
     abstract String peer();
 
     final void closeNow(String why) {
@@ -297,8 +302,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Decodes the received bytes, as an input of the actor's turn. Without bytes there may still be requests: one
-     * command of a Redis client can become many.
+     * Decodes the received bytes, as an input of the actor's turn. Even without bytes there may be requests left,
+     * because one Redis command can expand to many.
      */
     final void decodeMore() {
         turns().input(actor -> {
@@ -337,7 +342,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         end(actor -> actor.disconnected(System.nanoTime(), id));
     }
 
-    /** Tells the actor, unless the actor closed the connection itself. */
+    /** Removes the connection and notifies the actor, unless the actor closed the connection itself. */
     final void end(Consumer<Actor> told) {
         closing = true;
         if (owner.remove(this) && !forgotten) {
@@ -346,7 +351,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         release();
     }
 
-    /** Frees what the subclass holds for this connection, which has ended. */
+    /** Frees what the subclass holds for this connection, which is closed. */
     abstract void freeResources();
 
     private void release() {

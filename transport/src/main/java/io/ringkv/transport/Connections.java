@@ -27,21 +27,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** All connections of one process, by the numbers under which its actor knows them. For the loop's thread only. */
+/** All connections of one process, by the ids under which its actor knows them. For the event loop thread only. */
 final class Connections implements Network {
     /**
-     * Ten thousand for clients, and some for other processes. The limit covers accepted and opened connections
-     * together, because each costs a file descriptor.
+     * Ten thousand for clients, and some for other servers. The limit covers inbound and outbound connections together,
+     * because each costs a file descriptor.
      */
     static final int CONNECTIONS_MAX = (int) Math.min(10_240, filesForConnections());
 
     /**
-     * Above the limit only other servers are accepted. So clients that keep connections open cannot cut a cluster
-     * apart.
+     * Above the limit only other servers are accepted, so clients that keep connections open cannot partition a
+     * cluster.
      */
     static final int CONNECTIONS_OF_SERVERS = 256;
 
-    /** The other files are for the store, the log and libraries. Besides, a process may have two loops that accept. */
+    /**
+     * The remaining file descriptors are for the store, the log and libraries. Also, a process may have two loops that
+     * accept connections.
+     */
     private static long filesForConnections() {
         long files = ManagementFactory.getOperatingSystemMXBean()
                         instanceof UnixOperatingSystemMXBean system
@@ -88,7 +91,7 @@ final class Connections implements Network {
         this.unsentOutput = new UnsentOutput(bytesMax, stallClock);
         this.unfinishedInput = new UnfinishedInput(bytesMax, stallClock);
         this.limits = limits;
-        // A record is longer than the value in it, and a batch longer than a record.
+        // A record is longer than the value in it, and a batch is longer than a record.
         this.nodeLimits = limits.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING)
                 .withLineBytesMax(LINES_PASSED_ON * limits.lineBytesMax());
         this.dialer = new Dialer(loop, sockets);
@@ -148,23 +151,23 @@ final class Connections implements Network {
         }
     }
 
-    /** Protects all connections, from the next one on. */
+    /** Enables TLS for all new connections. */
     void protectBy(ServerTls protection) {
         tls = protection;
         dialer.protectBy(protection.outgoing());
     }
 
-    /** Protects the connections that the actor opens, from the next one on. */
+    /** Sets the TLS policy for new connections that the actor opens. */
     void protectBy(Outgoing outgoing) {
         dialer.protectBy(outgoing);
     }
 
-    /** Returns the requests of this process itself. */
+    /** Returns the handler for requests that originate in this process. */
     OwnRequests own() {
         return own;
     }
 
-    /** Subscribes a user of the HTTP port to what the answer to this request announces. */
+    /** Authorizes an HTTP client's subscription request, and then opens the subscription. */
     void subscribe(Actor actor, Request request, Visitor visitor, Subscriber subscriber) {
         long connection = nextId++;
         own.judge(
@@ -178,7 +181,7 @@ final class Connections implements Network {
         return subscriptions;
     }
 
-    /** @param cpuNanos the processor time of the loop's thread */
+    /** @param cpuNanos the CPU time of the event loop thread */
     LoopFigures figures(long cpuNanos) {
         int clients = clientCounts.clients();
         return new LoopFigures(
@@ -245,7 +248,7 @@ final class Connections implements Network {
         return opened.id();
     }
 
-    /** Opens a connection again that was refused without TLS. Returns false if it would be refused again. */
+    /** Reconnects with TLS after a plaintext connection was rejected. Returns false if this process cannot use TLS. */
     boolean dialWithTls(String host, int port, OpenedConnection opened) {
         boolean protects = dialer.protection().refusedPlain(host, port);
         if (protects) {
@@ -305,7 +308,7 @@ final class Connections implements Network {
         }
     }
 
-    /** Frees the rest after the loop has ended. */
+    /** Frees the remaining resources after the loop has stopped. */
     void close() {
         passwordWorker.close();
         dialer.close();

@@ -1,9 +1,10 @@
 package io.ringkv.transport;
 
 /**
- * Counts the open requests of all connections. Beyond a few thousand, further ones add no throughput: they only wait, and the garbage
- * collector copies them meanwhile. So each client then gets a short pipeline, and the rest of its requests stays in its socket. No
- * client waits for another one's answers. For the loop's own thread.
+ * Limits the in-flight requests of all connections together. Beyond a few thousand, further requests add no throughput:
+ * they only wait, and the garbage collector copies them meanwhile. So each client is then limited to a short pipeline,
+ * and the rest of its requests stay in its socket. No client waits for another client's replies. For the event loop
+ * thread only.
  */
 final class Crowd {
     static final int OPEN_MAX = 4_096;
@@ -15,7 +16,9 @@ final class Crowd {
         open += requests;
     }
 
-    /** Whether a client with so many open requests has to wait for answers before more of it is read. */
+    /**
+     * Whether a client with this many in-flight requests must wait for replies before more of its requests are read.
+     */
     boolean holdsUp(int ofClient) {
         return open >= OPEN_MAX && ofClient >= SHORT_PIPELINE;
     }

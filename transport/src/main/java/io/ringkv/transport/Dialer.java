@@ -33,8 +33,9 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Opens connections, to each address of a name in turn. Other threads look up the names, because a slow name server must not hold up the loop. The
- * connection is told the result on the loop, and never before {@link #dial} has returned.
+ * Opens connections, trying each address of a host name in turn. Names are resolved on other threads, because a slow
+ * name server must not block the event loop. The connection is notified of the result on the loop, and never before
+ * {@link #dial} has returned.
  */
 final class Dialer implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
@@ -43,11 +44,11 @@ final class Dialer implements AutoCloseable {
     private final Bootstrap bootstrap;
     private final AddressOrder order = new AddressOrder();
     private Outgoing protection = Outgoing.PLAIN;
-    /** Each look-up has its own thread, so a dead name holds up no other. */
+    /** Each lookup has its own thread, so a lookup that hangs delays no other. */
     private final ExecutorService names =
             Executors.newCachedThreadPool(new DefaultThreadFactory("names", true));
 
-    /** The callbacks that wait for each name; for the loop's thread only. */
+    /** The callbacks that wait for each name; for the event loop thread only. */
     private final Map<String, List<Consumer<List<InetAddress>>>> waiting = new HashMap<>();
 
     Dialer(EventLoop loop, Sockets sockets) {
@@ -61,7 +62,7 @@ final class Dialer implements AutoCloseable {
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, Connection.WATER_MARK);
     }
 
-    /** Decides how the next connections are protected. */
+    /** Sets the TLS policy for new connections. */
     void protectBy(Outgoing outgoing) {
         protection = outgoing;
     }

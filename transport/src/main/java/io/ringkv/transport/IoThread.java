@@ -21,7 +21,7 @@ public final class IoThread extends SingleThreadIoEventLoop {
         ioHandler().prepareToDestroy();
     }
 
-    /** Closes all channels, and waits for the thread. The loop itself must not call this. */
+    /** Closes all channels, and waits for the thread. Must not be called on the event loop thread. */
     public void stop() {
         shutdownGracefully(0, STOP_SECONDS_MAX, TimeUnit.SECONDS).awaitUninterruptibly();
     }

@@ -7,15 +7,15 @@ import org.HdrHistogram.Histogram;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long requests of keys took in one process, from reading them to answering them: their number since the start, and
- * the distribution over the last ten to twenty seconds. For the loop's own thread.
+ * The latency of key requests in one process, from reading a request to sending its reply: the count since startup, and
+ * the distribution over the last ten to twenty seconds. For the event loop thread only.
  */
 final class Latencies {
     static final String SECTION = "latency";
 
     private static final long WINDOW_NANOS = 10_000_000_000L;
     private static final long MICROS_MAX = TimeUnit.HOURS.toMicros(1);
-    /** Two digits are enough, because a few per cent of a latency do not matter. */
+    /** Two significant digits are enough, because an error of a few percent does not matter. */
     private static final int DIGITS = 2;
 
     private Histogram current = new Histogram(MICROS_MAX, DIGITS);

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 
-/** {@code LOG_LEVEL}: sets how much this process logs, until the next such request or the end of the process. */
+/** {@code LOG_LEVEL}: sets the log level of this process, until the next such request or until the process exits. */
 final class LogLevels {
     private static final String OURS = "io.ringkv";
     private static final List<Level> LEVELS =
@@ -21,7 +21,7 @@ final class LogLevels {
 
     private LogLevels() {}
 
-    /** @param trusted whether the sender may change what this process does */
+    /** @param trusted whether the sender may reconfigure this process */
     static Reply set(Request request, boolean trusted) {
         if (!trusted) {
             return Reply.error(

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a loop has counted since its start.
+ * The metrics of an event loop since its start.
  *
  * @param clients open connections of clients
  * @param servers open connections to and from other servers
- * @param connectionsMax so many connections may be open
- * @param cpuNanos the processor time of the loop's thread; -1 where Java cannot tell
- * @param failedLogins how many logins failed, by the reason
+ * @param connectionsMax the connection limit
+ * @param cpuNanos the CPU time of the event loop thread; -1 if the JVM cannot measure it
+ * @param failedLogins the number of failed logins, by reason
  */
 public record LoopFigures(
         int clients,
@@ -20,7 +20,7 @@ public record LoopFigures(
         List<OfCommand> commands,
         Map<String, Long> failedLogins) {
 
-    /** The upper bounds of the buckets of durations. One more bucket has all that took longer. */
+    /** The upper bounds of the latency histogram's buckets. One more bucket counts all slower requests. */
     public static final List<Long> BOUNDS_MICROS = List.of(
             100L,
             250L,
@@ -37,10 +37,10 @@ public record LoopFigures(
             5_000_000L);
 
     /**
-     * The requests of one verb.
+     * The metrics of one verb.
      *
-     * @param outcomes how many ended in success, in another status, or in an error of each class
-     * @param buckets how many took how long, by {@link #BOUNDS_MICROS}
+     * @param outcomes the number of requests that succeeded, had another status, or failed with each error class
+     * @param buckets the latency histogram, by {@link #BOUNDS_MICROS}
      */
     public record OfCommand(String name, Map<String, Long> outcomes, long[] buckets, long nanos) {}
 }

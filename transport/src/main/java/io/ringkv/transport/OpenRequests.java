@@ -6,12 +6,12 @@ import io.ringkv.protocol.Request;
 import java.util.Arrays;
 
 /**
- * Estimates the memory that the open requests of one connection take. It counts their own bytes, and the replies that
- * wait for earlier ones. For each unanswered request it adds the size of recent replies on this connection. So a
- * pipeline of small requests for large values stays within the limit too.
+ * Estimates the memory of one connection's in-flight requests. It counts their own bytes, and the replies that wait for
+ * earlier ones. For each request without a reply it adds the size of recent replies on this connection. So a pipeline
+ * of small requests for large values stays within the limit too.
  */
 final class OpenRequests {
-    /** The first replies are assumed to take this fraction of the limit, so as many can be awaited at once. */
+    /** The first replies are assumed to take 1/16 of the limit each, so 16 requests can be in flight at first. */
     private static final int FIRST_REPLIES = 16;
 
     private static final int LEFT = 1 << 31;
@@ -63,18 +63,18 @@ final class OpenRequests {
         count++;
     }
 
-    /** The request is answered. Its reply has left, or waits for those of earlier requests. */
+    /** Records the request's reply, which has been sent or waits for the replies to earlier requests. */
     void answered(long sequence, Reply reply) {
         int size = (int) Math.min(reply.blockBytes(), Integer.MAX_VALUE);
-        // The estimate rises at once and falls slowly, because an estimate that is too low would
-        // exceed the memory.
+        // The estimate rises at once and falls slowly, because an underestimate would exceed the
+        // memory limit.
         expectedReplyBytes = Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
         unanswered--;
         bytes += size - costs[at(sequence)];
         costs[at(sequence)] = size;
     }
 
-    /** The reply, given before, has left and takes no more room here. */
+    /** Records that the reply has been sent, and no longer counts toward the limit. */
     void left(long sequence) {
         bytes -= costs[at(sequence)];
         count--;

@@ -20,16 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A connection that this process's actor opened: requests go out, replies and pushes come in. It never stops reading,
- * because two processes that each waited for the other to read would wait forever.
+ * An outbound connection of this process's actor: it sends requests, and receives replies and pushes. It never stops
+ * reading, because two processes that each waited for the other to read would deadlock.
  */
-@ChannelHandler.Sharable // It may have two channels, one after the other.
+@ChannelHandler.Sharable // After a reconnect with TLS, the handler is added to a second channel.
 final class OpenedConnection extends Connection {
     private final Connections owner;
     private final String host;
     private final int port;
     private final ReplyDecoder decoder;
-    /** What was sent before the first reply, which may be that the server requires TLS; null after it. */
+    /**
+     * The requests sent before the first reply, kept for a resend in case the server requires TLS; null after that
+     * reply.
+     */
     private @Nullable List<Request> unheard = new ArrayList<>();
 
     private boolean told;
@@ -62,7 +65,10 @@ final class OpenedConnection extends Connection {
         end(actor -> actor.notConnected(System.nanoTime(), id(), why));
     }
 
-    /** The other server could not even be asked. The actor gets the answer that it would have got without TLS. */
+    /**
+     * The TLS handshake was rejected, so no request was sent. The actor gets the error reply that it would have got
+     * without TLS.
+     */
     void refused(Reply answer) {
         turns().input(actor -> {
             if (!closing()) {
@@ -127,7 +133,7 @@ final class OpenedConnection extends Connection {
 
     @Override
     void freeResources() {
-        // The actor counts what it sent, so there is nothing to free here.
+        // The actor does its own accounting of sent requests, so there is nothing to free here.
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** Makes what servers store of a password. Each call takes tens of milliseconds on purpose. */
+/** Computes the salted password hashes that servers store. Each call takes tens of milliseconds on purpose. */
 final class PasswordHash {
     private static final int ROUNDS = 100_000;
     private static final int SALT_BYTES = 16;
@@ -54,7 +54,7 @@ final class PasswordHash {
         }
     }
 
-    /** Whether the stored password is this one. Takes as long for a wrong one as for the right one. */
+    /** Whether the digest matches the stored password. Takes as long for a wrong password as for the right one. */
     static boolean matches(StoredPassword stored, byte[] digest) {
         return MessageDigest.isEqual(
                 stored.hash().getBytes(StandardCharsets.US_ASCII),

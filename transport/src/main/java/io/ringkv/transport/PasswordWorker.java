@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Hashes passwords on a thread of its own, one after the other, so that requests never wait for it. Of each address a
- * few wait at most: who tries many passwords holds up nobody else. For the loop's own thread.
+ * Hashes passwords on a separate thread, one at a time, so that other requests never wait for hashing. Only a few jobs
+ * per client address may be queued, so a client that tries many passwords delays nobody else. For the event loop thread
+ * only.
  */
 final class PasswordWorker implements AutoCloseable {
     private static final int WAITING_MAX = 500;
@@ -23,7 +24,7 @@ final class PasswordWorker implements AutoCloseable {
     private final Map<String, Integer> waiting = new HashMap<>();
     private int allWaiting;
 
-    /** @param loop runs what follows the work, on the loop's thread */
+    /** @param loop runs the callbacks on the event loop thread */
     PasswordWorker(Executor loop) {
         this.loop = loop;
         this.thread = new ThreadPoolExecutor(
@@ -35,7 +36,7 @@ final class PasswordWorker implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns false if too much waits already; then nothing is done. */
+    /** Returns false, and does nothing, if the queue or this address's share of it is full. */
     <T> boolean submit(String address, Supplier<T> work, Consumer<T> then) {
         int ofAddress = waiting.getOrDefault(address, 0);
         if (allWaiting >= WAITING_MAX || ofAddress >= WAITING_OF_ADDRESS_MAX) {

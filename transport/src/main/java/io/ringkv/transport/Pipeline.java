@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
-/** The requests of one connection from their arrival until their replies leave, and whether there is room for more. */
+/**
+ * Tracks the requests of one connection from their arrival until their replies are sent, and decides whether more may
+ * be read.
+ */
 final class Pipeline {
     private final ReplyOrder order = new ReplyOrder();
     private final ReplyOrder.Out leaving = this::leave;
@@ -19,21 +22,21 @@ final class Pipeline {
     private long parkedBytes;
     private boolean released;
 
-    /** @param out takes each reply when its turn has come */
+    /** @param out receives each reply when it is next in order */
     Pipeline(Limits limits, Crowd crowd, Consumer<Reply> out) {
         this.open = new OpenRequests(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
         this.crowd = crowd;
         this.out = out;
     }
 
-    /** Returns the sequence to answer the request with. */
+    /** Returns the sequence number for the request's reply. */
     long arrived(Request request) {
         long sequence = next(request.tag());
         open.arrived(sequence, request);
         return sequence;
     }
 
-    /** Returns the sequence for the answer to something that was no request. */
+    /** Returns the sequence number for the error reply to input that is not a valid request. */
     long refused(@Nullable String tag) {
         long sequence = next(tag);
         open.arrived(sequence, 0);
@@ -71,16 +74,16 @@ final class Pipeline {
         return order.open() == 0;
     }
 
-    /** Whether requests are open that the client expects to come before its next one. */
+    /** Whether requests are in flight that the client expects to be executed before its next one. */
     boolean keepsOrder() {
         return !isEmpty() && !order.allowsOvertaking();
     }
 
     /**
-     * A pipeline whose replies overtake keeps its length in a crowd, because a few requests for a slot without a majority must not
-     * hold up those for other slots.
+     * Whether reading must pause. A pipeline with out-of-order replies is exempt from the global limit, because a few
+     * requests for a slot without a majority must not block those for other slots.
      *
-     * @param wasFull it then has room again only once it is half empty
+     * @param wasFull if so, the pipeline stays full until it is half empty
      */
     boolean isFull(boolean wasFull) {
         return (wasFull ? !open.halfEmpty() : open.full())
@@ -88,7 +91,7 @@ final class Pipeline {
                         && crowd.holdsUp(wasFull ? 2 * order.open() : order.open());
     }
 
-    /** Leaves the crowd, because the connection has ended. */
+    /** Removes this pipeline's requests from the global count, because the connection is closed. */
     void release() {
         crowd.add(released ? 0 : -order.open());
         released = true;

@@ -1,14 +1,14 @@
 package io.ringkv.transport;
 
-/** What a listening port speaks. */
+/** The protocols that a listening port accepts. */
 public enum PortKind {
-    /** The text protocol or RESP, as the first byte of a connection tells. Other servers connect here too. */
+    /** The text protocol or RESP, detected from the first byte of a connection. Other servers connect here too. */
     MAIN("--port"),
 
-    /** RESP alone, inline commands included, as a standalone Redis. */
+    /** Only RESP, inline commands included, as a standalone Redis. */
     REDIS("--redis-port"),
 
-    /** RESP alone, as one node of a Redis Cluster. */
+    /** Only RESP, as one node of a Redis Cluster. */
     REDIS_CLUSTER("--cluster-port");
 
     private final String option;

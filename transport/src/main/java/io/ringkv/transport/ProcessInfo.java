@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code INFO process}: the surroundings in which this process runs, the same for every kind of process. Comparing them
- * between processes reveals skewed clocks and mixed versions.
+ * {@code INFO process}: the runtime environment of this process, with the same fields for every kind of process.
+ * Comparing them between processes reveals skewed clocks and mixed versions.
  */
 final class ProcessInfo {
     static final String SECTION = "process";

@@ -15,8 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Remembers which passwords were right, so that they are not hashed again. What it keeps is of no use without the key,
- * which exists only in the memory of this process.
+ * An LRU cache of successful password checks, so that these passwords are not hashed again. Its keys are HMACs, which
+ * are useless without a secret that exists only in the memory of this process.
  */
 final class RightPasswords {
     private static final int REMEMBERED_MAX = 10_000;
@@ -43,13 +43,13 @@ final class RightPasswords {
         }
     }
 
-    /** Returns what stands for an attempt to log in. */
+    /** Returns the cache key of a login attempt. */
     String nameOf(String user, byte[] digest) {
         mac.update(digest);
         return HexFormat.of().formatHex(mac.doFinal(user.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Returns the stored password that the attempt has met before; null if there is none. */
+    /** Returns the stored password that this attempt matched before; null if there is none. */
     @Nullable
     StoredPassword find(String attempt) {
         return remembered.get(attempt);

@@ -23,17 +23,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Takes the requests that carry passwords, which go no further: {@code AUTH} is answered here, and {@code SET_USER}
- * goes on with what servers store instead. For the loop's own thread.
+ * Handles the requests that carry passwords, so that no password is passed on: {@code AUTH} gets its reply here, and
+ * {@code SET_USER} continues with password hashes instead. For the event loop thread only.
  */
 final class SecretRequests {
-    /** Hashed for users that do not exist, so that nobody learns their names from the time that it takes. */
+    /** Checked for users that do not exist, so that timing does not reveal which user names exist. */
     private static final StoredPassword DECOY =
             new StoredPassword(100_000, "0".repeat(32), "0".repeat(64));
 
     private final PasswordWorker worker;
     private final RightPasswords right = new RightPasswords();
-    /** Who waits for the same attempt. After a restart many clients log in alike at once. */
+    /**
+     * The callbacks that wait for each pending password check. After a restart, many clients log in with the same
+     * credentials at once.
+     */
     private final Map<String, List<Consumer<@Nullable StoredPassword>>> open = new HashMap<>();
 
     private final Map<String, Long> failures =
@@ -43,17 +46,18 @@ final class SecretRequests {
         this.worker = worker;
     }
 
-    /** Returns how many logins have failed since the start, by the reason. */
+    /** Returns the number of failed logins since startup, by reason. */
     Map<String, Long> failures() {
         return Map.copyOf(failures);
     }
 
     /**
-     * Takes a request.
+     * Handles a request.
      *
-     * @param login who uses the connection
-     * @param address where the client is, without its port
-     * @param then gets the answer as a refusal, or the request that goes on; perhaps at once
+     * @param login the connection's login state
+     * @param address the client's address, without the port
+     * @param then receives the reply, wrapped in a {@code Refusal}, or the request to pass on; it may be called before
+     *     this method returns
      */
     void take(Login login, Request request, String address, Consumer<Inbound> then) {
         if (request.verb() == Verb.AUTH) {
@@ -74,7 +78,7 @@ final class SecretRequests {
     private void logIn(
             Login login, String name, byte[] password, String address, Consumer<Inbound> then) {
         if (!login.users().areKnown()) {
-            // Released clients repeat a login only if the server is busy.
+            // Released clients retry a login only if the server reports that it is busy.
             answer(
                     then,
                     Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
@@ -141,7 +145,7 @@ final class SecretRequests {
         return begun;
     }
 
-    /** Returns the stored password that this one is, if it is any. */
+    /** Returns the stored password that matches the digest, or an empty list. */
     private static List<StoredPassword> met(List<StoredPassword> stored, byte[] digest) {
         return stored.stream()
                 .filter(one -> PasswordHash.matches(one, digest))
@@ -199,10 +203,10 @@ final class SecretRequests {
                 ErrorCode.BAD_ARGUMENT, wrong.getMessage() + "; the user was not changed");
     }
 
-    /** Returns the request with stored passwords in place of those that it has. */
+    /** Returns the request with password hashes in place of its passwords. */
     private static Inbound withStored(
             String name, List<String> rules, List<StoredPassword> stored) {
-        // With one salt for all passwords of a user, one hash tells whether a password is among
+        // With one salt for all passwords of a user, one hash shows whether a password is among
         // them.
         String salt = stored.isEmpty() ? PasswordHash.newSalt() : stored.get(0).salt();
         Request.Builder next = Request.builder(Verb.SET_USER).argument(name);

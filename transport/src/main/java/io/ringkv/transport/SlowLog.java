@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last requests of one process that took longer than a threshold. The log is bounded and in memory alone, so it can
- * always be on. For the loop's own thread.
+ * The most recent requests of one process that took longer than a threshold. The log is bounded and in memory only, so
+ * it can always be on. For the event loop thread only.
  */
 final class SlowLog {
     static final Duration SLOW_AFTER = Duration.ofMillis(100);

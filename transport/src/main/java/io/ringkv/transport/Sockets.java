@@ -15,13 +15,13 @@ import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
-/** The best kind of sockets on this machine: epoll on Linux, the JDK's own elsewhere. */
+/** The best socket implementation on this machine: epoll on Linux, the JDK's NIO elsewhere. */
 record Sockets(
         IoHandlerFactory ioHandlers,
         Class<? extends ServerChannel> serverChannel,
         Class<? extends Channel> channel) {
 
-    /** Returns an address as people write it. */
+    /** Formats an address as {@code host:port}. */
     static String text(SocketAddress address) {
         return address instanceof InetSocketAddress inet
                 ? NetUtil.toSocketAddressString(inet)

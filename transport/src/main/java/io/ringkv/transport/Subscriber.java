@@ -3,16 +3,16 @@ package io.ringkv.transport;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 
-/** Somebody who uses the HTTP port and gets pushes. The loop's own thread makes all calls, so none may block. */
+/** An HTTP client that receives pushes. All methods are called on the event loop thread, so none may block. */
 public interface Subscriber {
-    /** The request was answered. After an error nothing else comes. */
+    /** Receives the reply to the subscription request. No further calls follow an error. */
     void answered(Reply reply);
 
     void pushed(Push push);
 
-    /** Nothing more comes. */
+    /** The subscription is closed; no further calls follow. */
     void ended();
 
-    /** Returns how many bytes of pushes have not been taken yet. */
+    /** Returns the bytes of pushes that the client has not read yet. */
     long unsentBytes();
 }

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Gathers the events of one pass of the event loop into a turn. The first input schedules the turn's end behind all
- * reads of the pass. Output leaves only then, in one write for each connection. An actor that throws gets no more
+ * Groups the events of one event loop iteration into a turn. The first input schedules the end of the turn after all
+ * reads of that iteration. Output is sent only then, in one write per connection. An actor that throws gets no more
  * events, because its state cannot be trusted.
  */
 final class Turns {
@@ -30,7 +30,7 @@ final class Turns {
     private boolean open;
     private boolean resumes;
     private boolean stopped;
-    /** 0 before the actor begins. */
+    /** 0 before the actor starts. */
     private volatile long endedAt;
 
     Turns(EventLoop loop, Consumer<Throwable> onFailure) {
@@ -115,14 +115,14 @@ final class Turns {
         List<Connection> all = written;
         written = flushing;
         flushing = all;
-        // A flush may resume reading and so begin the next turn, which writes to the other list.
+        // A flush may resume reading and so start the next turn, which writes to the other list.
         for (int i = 0; i < all.size(); i++) {
             all.get(i).flush();
         }
         all.clear();
         if (current.unfinished() && !resumes) {
-            // Netty runs tasks that add tasks for up to a second before it reads its sockets again.
-            // Scheduled ones wait for that.
+            // Netty keeps running tasks that add tasks for up to a second before it polls its
+            // sockets again. A scheduled task runs after that poll.
             resumes = true;
             Future<?> unused = loop.schedule(resume, 0, TimeUnit.NANOSECONDS);
         }

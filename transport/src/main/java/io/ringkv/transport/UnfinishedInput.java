@@ -7,14 +7,15 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory of incomplete requests, open transactions and large unanswered commands, over all client connections. If more is needed, connections whose request
- * has not grown for a while are closed, the longest stalled first. So stalled clients make room for those that send. If
- * that is not enough, the request that asks for room is refused, and its client has to send it again.
+ * Limits the memory of incomplete requests, open transactions and large pending commands, over all client connections.
+ * If more is needed, connections whose request has not grown for a while are closed, the longest stalled first. So
+ * stalled clients free memory for active ones. If that is not enough, the request that needs the memory is rejected,
+ * and its client has to send it again.
  */
 final class UnfinishedInput {
     static final long STALLED_NANOS = 1_000_000_000L;
 
-    /** A request that is incomplete after this time, and still small, counts as stalled when others need the room. */
+    /** A request that is incomplete after this time, and still small, counts as stalled when others need the memory. */
     static final long SLOW_NANOS = 10_000_000_000L;
 
     private static final long SLOW_BYTES_A_SECOND = 128 << 10;
@@ -57,7 +58,8 @@ final class UnfinishedInput {
     }
 
     /**
-     * No connection is stalled, but some send only a few bytes at a time. They are closed if that makes enough room.
+     * Handles the case that no connection is stalled, but some send only a few bytes at a time. They are closed if that
+     * frees enough memory.
      */
     private boolean closeSlowest(Share asks, long more, long now) {
         List<Share> slow = holders.stream()
@@ -75,13 +77,13 @@ final class UnfinishedInput {
         return true;
     }
 
-    /** One connection's part of the limit. */
+    /** One connection's share of the limit. */
     final class Share {
         private final AcceptedConnection of;
         private long held;
         private long taken;
         private long grewAt;
-        /** When the current request began. */
+        /** When the current request started. */
         private long since;
 
         private boolean released;
@@ -111,12 +113,12 @@ final class UnfinishedInput {
             return fits;
         }
 
-        /** Counts what the connection holds from now on, whether there is room or not. */
+        /** Sets how many bytes the connection holds from now on, even if that exceeds the limit. */
         void holds(long now) {
             if (released) {
                 return;
             }
-            // A number below the one before belongs to another request.
+            // A smaller size than before means that a new request has started.
             since = held == 0 || now < held ? clock.getAsLong() : since;
             bytes += now - held;
             held = now;
@@ -140,8 +142,8 @@ final class UnfinishedInput {
         }
 
         /**
-         * Whether this process itself holds up the input. It does not read on before earlier requests are answered and
-         * the client has taken the answers.
+         * Whether this process itself has paused the input, which it does until earlier requests have their replies and
+         * the client has read them.
          */
         private boolean isHeldUp() {
             return of.waitsForAnswers() || of.takenBytes() > taken;
@@ -152,7 +154,7 @@ final class UnfinishedInput {
             of.giveUpInput();
         }
 
-        /** Stops counting this connection. Either it is closed, or it is a node's and has limits of its own. */
+        /** Stops counting this connection. Either it is closed, or it comes from a node and has its own limits. */
         void release() {
             holds(0);
             released = true;

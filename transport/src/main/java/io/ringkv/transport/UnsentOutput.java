@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory of answers that clients have not taken, over all their connections. Above half the limit,
- * connections with untaken answers are not read. Those that have taken nothing for a while are closed, the longest
- * stalled first. Above three quarters, such connections get no values. So there is always room for the answers of
- * clients that read.
+ * Limits the memory of replies that clients have not read, over all client connections. Above half the limit, the
+ * server stops reading from connections with unread replies, and closes those that have read nothing for a while, the
+ * longest stalled first. Above three quarters, such connections get errors instead of values. So there is always memory
+ * for the replies of clients that do read.
  */
 final class UnsentOutput {
     static final long STALLED_NANOS = 1_000_000_000L;
@@ -29,7 +29,7 @@ final class UnsentOutput {
 
     private static final Reply LOST = Reply.error(
             ErrorCode.TIMEOUT,
-            "clients of this process leave too many answers unread, so this one was dropped; the write may have taken effect. Read what was answered, then the key");
+            "clients of this process leave too many replies unread, so this one was dropped; the write may have taken effect. Read the pending replies, then check the key");
 
     private final long bytesMax;
     private final LongSupplier clock;
@@ -45,8 +45,8 @@ final class UnsentOutput {
     }
 
     /**
-     * A share of the heap, because buffers may take as much memory as the heap does. There is room for two values at
-     * least.
+     * Returns the limit: a fraction of the maximum heap, because direct buffers may take as much memory as the heap. It
+     * is large enough for at least two values.
      */
     static long bytesMax(Limits limits) {
         long share = Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
@@ -58,8 +58,8 @@ final class UnsentOutput {
     }
 
     /**
-     * Returns the bytes of all connections together. The number is too high by what clients have taken since the last
-     * count.
+     * Returns the bytes of all connections together. The number still includes what clients have read since the last
+     * recount.
      */
     long bytes() {
         return bytes;
@@ -69,7 +69,9 @@ final class UnsentOutput {
         return bytes > bytesMax / 2;
     }
 
-    /** Counts what clients have taken, closes stalled connections, and lets the others check whether they can go on. */
+    /**
+     * Recounts the unread bytes, closes stalled connections, and lets the others check whether they can resume reading.
+     */
     void tick() {
         if (waiting.isEmpty()) {
             return;
@@ -97,28 +99,29 @@ final class UnsentOutput {
         }
     }
 
-    /** One connection's part of the limit. */
+    /** One connection's share of the limit. */
     final class Share {
         private final AcceptedConnection of;
         private long unsent;
         private long taken;
         private long movedAt;
         private boolean released;
-        /** Whether it is in the set, which is asked at each flush. */
+        /** Whether this share is in the {@code waiting} set; cached, because every flush checks it. */
         private boolean isWaiting;
 
         private Share(AcceptedConnection of) {
             this.of = of;
         }
 
-        /** Whether the client has to take some answers before more of its requests are read. */
+        /** Whether the client must read some replies before more of its requests are read. */
         boolean mustWait() {
             return unsent > 0 && tight();
         }
 
         /**
-         * Returns the reply, or an error if there is no room. Only values are large, and refusing a read does no harm. A write has
-         * happened, so its value gets twice the room, and beyond that its client must not be told to repeat it.
+         * Returns the reply, or an error if it does not fit. Only values are large, and rejecting a read does no harm.
+         * A write has already been applied, so its value may use twice the limit; beyond that, the error must not tell
+         * the client to retry.
          */
         Reply fitting(@Nullable Request request, Reply reply) {
             long size = reply.blockBytes();
@@ -141,12 +144,11 @@ final class UnsentOutput {
         private static Reply refusal() {
             return Reply.error(
                             ErrorCode.OVERLOADED,
-                            "clients of this process leave too many answers unread; nothing was"
-                                    + " applied. Read what was answered, and try again")
+                            "clients of this process leave too many replies unread; nothing was applied. Read the pending replies, and try again")
                     .with("retry-after", "50ms");
         }
 
-        /** Counts an answer. What the client has taken meanwhile is counted at the end of the turn. */
+        /** Counts a new reply. What the client has read meanwhile is subtracted at the end of the event loop turn. */
         void grew(long more) {
             if (!released) {
                 movedAt = unsent == 0 ? clock.getAsLong() : movedAt;
@@ -155,7 +157,7 @@ final class UnsentOutput {
             }
         }
 
-        /** Counts anew, after output was written or taken. */
+        /** Updates the count after output was written or sent. */
         void count() {
             if (released) {
                 return;
@@ -176,18 +178,18 @@ final class UnsentOutput {
                 waiting.add(this);
             } else {
                 waiting.remove(this);
-                // A connection that paused because of untaken output is told to go on here, and
-                // nowhere else.
+                // This is the only place that resumes a connection that paused because of unsent
+                // output, once that output is gone.
                 of.goOn();
             }
         }
 
         private void close() {
             release();
-            of.closeNow("it does not read its answers, and others need the memory");
+            of.closeNow("it does not read its replies, and other clients need the memory");
         }
 
-        /** Stops counting this connection. Either it is closed, or it is a node's and has limits of its own. */
+        /** Stops counting this connection. Either it is closed, or it comes from a node and has its own limits. */
         void release() {
             released = true;
             bytes -= unsent;

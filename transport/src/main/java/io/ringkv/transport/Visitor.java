@@ -6,11 +6,11 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who uses the HTTP port.
+ * A client of the HTTP port, with its credentials.
  *
- * @param address where they are, without the port
- * @param certified the user whom their certificate names; empty if they have shown none
- * @param auth their name and password as an {@code AUTH}; null if they gave none
+ * @param address the client's address, without the port
+ * @param certified the user name in the client's certificate; empty if it presented none
+ * @param auth the user name and password as an {@code AUTH} request; null if the client sent none
  */
 public record Visitor(
         String address, String certified, @Nullable Request auth) {

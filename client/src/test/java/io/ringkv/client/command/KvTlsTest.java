@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Both clients, that of the commands and the Java library, with servers that speak TLS. */
+/** Tests both clients, {@code kv} and the Java library, against TLS servers. */
 class KvTlsTest extends InProcessKv {
     private static final String LARGE = "v".repeat(300_000);
 
@@ -67,7 +67,7 @@ class KvTlsTest extends InProcessKv {
         }
     }
 
-    /** Asks with both clients. Returns what each of them gets or says. */
+    /** Sends a GET with both clients. Returns each one's value or error message. */
     private List<String> ask(ScriptedServer asked, @Nullable Tls trust, String... options) {
         HostAndPort address = asked.address();
         String library;
@@ -114,7 +114,7 @@ class KvTlsTest extends InProcessKv {
     void an_unknown_authority_is_named_as_the_reason() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("localhost"))) {
             assertThat(ask(secure, Tls.system(), "--tls"))
-                    .allMatch(text -> text.contains("no authority that is trusted here"))
+                    .allMatch(text -> text.contains("not signed by a trusted CA"))
                     .allMatch(text -> text.contains("--tls-ca"));
         }
     }

@@ -8,14 +8,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 
-/** A host and a port, as {@code host:port}; an IPv6 literal stands in brackets. */
+/** A host and a port, as {@code host:port}; an IPv6 literal is enclosed in brackets. */
 public record Address(String host, int port) {
     public static final String LOOPBACK = "127.0.0.1";
 
-    /** The port of a first coordinator, which clients try without an address. */
+    /** The default port of the first coordinator, which clients try if they are given no address. */
     public static final int FIRST_PORT = 5000;
 
-    /** @throws IllegalArgumentException when the text is no address */
+    /** @throws IllegalArgumentException if the text is not an address */
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
         String host = colon < 0 ? "" : text.substring(0, colon);
@@ -45,7 +45,7 @@ public record Address(String host, int port) {
         return host.equals("0.0.0.0") || host.equals("::") || host.equals("*");
     }
 
-    /** Whether both are the same text, or name the same machine and port. Asks the name service. */
+    /** Whether both are the same text, or name the same machine and port. May block on a DNS lookup. */
     public boolean isSameAs(Address other) {
         if (KubernetesNames.isSameHost(host, other.host) || port != other.port) {
             return port == other.port;

@@ -16,11 +16,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 public final class AtomicFile {
     private AtomicFile() {}
 
-    /** Writes a file that only its owner may read, where the system knows that. */
+    /** Writes a file that only its owner may read, if the file system has POSIX permissions. */
     public static void writeForOwner(Path file, byte[] bytes) throws IOException {
         Path next = next(file);
         Files.deleteIfExists(next);
-        // Not by its FileStore, which cannot be found in a chroot.
+        // Do not query the FileStore, which cannot be found in a chroot.
         if (next.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(
                     next,

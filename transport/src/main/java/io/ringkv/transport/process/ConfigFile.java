@@ -21,7 +21,7 @@ final class ConfigFile {
 
     private ConfigFile() {}
 
-    /** @throws IllegalArgumentException if a line would be read as something else than it says */
+    /** @throws IllegalArgumentException if a line contains a backslash that the properties format would drop */
     static Map<String, String> read(Path file) throws IOException {
         List<String> lines = TextLines.of(file);
         for (int i = 0; i < lines.size(); i++) {

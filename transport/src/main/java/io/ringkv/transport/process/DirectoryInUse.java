@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * The data directory that a process has opened. If it is removed or replaced, open files still take what is written,
- * but the next start finds nothing of it. Such a process must not go on.
+ * Detects that the data directory of a running process was removed or replaced. Writes to open files then still
+ * succeed, but the next start would not find them, so the process must stop.
  */
 public final class DirectoryInUse {
     private final Path directory;
@@ -21,7 +21,7 @@ public final class DirectoryInUse {
         this.key = key;
     }
 
-    /** Remembers the directory as it is now. */
+    /** Records the directory's current file key (its inode). */
     public static DirectoryInUse of(Path directory) {
         try {
             return new DirectoryInUse(directory, key(directory));
@@ -40,7 +40,7 @@ public final class DirectoryInUse {
         } catch (IOException e) {
             throw new ServerMain.Explained(
                     "the data directory " + directory + " cannot be read any more: "
-                            + FileProblem.why(e) + "; mend that, then start this process again",
+                            + FileProblem.why(e) + "; fix that, then start this process again",
                     e);
         }
         if (key != null && !key.equals(now)) {
@@ -48,7 +48,10 @@ public final class DirectoryInUse {
         }
     }
 
-    /** Returns the failure to report: the loss of the directory if that has happened, because it causes others. */
+    /**
+     * Returns the failure to report: the loss of the directory if that has happened, because it is the root cause of
+     * other failures.
+     */
     public Throwable explain(Throwable failure) {
         try {
             requireSame();
@@ -59,7 +62,7 @@ public final class DirectoryInUse {
         }
     }
 
-    /** Returns null on systems that have no such key. */
+    /** Returns null on systems without file keys. */
     private static @Nullable Object key(Path directory) throws IOException {
         return Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
     }

@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Allows one process in a data directory. The operating system ends the lock with the process, however it ends. It also
- * ends the lock when this process closes the file in any other place, so a file that is held is not even opened again.
+ * Allows only one process in a data directory. The operating system releases the lock when the process exits, for
+ * whatever reason. It also releases the lock when this process closes any other descriptor of the file, so a locked
+ * file is never opened a second time.
  */
 public final class DirectoryLock implements AutoCloseable {
     private static final String FILE = "lock";
@@ -27,7 +28,7 @@ public final class DirectoryLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** @throws InUse if another process has the directory, or this one has it already */
+    /** @throws InUse if another process has locked the directory, or this one already has */
     public static DirectoryLock take(Path directory) throws IOException {
         Path file = directory.toRealPath().resolve(FILE);
         if (!HELD.add(file)) {
@@ -78,7 +79,7 @@ public final class DirectoryLock implements AutoCloseable {
         HELD.remove(file);
     }
 
-    /** The message says which process has the directory, and what to do. */
+    /** The message says which process holds the lock, and what to do. */
     public static final class InUse extends IOException {
         private static final long serialVersionUID = 1;
 

@@ -16,7 +16,8 @@ public final class DnsCache {
     public static void shorten() {
         for (String name :
                 List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
-            // The JDK reads the security property, and the gRPC of the metadata log the system one.
+            // The JDK reads the security property; the metadata log's gRPC reads the system
+            // property.
             String seconds = System.getProperty(name, SECONDS);
             Security.setProperty(name, seconds);
             System.setProperty(name, seconds);

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The last line of a process that cannot start or go on: what happened, why, and what to do. */
+/** Formats the last message of a process that cannot start or continue: what happened, why, and what to do. */
 final class FailureText {
     private FailureText() {}
 
@@ -20,7 +20,7 @@ final class FailureText {
             return file.getFile() + " cannot be used: " + FileProblem.why(file)
                     + (file instanceof AccessDeniedException
                             ? "; give it to this user with chown, or name another --data-dir"
-                            : "; mend that, then start this process again");
+                            : "; fix that, then start this process again");
         }
         String message = failure.getMessage();
         if (failure instanceof UnsatisfiedLinkError) {
@@ -33,8 +33,8 @@ final class FailureText {
     }
 
     /**
-     * The text for a failed start. A first start as root leaves files that the service's own user cannot write, and
-     * each library reports this in words of its own.
+     * Returns the message for a failed start. A first start as root leaves files that the service's user cannot write,
+     * and each library reports this differently.
      *
      * @param dataDir null if it is not known
      */
@@ -61,7 +61,7 @@ final class FailureText {
         }
     }
 
-    /** Returns the exception that names a file, whose message often says nothing else; or null. */
+    /** Returns the underlying exception if it names a file, or else null. Its message is often only the path. */
     static @Nullable FileSystemException file(Throwable failure) {
         Throwable cause =
                 failure instanceof UncheckedIOException unchecked ? unchecked.getCause() : failure;

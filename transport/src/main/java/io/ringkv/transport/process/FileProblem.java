@@ -12,10 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * Says in words why a file or directory cannot be used. The exceptions of the file system often name nothing but a
- * path.
- */
+/** Explains why a file or directory cannot be used. The message of a file system exception is often only a path. */
 public final class FileProblem {
     static final String BELONGS = " belongs to ";
 
@@ -35,16 +32,14 @@ public final class FileProblem {
                 : reason.substring(0, 1).toLowerCase(Locale.ROOT) + reason.substring(1);
     }
 
-    /** The same for a file that an option names, with what to do about it. */
+    /** Like {@link #why}, for a file that an option names, with advice on how to fix it. */
     static String whyAndWhatToDo(IOException cause) {
-        // A problem within a text already says what to do.
+        // The message of an encoding error already includes advice.
         return why(cause)
                 + (cause instanceof NoTextException ? "" : "; check the path and its permissions");
     }
 
-    /**
-     * Names the owner of the file, or of the nearest directory above it that exists. A first start by root leads here.
-     */
+    /** Names the owner of the file, or of its nearest existing parent. The usual cause is a first start as root. */
     private static String owned(@Nullable String file) {
         Path at = file == null ? null : Path.of(file).toAbsolutePath();
         while (at != null && !Files.exists(at)) {

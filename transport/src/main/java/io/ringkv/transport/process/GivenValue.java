@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of an option, wherever it is given. White space around it is ignored. Text that a shell would have removed
- * or replaced is refused, because a path with such text would name another directory than the intended one.
+ * Validates the value of an option, from the command line, a variable or a file. White space around it is ignored. Text
+ * that a shell would have removed or expanded is rejected, because a path with such text would name the wrong
+ * directory.
  */
 public final class GivenValue {
     private static final Pattern QUOTED = Pattern.compile(
@@ -23,7 +24,7 @@ public final class GivenValue {
 
     private GivenValue() {}
 
-    /** Returns the words of a command line, with the white space around the options' values removed. */
+    /** Returns the command line arguments, with the white space around option values removed. */
     static String[] words(String[] args, Problems problems) {
         String[] words = args.clone();
         for (int i = 0; i < args.length; i++) {
@@ -91,7 +92,7 @@ public final class GivenValue {
         }
     }
 
-    /** Whether the path exists. If so, the name is meant as it stands, strange as it looks. */
+    /** Whether the path exists. If so, the name is taken literally, however strange it looks. */
     private static boolean isThere(String path) {
         try {
             return !path.isEmpty() && Files.exists(Path.of(path));

@@ -17,12 +17,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Finds the value of an option that the command line does not have. {@code --data-dir} comes from the variable
- * {@code KV_DATA_DIR}, then from {@code data-dir} in the file of {@code --config}, then from its default. Empty
- * variables are ignored. So are those that a cluster of containers sets for a service of the same name.
+ * Finds the value of an option that is not on the command line. For example, {@code --data-dir} comes from the variable
+ * {@code KV_DATA_DIR}, then from {@code data-dir} in the {@code --config} file, then from its default. Empty variables
+ * are ignored, as are those that Kubernetes sets for a service named kv.
  */
 final class LayeredDefaults implements IDefaultValueProvider {
-    /** The value that a service called kv causes: {@code KV_PORT=tcp://10.0.0.7:5000}. */
+    /** Matches what Kubernetes sets for a service named kv: {@code KV_PORT=tcp://10.0.0.7:5000}. */
     private static final String PORT_OF_SERVICE = "(?i)(tcp|udp|sctp)://.*";
 
     private static final String CONFIG = "--config";
@@ -34,7 +34,7 @@ final class LayeredDefaults implements IDefaultValueProvider {
 
     private LayeredDefaults() {}
 
-    /** Returns null if the file cannot be read, because missing options cannot be told then. */
+    /** Returns null if the file cannot be read, because it is then unknown which options are missing. */
     static @Nullable LayeredDefaults read(
             CommandSpec command,
             String[] args,
@@ -64,7 +64,7 @@ final class LayeredDefaults implements IDefaultValueProvider {
         return defaults;
     }
 
-    /** Whether the option is on the command line, which wins. */
+    /** Whether the option is on the command line, which takes precedence. */
     private static boolean isGiven(String option, String... args) {
         return Arrays.stream(args)
                 .anyMatch(word -> word.equals(option) || word.startsWith(option + "="));

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The options of every server: where it listens, how others reach it, where its files are, and what it tells its
- * operator. Mixed into each server's command, together with help and the text below it.
+ * The options of every server: where it listens, how others reach it, where its files are, and how it logs. A picocli
+ * mixin of each server's command, which also adds the help options and the help footer.
  */
 @Command(
         mixinStandardHelpOptions = true,
@@ -78,7 +78,7 @@ public final class ListenOptions {
             names = "--log-format",
             paramLabel = "text|json",
             defaultValue = "text",
-            description = "How events are logged: lines for people, or a JSON document each.")
+            description = "Log format: plain text, or one JSON document per line.")
     String logFormat = "text";
 
     @Option(
@@ -86,7 +86,7 @@ public final class ListenOptions {
             paramLabel = "TIME",
             defaultValue = "100ms",
             description =
-                    "Requests that take longer are remembered for kv slowlog; 0 for all (default:"
+                    "Requests that take longer are recorded for kv slowlog; 0 for all (default:"
                             + " ${DEFAULT-VALUE}).")
     String slowAfter = "100ms";
 
@@ -123,29 +123,29 @@ public final class ListenOptions {
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
-            description = "Its key (PEM, PKCS #8, not encrypted).")
+            description = "Private key (PEM, PKCS #8, not encrypted).")
     @Nullable
     String tlsKey;
 
     @Option(
             names = TLS_REQUIRED,
             description =
-                    "Refuses every connection without TLS, and speaks it with all other servers.")
+                    "Reject plaintext connections, and use TLS to all other servers.")
     boolean tlsRequired;
 
     @Option(
             names = "--tls-client-ca",
             paramLabel = "FILE",
-            description = "Authorities (PEM) whose certificates log clients in: CN is the user.")
+            description = "CAs (PEM) whose client certificates authenticate users: CN is the user name.")
     @Nullable
     String tlsClientCa;
 
     /**
-     * How a server speaks TLS with clients.
+     * The TLS settings for client connections.
      *
-     * @param certificate the file with which it proves who it is
-     * @param required whether it refuses everybody who does not speak TLS
-     * @param clientAuthorities the file with those whose certificates name users; null for none
+     * @param certificate the file with the server's certificate chain
+     * @param required whether plaintext connections are rejected
+     * @param clientAuthorities the file with the CAs whose client certificates authenticate users; null for none
      */
     public record Tls(
             Path certificate,
@@ -156,11 +156,14 @@ public final class ListenOptions {
     /**
      * Where a server listens for HTTP.
      *
-     * @param port 0 for nowhere; null for the default port if it is free
+     * @param port 0 to disable HTTP; null for the default port if it is free
      * @param names further host names under which the port may be reached
      */
     public record Http(String host, @Nullable Integer port, List<String> names) {
-        /** Returns the same for another port of the process. Only one can have the HTTP port that was asked for. */
+        /**
+         * Returns the settings for a second server in the same process. Only one of them can bind the requested HTTP
+         * port.
+         */
         Http beside() {
             return port == null || port == 0 ? this : new Http(host, null, names);
         }
@@ -170,7 +173,7 @@ public final class ListenOptions {
      * The values of these options.
      *
      * @param advertise null for the address that the server listens on
-     * @param tls null if clients cannot speak TLS
+     * @param tls null if TLS is disabled for clients
      */
     public record Listen(
             String host,
@@ -182,15 +185,15 @@ public final class ListenOptions {
             Duration slowAfter,
             Http http,
             @Nullable Tls tls) {
-        /** Returns the address to tell others, once the port is known. */
+        /** Returns the address to advertise, once the port is known. */
         public Address reachedAt(int boundPort) {
             return advertise == null ? new Address(host, boundPort) : advertise;
         }
 
         /**
-         * Returns the same for another part of the process, with its own port and a directory below this one.
+         * Returns the settings for one role of a combined process, with its own port and a subdirectory.
          *
-         * @param told where others reach it, or null for the address that it listens on
+         * @param told the address to advertise, or null for the address that it listens on
          */
         public Listen below(String part, int itsPort, @Nullable Address told) {
             return new Listen(
@@ -210,7 +213,7 @@ public final class ListenOptions {
         return secretFile != null;
     }
 
-    /** Has the next {@code read} take the cluster secret from this file. */
+    /** Makes the next {@code read} take the cluster secret from this file. */
     public void useSecretFile(Path file) {
         secretFile = file.toString();
     }
@@ -224,7 +227,7 @@ public final class ListenOptions {
         return read(problems, byDefault, null);
     }
 
-    /** @param dirByDefault the data directory if no option gives one; null if an option has to */
+    /** @param dirByDefault the data directory if no option gives one; null if the option is required */
     public Listen read(Problems problems, Address byDefault, @Nullable String dirByDefault) {
         String host = this.host == null ? byDefault.host() : this.host;
         checkHost(problems, "--host", host);
@@ -265,8 +268,7 @@ public final class ListenOptions {
     private @Nullable Tls tls(Problems problems) {
         if (tlsRequired && secretFile == null) {
             problems.add(
-                    TLS_REQUIRED + " needs --secret-file: servers prove themselves to each other"
-                            + " by certificates that follow from the cluster secret");
+                    TLS_REQUIRED + " needs --secret-file: servers authenticate each other with certificates derived from the cluster secret");
         }
         if (tlsCert == null && tlsKey == null) {
             if (tlsRequired || tlsClientCa != null) {

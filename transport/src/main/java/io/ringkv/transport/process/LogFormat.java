@@ -1,9 +1,9 @@
 package io.ringkv.transport.process;
 
-/** How a server writes each event that it logs, on standard error. */
+/** The format of a server's log on standard error. */
 public enum LogFormat {
-    /** One line for each event, for people. */
+    /** One human-readable line per event. */
     TEXT,
-    /** One JSON document for each event, on a line of its own, for programs that gather logs. */
+    /** One JSON document per line, for log collectors. */
     JSON
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs one line for each event, on standard error; libraries log only problems. Set up in code, because reading a file
- * costs more at the start than everything else. {@code -Dlogback.configurationFile} replaces this set-up.
+ * Logs one line per event on standard error; libraries log only problems. Configured in code, because parsing a
+ * configuration file would dominate the startup time. {@code -Dlogback.configurationFile} replaces this setup.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String FILE = "logback.configurationFile";
@@ -42,9 +42,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
 
     /**
-     * For servers: from now on, a separate thread writes the events in this format. Otherwise a busy disk or a paused
-     * terminal would hold up each thread that logs. If writing takes too long, events are dropped. A configuration file
-     * of the logging library has precedence.
+     * Switches a server to asynchronous logging in this format. Otherwise a busy disk or a paused terminal would block
+     * each thread that logs. If the queue is full, events are dropped. A Logback configuration file takes precedence.
      */
     public static void serve(LogFormat format) {
         // A coordinator and its node may run in one process, and both call this.
@@ -64,10 +63,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         }
     }
 
-    /**
-     * Before a server ends: writes the waiting events, unless that takes too long. From now on, each thread writes its
-     * own events and waits for that.
-     */
+    /** Before a server exits: writes the queued events, with a timeout, and switches back to synchronous logging. */
     public static void flush() {
         LoggerContext context = context();
         if (context != null
@@ -118,7 +114,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
 
     /**
-     * Writes the time in milliseconds since 1970, level, thread, logger, the whole message, and an exception in parts.
+     * Writes the time in milliseconds since 1970, level, thread, logger, the formatted message, and any exception as
+     * structured fields.
      */
     private static Encoder<ILoggingEvent> json() {
         JsonEncoder encoder = new JsonEncoder();

@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads options and gathers everything that is wrong with them, so that one start reports all of it. Each problem is a
- * line: what, why, what to do. A wrong option yields a harmless value, and no server starts with it.
+ * Parses option values and collects all errors, so that one start reports them together. Each problem is one line: what
+ * is wrong, why, and what to do. An invalid option yields a placeholder value, with which no server starts.
  */
 public final class Problems {
     private final List<String> all = new ArrayList<>();
     private final Map<String, String> sources = new TreeMap<>();
 
-    /** Notes where an option was given if not on the command line, so that its problems name the place. */
+    /** Records the source of an option that is not on the command line, so that its problems name that source. */
     void comesFrom(String option, String source) {
         sources.put(option, source);
     }
 
-    /** @param problem begins with the name of its option, if it concerns one */
+    /** @param problem starts with the name of its option, if it concerns one */
     public void add(String problem) {
         String option = problem.split("[^a-z-]", 2)[0];
         String source = sources.get(option);
@@ -98,7 +98,7 @@ public final class Problems {
         }
     }
 
-    /** Returns a short word that appears in the protocol. */
+    /** Validates and returns a name that is sent in the protocol. */
     public @Nullable String name(String option, @Nullable String text) {
         if (text != null && !text.matches("[A-Za-z0-9._-]{1,64}")) {
             add(option + "='" + text + "' must be 1 to 64 letters, digits and . _ -");

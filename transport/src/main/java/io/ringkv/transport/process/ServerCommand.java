@@ -8,18 +8,18 @@ public interface ServerCommand {
     void check(Problems problems);
 
     /**
-     * Starts everything, and returns once the process serves.
+     * Starts everything, and returns once the process is serving.
      *
-     * @param onFailure receives a failure after which the process cannot go on, from any thread
+     * @param onFailure receives a fatal failure, from any thread
      */
     Running start(Consumer<Throwable> onFailure) throws Exception;
 
     /** A started process. */
     interface Running {
-        /** Returns the line that reports the start as complete. */
+        /** Returns the line to print when the server is ready. */
         String ready();
 
-        /** Stops in order. Everything is on disk when this returns. */
+        /** Shuts down gracefully. Everything is on disk when this returns. */
         void stop();
     }
 }

@@ -20,15 +20,17 @@ public final class ServerDirectory {
             new Role("coordinator", "coordinator.properties", Set.of("lock", "log", "quarantine"));
     private static final Role BOTH = new Role(
             "server", "coordinator", Set.of("coordinator", "node", "secret", "secret.new"));
-    /** Entries that belong to the file system, in the root of a volume. */
+    /** Entries that the file system itself creates in the root of a volume. */
     private static final Set<String> ANYWHERE = Set.of("lost+found");
 
     private ServerDirectory() {}
 
     /**
-     * @param name for people
-     * @param mark the entry that its directory has from the first start on
-     * @param names other entries that an interrupted start may have left without the mark
+     * The layout of one kind of server's directory.
+     *
+     * @param name the role's name in messages
+     * @param mark the marker file or directory that exists from the first start on
+     * @param names other entries that an interrupted start may have left without the marker
      */
     private record Role(String name, String mark, Set<String> names) {
         boolean has(Path directory) {
@@ -51,13 +53,14 @@ public final class ServerDirectory {
     }
 
     /**
-     * Prepares the directory of a process with both roles, which have directories below. Refuses one of a single role.
+     * Prepares the directory of a process with both roles, each of which has a subdirectory. Refuses the directory of a
+     * single role.
      */
     public static void prepareForBoth(Path directory) {
         prepare(directory, BOTH, List.of(COORDINATOR, NODE));
     }
 
-    /** Whether a server has begun to keep its files there. */
+    /** Whether the directory already holds a server's files. */
     public static boolean isBegun(Path directory) {
         return Stream.of(NODE, COORDINATOR, BOTH).anyMatch(role -> role.has(directory));
     }
@@ -111,7 +114,9 @@ public final class ServerDirectory {
                 cause);
     }
 
-    /** A server that was given the wrong directory by mistake would begin empty, and mix its files with others. */
+    /**
+     * A server that was given the wrong directory by mistake would start empty, and mix its files with unrelated ones.
+     */
     private static void refuseForeignFiles(Path directory, Role role, List<String> found) {
         List<String> foreign = found.stream()
                 .filter(name -> !role.knows(name) && !ANYWHERE.contains(name))
@@ -145,7 +150,8 @@ public final class ServerDirectory {
     }
 
     /**
-     * The parents are created as well, so a missing file means that the file system takes no directories, like /proc.
+     * The parents are created as well, so a missing file means that the file system does not allow new directories,
+     * like /proc.
      */
     private static String why(IOException cause) {
         return cause instanceof NoSuchFileException

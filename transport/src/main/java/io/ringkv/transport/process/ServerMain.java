@@ -19,8 +19,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The life of a server process: options, start, and end. A signal ends it with 0, a failed start or a later failure
- * with 1, and wrong usage with 2. After a failure nothing is tidied up, because the state in memory cannot be trusted.
+ * The lifecycle of a server process: option parsing, startup and shutdown. The exit code is 0 after a signal, 1 after a
+ * failed start or a later failure, and 2 for a usage error. After a failure the process halts without cleanup, because
+ * the state in memory cannot be trusted.
  */
 public final class ServerMain {
     public static final int FAILED = 1;
@@ -38,14 +39,14 @@ public final class ServerMain {
         this.name = name;
     }
 
-    /** Starts the command. Returns only if the process runs. */
+    /** Starts the command. Returns only if the server started successfully. */
     public static void run(ServerCommand command, String[] args) {
         DnsCache.shorten();
         CommandLine line = new CommandLine(command);
         new ServerMain(line.getCommandName()).begin(line, command, args);
     }
 
-    /** Returns everything that is wrong with these words, and starts nothing. */
+    /** Returns all problems with these arguments, and starts nothing. */
     public static List<String> problems(
             ServerCommand command, Map<String, String> environment, String... args) {
         Problems problems = new Problems();
@@ -75,7 +76,7 @@ public final class ServerMain {
             System.exit(USAGE);
         }
         if (System.getProperty("io.netty.leakDetection.level") == null) {
-            // Its stack traces are a twentieth of a short request.
+            // The leak detector's stack traces cost a twentieth of a short request.
             ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
         }
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> failed(failure));
@@ -100,7 +101,8 @@ public final class ServerMain {
     }
 
     /**
-     * Parses the command line, and adds its errors to the problems. Returns null if the options cannot be told at all.
+     * Parses the command line, and adds its errors to the problems. Returns null if the option values cannot be
+     * determined at all.
      */
     static @Nullable ParseResult parse(
             CommandLine line, String[] given, Map<String, String> environment, Problems problems) {
@@ -133,7 +135,7 @@ public final class ServerMain {
     private void stop() {
         ServerCommand.Running running = started.get();
         if (running == null) {
-            // A library that ends the process during the start has logged why.
+            // A library that exits the process during startup has already logged why.
             LogSetup.flush();
             return;
         }
@@ -163,8 +165,8 @@ public final class ServerMain {
     }
 
     /**
-     * Ends the process after a while, even if its last output hangs. A paused terminal, or a log on a disk that hangs,
-     * would otherwise keep the process alive.
+     * Halts the process after a timeout, even if its last output blocks. A paused terminal, or a log on a disk that
+     * hangs, would otherwise keep the process alive.
      */
     private static void haltSoon(int code) {
         Thread halt = new Thread(
@@ -181,14 +183,16 @@ public final class ServerMain {
         halt.start();
     }
 
-    /** Ends the process, because its state cannot be trusted. */
+    /** Halts the process, because its state cannot be trusted. */
     private void failed(Throwable failure) {
         if (ending.compareAndSet(false, true)) {
             die(FailureText.of(failure), unexpected(failure));
         }
     }
 
-    /** Returns a failure that has no message made for people, to be logged with its stack trace; null for any other. */
+    /**
+     * Returns the failure if its message is not meant for operators, so that its stack trace is logged; null otherwise.
+     */
     private static @Nullable Throwable unexpected(Throwable failure) {
         boolean ofABug = failure.getCause() instanceof Error;
         boolean inWords = failure instanceof Explained
@@ -200,7 +204,7 @@ public final class ServerMain {
 
     private void die(String why, @Nullable Throwable trace) {
         haltSoon(FAILED);
-        // Written before anything that may take long, because without this line an operator cannot
+        // Print this before anything that may block, because without this line an operator cannot
         // know what to do.
         System.err.println(name + ": " + why);
         System.err.flush();

@@ -24,8 +24,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Explains what is wrong with the words of a command, why, and what to write instead. One class serves all commands, so
- * no option can lack an explanation.
+ * Explains what is wrong with a command's arguments, and what to write instead. One class serves all commands, so no
+ * option can lack an explanation.
  */
 public final class UsageProblem {
     private static final int TEXT_MAX = 300;
@@ -37,7 +37,7 @@ public final class UsageProblem {
         return all(wrong, words).get(0);
     }
 
-    /** Returns each problem by itself. The parser reports several unknown options as one failure. */
+    /** Returns each problem separately. The parser reports several unknown options as one failure. */
     static List<String> all(ParameterException wrong, String... words) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         if (wrong instanceof UnmatchedArgumentException unmatched) {
@@ -48,8 +48,8 @@ public final class UsageProblem {
 
     private static String one(CommandSpec command, ParameterException wrong, String... words) {
         if (wrong instanceof MissingParameterException missing) {
-            // A misspelt option also leaves its word missing elsewhere. The misspelling is the
-            // cause, so it is reported.
+            // A misspelt option can also make a required argument appear missing. The misspelling
+            // is the cause, so it is reported.
             String unknown = unknownOption(command, words);
             return unknown != null
                     ? noOption(command, unknown)
@@ -73,7 +73,7 @@ public final class UsageProblem {
                 : shown(String.valueOf(wrong.getMessage()));
     }
 
-    // ---- words that are missing
+    // ---- missing arguments
 
     private static String missing(CommandSpec command, List<ArgSpec> missing, String... words) {
         if (!missing.isEmpty() && missing.get(0) instanceof OptionSpec option) {
@@ -97,14 +97,14 @@ public final class UsageProblem {
         return option.longestName() + " needs a value, and " + follows + "; write " + form(option);
     }
 
-    // ---- words that are too many
+    // ---- extra arguments
 
     private static List<String> unmatched(CommandSpec command, List<String> unmatched) {
         List<String> options = unmatched.stream()
                 .filter(word -> word.startsWith("-"))
                 .map(word -> noOption(command, word))
                 .toList();
-        // A word after an unknown option may be its value, so only the options are reported.
+        // An argument after an unknown option may be its value, so only the options are reported.
         return options.isEmpty() ? List.of(noCommand(command, unmatched.get(0))) : options;
     }
 
@@ -132,14 +132,14 @@ public final class UsageProblem {
         for (OptionSpec option : command.options()) {
             names.add(option.longestName());
         }
-        // No option but -h and -V begins with one dash, but a value may.
+        // No option but -h and -V starts with a single dash, but a value may.
         return "unknown option '" + shown(name) + "'"
                 + (word.startsWith("--")
                         ? elsewhere(command, name, meant(name, names))
                         : "; to pass a word that begins with -, put -- before it");
     }
 
-    /** Names the commands that do have the option, which therefore is not misspelt. */
+    /** Names the related commands that do have the option, in which case it is not misspelt. */
     private static String elsewhere(CommandSpec command, String option, String otherwise) {
         CommandSpec parent = command.parent();
         if (parent == null) {
@@ -193,7 +193,7 @@ public final class UsageProblem {
         return null;
     }
 
-    // ---- words that are written wrongly
+    // ---- malformed arguments
 
     private static String malformed(CommandSpec command, ArgSpec argument, String value) {
         boolean option = argument.isOption();
@@ -232,7 +232,7 @@ public final class UsageProblem {
                 : option.longestName() + "=" + option.paramLabel();
     }
 
-    /** Returns the command with the words that it takes; optional ones stand in brackets. */
+    /** Returns the command with its positional parameters; optional ones are in brackets. */
     private static String synopsis(CommandSpec command) {
         StringBuilder text = new StringBuilder(command.qualifiedName());
         for (PositionalParamSpec word : command.positionalParameters()) {
@@ -254,8 +254,8 @@ public final class UsageProblem {
             int distance = word.length() > TEXT_MAX
                     ? least
                     : EditDistance.between(typed, name.toLowerCase(Locale.ROOT));
-            // Of two equally near options, the one that the word begins with: --serverz means
-            // --server, not --servers.
+            // Of two equally near options, prefer the one that is a prefix of the argument:
+            // --serverz means --server, not --servers.
             boolean begun = nearest != null
                     && distance == least
                     && word.startsWith("--")

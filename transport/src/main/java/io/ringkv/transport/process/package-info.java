@@ -1,4 +1,4 @@
-/** What all server processes share: options, their checks, logging, start, failure and stop. */
+/** What all server processes share: options and their validation, logging, startup, failure handling and shutdown. */
 @NullMarked
 package io.ringkv.transport.process;
 

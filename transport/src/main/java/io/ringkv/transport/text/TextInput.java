@@ -10,9 +10,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads a text as UTF-8, whatever encoding its byte-order mark names; the mark is removed. Bytes without a mark are
- * returned unchanged. The input is not read further ahead than a mark needs, because a program may wait for an answer
- * to its first line.
+ * Converts input to UTF-8 from the encoding that its byte-order mark (BOM) indicates, and removes the BOM. Input
+ * without a BOM is returned unchanged. It reads no further ahead than the BOM requires, because the sender may wait for
+ * a reply to its first line.
  */
 public final class TextInput {
     private static final int MARK_BYTES_MAX = 3;
@@ -30,7 +30,7 @@ public final class TextInput {
         return readMark(ahead, 0xFE, 0xFF) ? new Recoded(ahead, StandardCharsets.UTF_16BE) : ahead;
     }
 
-    /** Whether the input goes on with these bytes; if so, they are consumed. */
+    /** Whether the input continues with these bytes; if so, they are consumed. */
     private static boolean readMark(PushbackInputStream in, int... mark) throws IOException {
         for (int i = 0; i < mark.length; i++) {
             int next = in.read();

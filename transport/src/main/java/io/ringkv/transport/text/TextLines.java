@@ -52,9 +52,9 @@ public final class TextLines implements Closeable {
     }
 
     /**
-     * Returns the next line without its end, or null after the last one.
+     * Returns the next line without its terminator, or null after the last one.
      *
-     * @throws NoTextException if the line holds bytes that are no text; the lines after it can still be read
+     * @throws NoTextException if the line is not valid text; the lines after it can still be read
      */
     public @Nullable String next() throws IOException {
         byte[] line = nextBytes();

@@ -11,7 +11,7 @@ import java.util.Locale;
 
 /** Checks whether bytes are text in UTF-8, and guesses the encoding of those that are not. */
 public final class Utf8 {
-    /** This encoding has every letter of Latin-1, and older Windows programs write it. */
+    /** A superset of the printable characters of Latin-1, which older Windows programs write. */
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
     private static final String UNKNOWN = "\uFFFD";
@@ -20,7 +20,7 @@ public final class Utf8 {
 
     private Utf8() {}
 
-    /** Returns what is wrong with a line, worded to follow its name; null if the line is text. */
+    /** Returns what is wrong with a line, as a phrase that follows "line N"; null if the line is valid text. */
     public static @Nullable String problem(byte[] line) {
         int ascii = 0;
         while (ascii < line.length && line[ascii] > 0) {
@@ -55,7 +55,7 @@ public final class Utf8 {
         return true;
     }
 
-    /** Returns how many bytes from the start are text. */
+    /** Returns the length of the longest prefix that is valid UTF-8. */
     private static int textBytes(byte[] bytes) {
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes);

@@ -2,7 +2,7 @@ package io.ringkv.transport.text;
 
 import java.util.regex.Pattern;
 
-/** Finds white space in texts by people. This includes letters that look like a space, or show nothing at all. */
+/** Strips white space from user input, including Unicode spaces and invisible characters. */
 public final class WhiteSpace {
     private static final String ANY = "[\\s\\p{Z}\\x{FEFF}\\x{200B}]+";
     private static final Pattern AROUND = Pattern.compile("^" + ANY + "|" + ANY + "$");

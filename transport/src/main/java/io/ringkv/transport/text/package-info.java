@@ -1,4 +1,4 @@
-/** Reads text from files, pipes and variables, with one set of rules for how people may write it. */
+/** Reads text from files, pipes and variables, with one set of rules for encodings, line ends and white space. */
 @NullMarked
 package io.ringkv.transport.text;
 

@@ -14,12 +14,12 @@ import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * Tells the next handlers as whom a client has proved itself by its certificate, before its first request.
+ * A pipeline event with the user name from a client's certificate, fired before the client's first request.
  *
- * @param name what the certificate has as its CN; there may be no such user
+ * @param name the certificate's CN; there may be no such user
  */
 public record CertifiedUser(String name) {
-    /** Reads the name once the handshake is over. */
+    /** Reads the name once the handshake is complete. */
     static final class Finder extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
@@ -34,7 +34,7 @@ public record CertifiedUser(String name) {
             }
         }
 
-        /** Returns the name; none if the client has shown no certificate. */
+        /** Returns the name; an empty list if the client presented no certificate. */
         private static List<String> namesOf(SslHandler tls) {
             try {
                 X509Certificate shown =

@@ -14,20 +14,21 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a server makes of a certificate and the files beside it. It is made anew soon after they have changed. While they do
- * not fit each other, as between two changes, the old one stays. So does a valid one if the new one has expired.
+ * A value that is loaded from a certificate and its related files, and reloaded soon after they change. While the files
+ * do not match each other, as in the middle of an update, the old value stays. A valid certificate also stays if the
+ * new one has expired.
  */
 public final class ChangingFiles<T extends ChangingFiles.Certified> {
     private static final Logger LOG = LoggerFactory.getLogger(ChangingFiles.class);
     private static final int SECONDS_BETWEEN_LOOKS = 10;
 
-    /** Something with a certificate. */
+    /** A loaded value that contains a certificate. */
     public interface Certified {
         /** Returns when the certificate expires. */
         Instant end();
     }
 
-    /** Makes something of what the files have, in their order. */
+    /** Builds the value from the contents of the files, in their order. */
     @FunctionalInterface
     public interface Maker<T extends Certified> {
         T make(byte[][] content) throws IOException;
@@ -37,10 +38,10 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
     private final Maker<T> maker;
     private final ExpiryReminder reminder = new ExpiryReminder();
     private volatile T present;
-    /** What the files had when they were last read, whether or not it fitted. */
+    /** The contents of the files when they were last read, whether or not they were valid. */
     private byte[][] seen;
 
-    /** @param files the certificate first */
+    /** @param files the files to load, with the certificate first */
     public ChangingFiles(List<Path> files, Maker<T> maker) throws IOException {
         this.files = List.copyOf(files);
         this.maker = maker;
@@ -49,7 +50,7 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
         remind();
     }
 
-    /** @param thread looks at the files from time to time */
+    /** @param thread polls the files periodically */
     public void watch(ScheduledExecutorService thread) {
         var unused = thread.scheduleWithFixedDelay(
                 this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
@@ -63,7 +64,7 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
         return content.toArray(byte[][]::new);
     }
 
-    /** Reads the files again. */
+    /** Reloads the value if the files have changed. */
     synchronized void look() {
         try {
             byte[][] now = read();

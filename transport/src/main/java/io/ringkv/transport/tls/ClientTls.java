@@ -22,7 +22,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Whom a client trusts, and as whom it shows itself. Each server has to prove the host by which it is reached. */
+/**
+ * A client's TLS configuration: the CAs that it trusts, and its own certificate. Each server's host name is verified.
+ */
 public final class ClientTls implements Outgoing {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
     private static final char[] NO_PASSWORD = new char[0];
@@ -34,10 +36,10 @@ public final class ClientTls implements Outgoing {
     }
 
     /**
-     * Returns the same for all connections of a client.
+     * Creates the configuration that all connections of a client share.
      *
-     * @param authorities whom it trusts; null for the authorities of this machine's Java
-     * @param identity what it shows to servers that ask; null for nothing
+     * @param authorities the trusted CAs; null for the JVM's default trust store
+     * @param identity the client certificate for servers that request one; null for none
      */
     public static ClientTls of(
             @Nullable List<X509Certificate> authorities, @Nullable Identity identity) {
@@ -82,7 +84,7 @@ public final class ClientTls implements Outgoing {
         return keys.getKeyManagers();
     }
 
-    /** Returns what protects one connection. The server has to prove that it is this host. */
+    /** Returns the TLS engine for one connection. The server's certificate must match this host. */
     public SSLEngine newEngine(String host, int port) {
         SSLEngine engine = context.createSSLEngine(host, port);
         engine.setUseClientMode(true);
@@ -90,7 +92,7 @@ public final class ClientTls implements Outgoing {
         return engine;
     }
 
-    /** Returns the same for a connection that its caller waits for. */
+    /** Wraps a connected blocking socket in TLS, with the same checks as {@link #newEngine}. */
     Socket protect(Socket connected, String host, int port) throws IOException {
         SSLSocket secure =
                 (SSLSocket) context.getSocketFactory().createSocket(connected, host, port, true);

@@ -43,9 +43,9 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Makes the certificates that servers show each other. The authority's key follows from the cluster secret alone. Every
- * server can therefore act as the authority and make its own certificate at each start. No certificate has to be
- * distributed, stored or renewed.
+ * The cluster's CA, which issues the certificates for mutual TLS between servers. The CA's key is derived from the
+ * cluster secret alone. Every server can therefore act as the CA and issue its own certificate at each start. No
+ * certificate has to be distributed, stored or renewed.
  */
 public final class ClusterAuthority {
     /** The limit of X.509. Hosts are checked against the alternative names, which may be longer. */
@@ -56,7 +56,10 @@ public final class ClusterAuthority {
     /** More bits than a key has, so that all keys are equally likely. */
     private static final int SEED_BITS = 384;
 
-    /** Both texts once named only those who used it first. All servers must have the same ones. */
+    /**
+     * The salt and the CA name date from when only coordinators used this CA. They must not change, because all servers
+     * need the same values.
+     */
     private static final byte[] SALT = "ringkv metadata log".getBytes(StandardCharsets.US_ASCII);
 
     private static final X500Name AUTHORITY = named("RingKV coordinators");
@@ -75,7 +78,7 @@ public final class ClusterAuthority {
                 AUTHORITY, keys, Extension.basicConstraints, new BasicConstraints(true));
     }
 
-    /** Derives the authority. This takes a while on purpose, because people choose weak secrets. */
+    /** Derives the CA. This is slow on purpose, because people choose weak secrets. */
     public static ClusterAuthority of(String secret) throws IOException {
         try {
             return new ClusterAuthority(keyOf(seed(secret)));
@@ -89,7 +92,7 @@ public final class ClusterAuthority {
                 "no certificate can be made of the cluster secret: " + cause.getMessage(), cause);
     }
 
-    /** Returns what servers trust. */
+    /** Returns the CA certificate, which all servers trust. */
     public X509Certificate certificate() {
         return certificate;
     }
@@ -120,7 +123,7 @@ public final class ClusterAuthority {
                 .getEncoded();
     }
 
-    /** Returns the key pair of a seed. The JDK only makes random ones. */
+    /** Derives a key pair from a seed. The JDK generates only random ones. */
     static KeyPair keyOf(byte[] seed) throws GeneralSecurityException {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
         parameters.init(new ECGenParameterSpec(CURVE));

@@ -8,9 +8,9 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
 
-/** Says why a connection could not be protected, and what to do. The words of Java do not. */
+/** Explains why a TLS handshake failed, and what to do, which the JDK's messages do not. */
 public final class HandshakeProblem {
-    /** Part of the text about a server whose certificate has expired. */
+    /** Part of the message about a server whose certificate has expired. */
     public static final String EXPIRED = "its certificate has expired";
 
     private HandshakeProblem() {}
@@ -20,7 +20,7 @@ public final class HandshakeProblem {
         return why(failure, host, "--tls-ca, or Tls.trusting in Java");
     }
 
-    /** @param naming how the user names an authority */
+    /** @param naming the option with which the user specifies a trusted CA */
     public static String why(@Nullable Throwable failure, String host, String naming) {
         String last = "";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -31,7 +31,7 @@ public final class HandshakeProblem {
                 return "its certificate is not valid yet; compare the clocks";
             }
             if (cause instanceof CertPathBuilderException) {
-                return "its certificate is of no authority that is trusted here; name that with "
+                return "its certificate is not signed by a trusted CA; specify the CA with "
                         + naming;
             }
             last = String.valueOf(cause.getMessage());
@@ -44,8 +44,8 @@ public final class HandshakeProblem {
     }
 
     /**
-     * Whether two servers have failed to prove themselves to each other. Their certificates have the same name and do not
-     * expire, so the only possible reason is another cluster secret, or none.
+     * Whether two servers failed to authenticate each other. Their certificates have the same name and do not expire,
+     * so the only possible reason is a different cluster secret, or none.
      */
     static boolean isForeign(@Nullable Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -73,9 +73,9 @@ public final class HandshakeProblem {
             return "it has no certificate for clients; start it with --tls-cert, or connect without"
                     + " TLS";
         }
-        // Newer Javas also name the alert that they send, but do not call it one.
+        // Newer JDKs also name the alert that they send themselves, but without the word "alert".
         if (message.matches("(?s).*alert.*(certificate_unknown|bad_certificate|unknown_ca).*")) {
-            return "it refuses this client's certificate, which must be of an authority in its"
+            return "it refuses this client's certificate, which must be signed by a CA in its"
                     + " --tls-client-ca";
         }
         return message.contains("closed") ? "it ended the TLS handshake" : "";

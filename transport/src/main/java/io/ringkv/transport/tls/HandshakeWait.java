@@ -8,7 +8,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
 import java.util.function.Consumer;
 
-/** Tells the next handler that a connection is open once it is protected, and not before. */
+/** Delays the {@code channelActive} event for the next handler until the TLS handshake has succeeded. */
 public final class HandshakeWait extends ChannelInboundHandlerAdapter {
     private final Consumer<Throwable> failed;
 
@@ -16,14 +16,18 @@ public final class HandshakeWait extends ChannelInboundHandlerAdapter {
         this.failed = failed;
     }
 
-    /** @param failed is told why the connection could not be protected */
+    /**
+     * Adds TLS to the channel's pipeline.
+     *
+     * @param failed receives the cause if the handshake fails
+     */
     public static void protect(Channel channel, SslHandler tls, Consumer<Throwable> failed) {
         channel.pipeline().addLast(tls).addLast(new HandshakeWait(failed));
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        // That follows once the handshake is over.
+        // The event is fired once the handshake is complete.
     }
 
     @Override

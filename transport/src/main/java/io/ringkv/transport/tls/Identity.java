@@ -22,10 +22,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What one side of a connection proves itself with.
+ * The certificate chain and private key with which one side of a connection authenticates itself.
  *
- * @param chain its certificate first, then those of the authorities up to one that the other side knows
- * @param key the key of the first certificate
+ * @param chain its own certificate first, then the CA certificates up to one that the peer trusts
+ * @param key the private key of the first certificate
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key)
         implements ChangingFiles.Certified {
@@ -36,7 +36,10 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
         chain = List.copyOf(chain);
     }
 
-    /** Reads two PEM files. Fails if they do not fit each other, which Java itself would find out only in a handshake. */
+    /**
+     * Reads two PEM files. Fails if the key does not match the certificate, which the JDK would detect only in a
+     * handshake.
+     */
     public static Identity read(byte[] certificates, byte[] key) throws GeneralSecurityException {
         List<X509Certificate> chain = certificates(certificates);
         return new Identity(chain, key(key, chain.get(0).getPublicKey()));
@@ -99,7 +102,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
                 + " (openssl pkcs8 -topk8 -nocrypt converts others)";
     }
 
-    /** Leaves out the key, which no log may have. */
+    /** Omits the private key, which must never be logged. */
     @Override
     public String toString() {
         return "certificate of " + chain.get(0).getSubjectX500Principal();

@@ -8,22 +8,25 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Decides how the connections that a process opens are protected. */
+/** The TLS policy for the connections that a process opens. */
 public interface Outgoing {
     Outgoing PLAIN = (host, port) -> CompletableFuture.completedStage(null);
 
-    /** Completes with what protects a connection to this address, or with null if it goes without TLS. */
+    /** Completes with the TLS handler for a connection to this address, or with null for plaintext. */
     CompletionStage<@Nullable SslHandler> protectionTo(String host, int port);
 
     /**
-     * Returns what the other side would have answered to the first request, if that explains why the connection could
-     * not be protected; null if it does not.
+     * Returns the error that the peer would have replied to the first request, if that error explains the handshake
+     * failure; null otherwise.
      */
     default @Nullable Reply refusal(@Nullable Throwable failure) {
         return null;
     }
 
-    /** A server refused a connection without TLS. Returns whether the next ones to this address will have it. */
+    /**
+     * Records that a server rejected a plaintext connection. Returns whether later connections to this address will use
+     * TLS.
+     */
     default boolean refusedPlain(String host, int port) {
         return false;
     }

@@ -23,13 +23,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Protects connections between servers by certificates that follow from the cluster secret. They are made once somebody
- * needs them, on another thread than the loop's. Both sides have to show one.
+ * Mutual TLS between servers, with certificates that are derived from the cluster secret. The certificates are created
+ * on first use, and not on the event loop thread.
  */
 final class PeerTls implements Outgoing {
     /**
-     * The name that a server asks for when it dials another one, and by which the accepting one tells it from clients. All
-     * their certificates are for this name: whoever knows the secret could make one for any other.
+     * The SNI name that a server sends when it dials another one, by which the accepting server distinguishes it from
+     * clients. All server certificates have this name, because whoever knows the secret could issue one for any other
+     * name anyway.
      */
     static final String NAME = "server.ringkv.internal";
 
@@ -41,7 +42,7 @@ final class PeerTls implements Outgoing {
     private final RefusedServers refused;
     private final boolean always;
     private final Executor thread;
-    /** The servers that have refused a connection without TLS. None of them gets one again. */
+    /** The servers that have rejected a plaintext connection. All later connections to them use TLS. */
     private final Set<String> requiring = ConcurrentHashMap.newKeySet();
 
     private @Nullable CompletableFuture<Certificates> made;
@@ -77,12 +78,12 @@ final class PeerTls implements Outgoing {
         }
     }
 
-    /** Completes with what another server is shown. */
+    /** Completes with the TLS context for connections from other servers. */
     CompletionStage<SslContext> accepting() {
         return certificates().thenApply(Certificates::accepting);
     }
 
-    /** Returns a handler that notices servers with another secret. */
+    /** Returns a handler that logs servers with a different secret. */
     ChannelHandler watch() {
         return refused.watch();
     }
@@ -91,7 +92,7 @@ final class PeerTls implements Outgoing {
         return always || requiring.contains(host + ":" + port);
     }
 
-    /** Returns the same connection, protected if it has to be. This waits, and so is not for a loop. */
+    /** Returns the connection, wrapped in TLS if necessary. This blocks, so it must not run on an event loop. */
     Socket protect(Socket connected, String host, int port) throws IOException {
         return needsTls(host, port)
                 ? certificates().join().dialing().protect(connected, NAME, port)

@@ -10,7 +10,9 @@ import io.netty.util.concurrent.Promise;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads whom a new connection asks for, another server or a certificate for clients, and shows it that. */
+/**
+ * Selects the certificate for a new TLS connection by its SNI name: the one for other servers, or the one for clients.
+ */
 final class Reception extends AbstractSniHandler<SslContext> {
     private static final int FIRST_MESSAGE_BYTES_MAX = 64 << 10;
     private static final long HANDSHAKE_MILLIS_MAX = 10_000;
@@ -41,7 +43,7 @@ final class Reception extends AbstractSniHandler<SslContext> {
     protected void onLookupComplete(
             ChannelHandlerContext context, @Nullable String name, Future<SslContext> found) {
         if (context.isRemoved()) {
-            // The other side has left meanwhile.
+            // The peer has disconnected meanwhile.
             return;
         }
         if (found.isSuccess()) {

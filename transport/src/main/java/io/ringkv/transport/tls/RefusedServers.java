@@ -12,7 +12,9 @@ import org.slf4j.LoggerFactory;
 
 import java.net.InetSocketAddress;
 
-/** Logs from where servers with another cluster secret connect. A host that keeps trying is logged once. */
+/**
+ * Logs the addresses of servers that connect with a different cluster secret. A host that keeps trying is logged once.
+ */
 final class RefusedServers {
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
 
@@ -23,7 +25,7 @@ final class RefusedServers {
         this.secret = secret;
     }
 
-    /** Returns a handler that learns how the handshake of one connection ends. */
+    /** Returns a handler that observes the result of one connection's handshake. */
     ChannelHandler watch() {
         return new ChannelInboundHandlerAdapter() {
             @Override

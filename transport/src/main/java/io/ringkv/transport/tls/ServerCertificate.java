@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The certificate with which a process answers clients that speak TLS. */
+/** The certificate that a process presents to TLS clients. */
 final class ServerCertificate {
     /** @param end when the certificate expires */
     private record Offered(SslContext context, Instant end) implements ChangingFiles.Certified {}
@@ -32,7 +32,7 @@ final class ServerCertificate {
                 this::offer);
     }
 
-    /** @param thread looks at the files from time to time */
+    /** @param thread polls the files periodically */
     static ServerCertificate open(Tls files, ScheduledExecutorService thread) throws IOException {
         ServerCertificate opened = new ServerCertificate(files);
         opened.offered.watch(thread);
@@ -68,12 +68,12 @@ final class ServerCertificate {
         }
     }
 
-    /** Whether the certificates of clients name users. */
+    /** Whether client certificates authenticate users. */
     boolean namesUsers() {
         return files.clientAuthorities() != null;
     }
 
-    /** Reads the files again. */
+    /** Reloads the files if they have changed. */
     void look() {
         offered.look();
     }
@@ -82,7 +82,7 @@ final class ServerCertificate {
         return offered.present().context;
     }
 
-    /** Returns when the certificate expires that new connections get. */
+    /** Returns when the certificate for new connections expires. */
     Instant end() {
         return offered.present().end;
     }

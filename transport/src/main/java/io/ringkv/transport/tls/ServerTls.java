@@ -22,11 +22,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLException;
 
 /**
- * Protects the connections of one server process: those of clients by its own certificate, if it has one, and those
- * between servers by the cluster secret, if there is one.
+ * The TLS setup of one server process. Client connections use its configured certificate, if it has one; connections
+ * between servers use certificates derived from the cluster secret, if there is one.
  */
 public final class ServerTls implements AutoCloseable {
-    /** Looks at the files, and computes what a handshake needs, so that no request waits for it. */
+    /** Polls the certificate files and runs the expensive handshake tasks, so that no request waits for them. */
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> {
                 Thread thread = new Thread(work, "tls");
@@ -45,30 +45,33 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /**
-     * @param options null if clients cannot speak TLS
+     * @param options null if TLS is disabled for clients
      * @param secret the cluster secret; empty if there is none
-     * @throws IOException if the files cannot be read, or have no certificate and key that fit each other
+     * @throws IOException if the files cannot be read, or have no matching certificate and key
      */
     public static ServerTls open(@Nullable Tls options, String secret) throws IOException {
         return new ServerTls(options, secret);
     }
 
-    /** Returns BoringSSL where it loads, because Java's own TLS needs more CPU. Only who needs TLS waits for that. */
+    /**
+     * Returns BoringSSL if it loads, because the JDK's TLS needs more CPU. The library is loaded only when TLS is
+     * needed.
+     */
     static SslProvider provider() {
         return OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
     }
 
-    /** Returns the first handler of an accepted connection, which finds out by the first byte whether it has TLS. */
+    /** Returns the first handler of an accepted connection, which detects TLS from the first byte. */
     public ChannelHandler door() {
         return new TlsDoor(this);
     }
 
-    /** Decides about the connections to other servers. */
+    /** Returns the TLS policy for connections to other servers. */
     public Outgoing outgoing() {
         return peers == null ? Outgoing.PLAIN : peers;
     }
 
-    /** Protects a connection to another server that no loop drives. */
+    /** Wraps a blocking connection to another server in TLS, if necessary. */
     public Socket protect(Socket connected, String host, int port) throws IOException {
         return peers == null ? connected : peers.protect(connected, host, port);
     }
@@ -78,7 +81,7 @@ public final class ServerTls implements AutoCloseable {
         return required;
     }
 
-    /** Returns the handlers that learn how the handshake with somebody ends who asks for this name. */
+    /** Returns the handlers that observe the result of a handshake with this SNI name. */
     List<ChannelHandler> witnesses(@Nullable String name) {
         if (peers != null && isPeer(name)) {
             return List.of(peers.watch());
@@ -92,7 +95,7 @@ public final class ServerTls implements AutoCloseable {
         return PeerTls.NAME.equals(name) && peers != null;
     }
 
-    /** Completes with what somebody is shown who asks for this name; fails if there is nothing to show. */
+    /** Completes with the TLS context for this SNI name; fails if there is no certificate for it. */
     CompletionStage<SslContext> contextFor(@Nullable String name) {
         if (peers != null && isPeer(name)) {
             return peers.accepting();
@@ -111,7 +114,7 @@ public final class ServerTls implements AutoCloseable {
         return certificate == null ? null : certificate.end();
     }
 
-    /** Reads the files of the certificate again, which otherwise happens every few seconds. */
+    /** Reloads the certificate files now, which otherwise happens every few seconds. */
     public void look() {
         if (certificate != null) {
             certificate.look();

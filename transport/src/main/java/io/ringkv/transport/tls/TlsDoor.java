@@ -4,12 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** Finds out by the first byte of a connection whether the other side speaks TLS. */
+/** Detects from the first byte of a connection whether the peer uses TLS. */
 public final class TlsDoor extends ChannelInboundHandlerAdapter {
-    /** Tells the next handlers that this connection has no TLS, though the server requires it. */
+    /** A pipeline event: this connection is plaintext, but the server requires TLS. */
     public static final Object PLAIN_REFUSED = new Object();
 
-    /** The first byte of a handshake. No request begins with it. */
+    /** The first byte of a TLS handshake. No request starts with it. */
     private static final int HANDSHAKE = 0x16;
 
     private final ServerTls tls;

@@ -1,4 +1,4 @@
-/** What protects connections: TLS with clients, and with other servers. */
+/** TLS for connections with clients and between servers. */
 @NullMarked
 package io.ringkv.transport.tls;
 
