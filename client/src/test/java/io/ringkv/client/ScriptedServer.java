@@ -30,8 +30,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
 /**
- * A whole cluster in one loopback socket: it greets as a coordinator or a node, names itself the primary of every
- * slot, takes every request for slow, and answers all else as the test says. No answer at all breaks the connection.
+ * A stub cluster on one loopback socket. It replies to HELLO as a coordinator or a node, reports itself as the primary
+ * of every slot, records every request in the slow log, and passes all other requests to the test's function. If that
+ * function returns null, the server closes the connection.
  */
 public final class ScriptedServer implements Actor, AutoCloseable {
     private static final long EPOCH = 3;
@@ -58,7 +59,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
         return new ScriptedServer(true, answers).listen();
     }
 
-    /** A node whose cluster has another one, n9, which nobody can reach. */
+    /** Returns a node whose cluster has a second node, n9, which is unreachable. */
     public static ScriptedServer besideOneThatIsGone(Function<Request, @Nullable Reply> answers)
             throws IOException {
         return new ScriptedServer(false, answers).listen(member("n9", 1, MemberState.DOWN));
@@ -74,25 +75,25 @@ public final class ScriptedServer implements Actor, AutoCloseable {
         return this;
     }
 
-    /** Its next connections are protected so. */
+    /** Enables TLS for new connections. */
     public ScriptedServer with(ServerTls tls) {
         loop.protectBy(tls);
         return this;
     }
 
-    /** From now on these are the users. */
+    /** Replaces the ACL users. */
     public ScriptedServer admitting(Users users) {
         loop.execute(actor -> loop.network().admit(users));
         return this;
     }
 
-    /** From now on it shows a newer view with these members, whether it is one of them or not. */
+    /** Publishes a newer view with these members, which need not include this server. */
     public ScriptedServer showing(Member... members) {
         view = viewOf(view.epoch() + 1, Arrays.asList(members));
         return this;
     }
 
-    /** This server, as views name a node. */
+    /** Returns this server as a member of a view. */
     public Member as(String id, MemberState state) {
         return member(id, loop.boundPort(), state);
     }
@@ -113,7 +114,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
         return new HostAndPort("127.0.0.1", loop.boundPort());
     }
 
-    /** The requests that the test's answers were asked for. */
+    /** Returns the requests that were passed to the test's function. */
     public List<Request> requests() {
         return List.copyOf(requests);
     }
@@ -152,41 +153,41 @@ public final class ScriptedServer implements Actor, AutoCloseable {
 
     @Override
     public void start(long now) {
-        // Waits for requests.
+        // Nothing to start.
     }
 
     @Override
     public void accepted(long now, long connection, boolean fromLoopback) {
-        // Anybody may.
+        // Every connection is accepted.
     }
 
     @Override
     public void connected(long now, long connection) {
-        // Opens none.
+        // This actor opens no connections.
     }
 
     @Override
     public void reply(long now, long connection, Reply reply) {
-        // Asks nobody.
+        // This actor sends no requests.
     }
 
     @Override
     public void push(long now, long connection, Push push) {
-        // Asks nobody.
+        // This actor subscribes to nothing.
     }
 
     @Override
     public void disconnected(long now, long connection) {
-        // Keeps nothing.
+        // There is no per-connection state.
     }
 
     @Override
     public void tick(long now) {
-        // Has no clock.
+        // There are no timers.
     }
 
     @Override
     public void endTurn(long now) {
-        // Sends at once.
+        // Nothing is deferred to the end of the turn.
     }
 }

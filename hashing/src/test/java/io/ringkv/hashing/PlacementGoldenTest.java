@@ -13,8 +13,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Whole placements, pinned. A change here moves the data of every running cluster: it needs a new placement version,
- * not a new vector.
+ * Golden hashes of whole placements. A change here moves the data of every running cluster: it needs a new placement
+ * version, not a new test vector.
  */
 class PlacementGoldenTest {
 

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** What placement promises, over many sets of names: bounded, stable, spread over zones, fair to weights. */
+/**
+ * The guarantees of placement, over many sets of node names: bounded load, few moves, spread over zones, and shares
+ * proportional to weights.
+ */
 class PlacementTest {
     private static final int NAME_SETS = 20;
 

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Tokens and the walk: the parts of placement that an operator can check by hand with sha256sum. */
+/**
+ * Tokens and the clockwise walk of the ring: the parts of placement that an operator can check by hand with sha256sum.
+ */
 class RingTest {
 
     @ParameterizedTest

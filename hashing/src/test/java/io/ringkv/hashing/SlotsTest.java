@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
-/** The slot rule against published vectors of Redis Cluster, and against the definition of CRC16 bit by bit. */
+/** Checks the key-to-slot function against published vectors of Redis Cluster, and against a bitwise CRC16. */
 class SlotsTest {
 
     @Test

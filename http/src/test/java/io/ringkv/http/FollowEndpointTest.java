@@ -33,7 +33,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What an HTTP client gets of the pushes of an actor. */
+/** How an actor's pushes reach an HTTP client. */
 @Timeout(30)
 class FollowEndpointTest {
     private static final int VALUE_BYTES = 100_000;
@@ -45,7 +45,7 @@ class FollowEndpointTest {
     private ServerTls plain;
     private HttpPort http;
 
-    /** Shows what it is asked, and pushes what the test wants. */
+    /** An actor that records its requests, and through which the test sends pushes. */
     private static final class Followed implements Actor {
         final Network network;
         final BlockingQueue<Request> asked = new LinkedBlockingQueue<>();

@@ -45,7 +45,7 @@ import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
 
-/** The HTTP port on real sockets, in front of an actor that keeps a few values. */
+/** The HTTP port on real sockets, in front of an actor that stores a few values. */
 @Timeout(30)
 class HttpPortTest {
     private static final int VALUE_BYTES_MAX = 1 << 20;
@@ -283,7 +283,7 @@ class HttpPortTest {
                 .isEqualTo(400);
         assertThat(send("PUT", "/v1/keys/k", new byte[VALUE_BYTES_MAX + 1]).statusCode())
                 .isEqualTo(413);
-        // Whoever forgets the key must not believe that it was written.
+        // A client that forgets the key must not get a success status.
         assertThat(send("PUT", "/v1/keys", new byte[1]).statusCode()).isEqualTo(405);
         assertThat(send("DELETE", "/v1/keys?prefix=a", new byte[0]).statusCode())
                 .isEqualTo(405);
@@ -337,7 +337,7 @@ class HttpPortTest {
         }
     }
 
-    /** Returns the whole answer to somebody who knows the server by this name. */
+    /** Returns the whole response to a request with this Host header. */
     private String livez(String host) throws IOException {
         String request = "GET /livez HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
         try (Socket socket = new Socket("127.0.0.1", port)) {
@@ -389,7 +389,7 @@ class HttpPortTest {
         }
     }
 
-    /** Sends one body more, and the last request of this connection behind it. */
+    /** Sends the requests, one more body, and a final request that closes the connection. Returns all responses. */
     private String pipelined(String requests, byte[] body) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             OutputStream out = socket.getOutputStream();

@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A process that keeps values in a map and counts versions; a key that begins with "busy" or "lost" gets that error. */
+/**
+ * An actor that keeps versioned values in a map. A key that starts with "busy" gets OVERLOADED, and one that starts
+ * with "lost" gets TERM_ENDED.
+ */
 final class MapActor implements Actor {
     private record Value(byte[] bytes, long version) {}
 

@@ -2,7 +2,7 @@ package io.ringkv.script;
 
 import java.util.SplittableRandom;
 
-/** Scripts that are one expression, put together at random from numbers, strings, tables and the functions of Lua. */
+/** Generates scripts that consist of one random expression of numbers, strings, tables and Lua's library functions. */
 final class RandomScripts {
     private static final String[] NUMBERS = {
         "0",
@@ -61,7 +61,7 @@ final class RandomScripts {
         random = new SplittableRandom(seed);
     }
 
-    /** Shows the value whatever its type is, or the words of the error. */
+    /** Returns a script that prints the expression's value, whatever its type, or its error message. */
     String next() {
         return "local function n(x) return x end local ok,v=pcall(function() return " + value(3)
                 + " end) if type(v)=='table' then return cjson.encode(v) end return tostring(v)";
@@ -80,7 +80,7 @@ final class RandomScripts {
         };
     }
 
-    /** A call, so that the compiler computes nothing in advance: what it does rounds a negative zero up. */
+    /** Wraps the number in a call to prevent constant folding, which turns a negative zero into zero. */
     private String number() {
         return "n(" + one(NUMBERS) + ")";
     }

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table has what a redis-server answers, and random scripts get the same answers from it and from the engine. */
+/**
+ * Compares with a real redis-server: the table must hold its replies, and random scripts must get the same replies from
+ * it and from the engine.
+ */
 @Tag("machine")
 class RedisItselfTest {
     private static final int SCRIPTS = 5_000;
@@ -66,7 +69,7 @@ class RedisItselfTest {
         assertThat(different).isEmpty();
     }
 
-    /** Java does not tell one not-a-number from another. */
+    /** Java does not distinguish NaNs by their sign. */
     private static String withoutSign(String answer) {
         return answer.contains("nan")
                 ? answer.replace("-nan", "nan").replaceAll("\\$\\d+", "")

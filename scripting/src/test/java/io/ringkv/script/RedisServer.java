@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A redis-server of the test's own, and one connection to it. */
+/** A redis-server that the test starts, and one connection to it. */
 final class RedisServer implements AutoCloseable {
     private static final int SECONDS = 30;
     private static final int FIRST_PORT = 22_000;
@@ -59,14 +59,14 @@ final class RedisServer implements AutoCloseable {
         }
     }
 
-    /** Below the ports that systems hand out to outgoing connections, so that it stays free until the server starts. */
+    /** Returns a port below the ephemeral range, so that it stays free until the server starts. */
     private static int freePort() {
         int port = FIRST_PORT + (int) (ProcessHandle.current().pid() % PORTS);
         while (true) {
             try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return free.getLocalPort();
             } catch (IOException e) {
-                // Taken: the next one.
+                // The port is in use; try the next one.
                 port++;
             }
         }

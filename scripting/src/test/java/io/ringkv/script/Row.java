@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line of {@code scripts.txt}: a script, after " <- " its keys and arguments as EVAL takes them, and after " => " the
- * replies in versions 2 and 3, the second left out where it is the same.
+ * A line of {@code scripts.txt}: a script; after " <- " its keys and arguments as EVAL takes them; and after " => " the
+ * replies in RESP2 and RESP3. The RESP3 reply is omitted if it is the same.
  */
 record Row(String script, List<String> words, String version2, String version3) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
@@ -57,7 +57,7 @@ record Row(String script, List<String> words, String version2, String version3) 
         return resp3 ? version3 : version2;
     }
 
-    /** What the engine answers, with an empty database. */
+    /** Returns the engine's reply, with an empty database. */
     String answer(ScriptEngine engine, boolean resp3) {
         return answer(engine, script, words, resp3);
     }

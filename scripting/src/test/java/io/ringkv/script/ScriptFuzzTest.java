@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * The scripts of the reply table with a few changes end with a reply or a ScriptException. They reach the parsers of Lua, of its
- * patterns and formats, and of cjson, cmsgpack and struct.
+ * Mutated scripts from the reply table must finish with a reply or a ScriptException. They reach the parsers of Lua, of
+ * its patterns and formats, and of cjson, cmsgpack and struct.
  */
 class ScriptFuzzTest {
     private static final int ROUNDS = 6_000;

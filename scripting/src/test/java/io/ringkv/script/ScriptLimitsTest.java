@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** Whatever a script does, it ends, and holds no more than it may. */
+/** Whatever a script does, it can be stopped, and it stays within its memory limit. */
 class ScriptLimitsTest {
     private static final long BYTES_MAX = 4 << 20;
     private static final int QUESTIONS = 100;
@@ -30,7 +30,7 @@ class ScriptLimitsTest {
                 java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
-    /** Says yes when it was asked often, as a clock would after some milliseconds. */
+    /** Returns a cancellation check that fires after many calls, as a deadline would after some milliseconds. */
     private static BooleanSupplier afterManyQuestions() {
         AtomicInteger asked = new AtomicInteger();
         return () -> asked.incrementAndGet() > QUESTIONS;
@@ -128,7 +128,7 @@ class ScriptLimitsTest {
         assertThat(run("return 1", () -> false)).isEqualTo(":1\r\n");
     }
 
-    /** Otherwise a few calls could keep everybody waiting for minutes. */
+    /** Otherwise a few calls could block the node for minutes. */
     @ParameterizedTest
     @ValueSource(strings = {"redis.sha1hex(v)", "v:reverse()", "tonumber(v)", "local a = v == w"})
     void work_on_long_texts_is_counted(String work) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** Scripts are answered to the byte as by Redis, one after the other in one engine. */
+/** Scripts that run one after another in one engine get byte for byte the same replies as in Redis. */
 class ScriptRepliesTest {
     private static final long BYTES_MAX = 64 << 20;
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The few commands that the scripts of the tests use, on strings in memory, answered as Redis does. */
+/** The few commands that the test scripts use, on strings in memory, with the same replies as Redis. */
 final class SmallRedis implements Commands {
     private final Map<String, String> values = new TreeMap<>();
     final List<String> logged = new ArrayList<>();
@@ -37,7 +37,7 @@ final class SmallRedis implements Commands {
                 words.stream().skip(1).forEach(each -> all.append(bulk(values.get(each), none)));
                 yield all.toString();
             }
-            // Its reply is an array in an array.
+            // This command is here because its reply is a nested array.
             case "scan" -> {
                 StringBuilder all =
                         new StringBuilder("*2\r\n$1\r\n0\r\n*" + values.size() + "\r\n");

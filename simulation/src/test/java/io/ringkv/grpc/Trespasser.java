@@ -1,6 +1,6 @@
 package io.ringkv.grpc;
 
-/** Never runs: sees what its module may not, so that the rule can be seen to find it. */
+/** A fixture with dependencies that its module must not have, to prove that the architecture test detects them. */
 public interface Trespasser {
 
     void sees(io.ringkv.node.core.Trespasser node);

@@ -7,7 +7,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Test;
 
-/** A network that parts nodes from each other, and none of them from the coordinator. */
+/** A network partition between nodes, all of which still reach the coordinator. */
 class ApartScenarioTest extends Scenario {
     private final SimHost apart = list.get(0);
 

@@ -23,8 +23,8 @@ final class BackupSchedules {
     private BackupSchedules() {}
 
     /**
-     * One primary has frozen its rows, and another one is asked for that much later. Meanwhile a client writes to the first,
-     * and then to the second.
+     * One primary has taken its snapshot, and the request reaches another primary much later. Meanwhile a client writes
+     * to the first, and then to the second.
      */
     static void aPrimaryFreezesItsRowsLate(Stage stage) {
         Script script = stage.script;

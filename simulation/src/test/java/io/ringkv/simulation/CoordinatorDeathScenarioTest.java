@@ -29,7 +29,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** What moves data is many entries of the log, and the coordinator may die after any of them: in a run of its own each. */
+/**
+ * A change that moves data takes many log entries, and the coordinator may crash after any of them. Each crash point
+ * gets its own run.
+ */
 class CoordinatorDeathScenarioTest {
     private static final SimSettings FOUR_NODES = fourNodes();
     private static final long MS = 1_000_000L;
@@ -98,10 +101,10 @@ class CoordinatorDeathScenarioTest {
     }
 
     /**
-     * Returns how many entries it took.
+     * Makes the change, and returns how many log entries it took.
      *
-     * @param last the entry of it after which the coordinator dies, 0 for none
-     * @param heard it still hears that this entry is committed, and says so to others
+     * @param last the number of the entry after which the coordinator crashes; 0 for no crash
+     * @param heard whether the coordinator still learns that this entry is committed, and notifies others
      */
     private static int make(Change change, int last, boolean heard) {
         Script script = new Script(FOUR_NODES);
@@ -133,7 +136,7 @@ class CoordinatorDeathScenarioTest {
         BooleanSupplier atRest = () -> change.isMade.test(cluster.view()) && convergence.reached();
         String what = change + " with a death after entry " + last;
         script.waitFor(what, atRest);
-        // The last entries only tidy up, and it may die after these as well.
+        // The last entries are only cleanup, and the coordinator may crash after these as well.
         script.seconds(1);
         script.waitFor(what, atRest);
         convergence.requireEqualBytes();

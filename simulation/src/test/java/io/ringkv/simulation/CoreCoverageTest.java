@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Every class of every core runs in the simulator: one that it never loads is not what was tried. */
+/** Every class of every core must run in the simulator: a class that it never loads is not covered by simulation. */
 @Tag("slow")
 class CoreCoverageTest {
     @Test
@@ -39,7 +39,7 @@ class CoreCoverageTest {
         assertThat(unreached).as("cores that no seed reaches").isEmpty();
     }
 
-    /** Runs seeds in a JVM that has loaded nothing else, until no class is left. */
+    /** Runs seeds in a fresh JVM, and removes each class that it loads from the set, until the set is empty. */
     private static void removeLoadedClasses(Set<String> classes) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -75,7 +75,7 @@ class CoreCoverageTest {
         return classesIn(Path.of(place).resolve(folder), core.getPackageName());
     }
 
-    /** Of the package and of all packages below it. */
+    /** Returns the classes of the package and of all its subpackages. */
     private static Set<String> classesIn(Path folder, String packageName) throws IOException {
         Set<String> classes = new TreeSet<>();
         try (Stream<Path> files = Files.walk(folder)) {

@@ -27,10 +27,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Three nodes with less room than clients fill. */
+/** Three nodes whose store limit is smaller than the data that clients write. */
 class EvictionScenarioTest {
     private static final int LIMIT = 20_000;
-    /** With its key and its version, each value takes about 140 bytes, so a third of them has room. */
+    /** With its key and its version, each value takes about 140 bytes, so a third of them fit. */
     private static final int KEYS = 450;
 
     private static final String FILLING = "x".repeat(100);
@@ -78,7 +78,7 @@ class EvictionScenarioTest {
         return block == null ? null : new String(block, StandardCharsets.UTF_8);
     }
 
-    /** The bytes of the node's rows, which are told in two digits each. */
+    /** Returns the bytes of the node's rows, which the disk reports as two hex digits per byte. */
     private long bytes(SimHost node) {
         return script.cluster().disks().rows(node, RowSpace.DATA).values().stream()
                         .mapToLong(String::length)
@@ -129,7 +129,7 @@ class EvictionScenarioTest {
         }
     }
 
-    /** Each primary frees what it leads itself, so only keys of one primary can be compared. */
+    /** Each primary evicts only from its own slots, so only keys of one primary can be compared. */
     @Test
     void a_database_loses_as_many_of_its_keys_as_the_slots_of_others() {
         int database = 1;

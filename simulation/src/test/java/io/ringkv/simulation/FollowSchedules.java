@@ -7,11 +7,14 @@ import io.ringkv.protocol.Verb;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The schedule of {@link RuleScheduleTest} for followers. */
+/** The schedule of {@link RuleScheduleTest} for change feed subscribers. */
 final class FollowSchedules {
     private FollowSchedules() {}
 
-    /** A client writes to the primary of a key, which no longer reaches the replicas. Another client follows there. */
+    /**
+     * A client writes to the primary of a key, which no longer reaches the replicas. Another client is subscribed at
+     * that primary.
+     */
     static void aFollowerIsAtAPrimaryThatIsCutOff(Stage stage) {
         Script script = stage.script;
         Script.Connection follower = script.connect(stage.primary);

@@ -11,7 +11,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Test;
 
-/** What nodes tell each other where no coordinator does, and what a coordinator makes of it. */
+/** What nodes learn by gossip without a coordinator, and how a coordinator uses their suspicions. */
 class GossipScenarioTest extends Scenario {
     private final SimHost a = list.get(0);
     private final SimHost b = list.get(1);

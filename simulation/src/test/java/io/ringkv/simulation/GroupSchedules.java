@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The schedules of {@link RuleScheduleTest} for operations on several keys. */
+/** The schedules of {@link RuleScheduleTest} for multi-key operations. */
 final class GroupSchedules {
     private static final String KEY = Stage.KEY;
     /** Another key of the same slot. */
@@ -26,7 +26,7 @@ final class GroupSchedules {
 
     private GroupSchedules() {}
 
-    /** A key gets another name. The replica that becomes primary has room for the delete alone. */
+    /** A key is renamed. The replica that becomes primary has disk space only for the delete. */
     static void aReplicaHasNoRoomForHalfOfAnOperation(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -37,7 +37,7 @@ final class GroupSchedules {
                 batch(Request.builder(Verb.DELETE).argument(KEY), put(BESIDE, "first")));
         script.seconds(0.1);
         stage.cluster().kill(stage.primary);
-        // What was on its way finds no room either.
+        // The records that were in flight are rejected for lack of space too.
         script.seconds(0.02);
         stage.cluster().core(stage.heir).diskExhausted(false);
         script.heal();
@@ -48,7 +48,10 @@ final class GroupSchedules {
         }
     }
 
-    /** The heir has missed an operation and gets it in pieces. The primary dies between them, and the third has less. */
+    /**
+     * The successor has missed an operation and receives it in chunks. The primary dies between two chunks, and the
+     * third replica is further behind.
+     */
     static void aReplicaHasHalfACopyWhenThePrimaryDies(Stage stage) {
         Script script = stage.script;
         String long1 = "1".repeat(10_000);
@@ -79,7 +82,7 @@ final class GroupSchedules {
                 .value(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The replicas confirm the primary's term, but have no room for its last write. */
+    /** The replicas confirm the primary's term, but have no disk space for its last write. */
     static void aKeyIsReadBesideOneThatIsNotCommitted(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -111,7 +114,7 @@ final class GroupSchedules {
                 .build();
     }
 
-    /** The second of two puts finds its key in another state than it names. */
+    /** The condition of the second of two puts fails. */
     static void anOperationIsRefusedInItsMiddle(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -123,7 +126,7 @@ final class GroupSchedules {
         }
     }
 
-    /** The client has not heard the answer, and asks the next primary. */
+    /** The client has not received the reply, and retries at the next primary. */
     static void anOperationIsRepeated(Stage stage) {
         Script script = stage.script;
         Request once = Request.builder(Verb.BATCH)
@@ -141,7 +144,7 @@ final class GroupSchedules {
         }
     }
 
-    /** Somebody else takes an expired lock. Then a node becomes primary whose clock is behind. */
+    /** Another client acquires an expired lock. Then a node whose clock is behind becomes primary. */
     static void aLockExpiresAndIsGivenToAnother(Stage stage) {
         Script script = stage.script;
         script.ask(stage.primary, put(KEY, "first").option(Option.TTL, "1s").build());

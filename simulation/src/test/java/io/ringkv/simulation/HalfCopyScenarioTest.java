@@ -20,18 +20,19 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whoever sends a copy loses its disk half way, and the receiver is the best that is left. Only a slot that is too long for
- * one piece can get there, so the rule that makes others whole is left out.
+ * The sender of a slot transfer loses its disk halfway, and the receiver is the most up-to-date replica left. Only a
+ * slot that is too large for one chunk can get into that state, so rule G3, which makes smaller transfers atomic, is
+ * disabled.
  */
 class HalfCopyScenarioTest extends Scenario {
     HalfCopyScenarioTest() {
         super(Rules.without(Rule.G3));
     }
 
-    /** No piece but the last has it. */
+    /** A key that only the last chunk contains. */
     private static final String LAST = "{" + KEY + "}z";
 
-    /** The first piece has it. */
+    /** A key in the first chunk. */
     private static final String EARLY = "{" + KEY + "}0";
 
     private static Request.Builder put(String key, String value) {
@@ -49,7 +50,7 @@ class HalfCopyScenarioTest extends Scenario {
                 .orElse("");
     }
 
-    /** Looks more often than {@code waitFor}: what is waited for is over within a millisecond. */
+    /** Polls more often than {@code waitFor}, because the awaited state lasts less than a millisecond. */
     private void until(String what, BooleanSupplier isSo) {
         for (int i = 0; !isSo.getAsBoolean(); i++) {
             assertThat(i).as(what).isLessThan(200_000);
@@ -62,7 +63,10 @@ class HalfCopyScenarioTest extends Scenario {
                 .build();
     }
 
-    /** It is away while many keys are written, these after the others, and comes back. */
+    /**
+     * The follower is unreachable while many keys are written, followed by {@code others}. It then restarts and
+     * receives the first chunk.
+     */
     private void missesMuch(SimHost follower, Script.Connection client, Request... others) {
         script.seconds(0.05);
         script.cut(list.get(0), follower);
@@ -79,7 +83,7 @@ class HalfCopyScenarioTest extends Scenario {
         until("the first piece", () -> !row(follower, "{" + KEY + "}10").isEmpty());
     }
 
-    /** The primary loses its disk, and the follower is the best that is left. */
+    /** The primary loses its disk, and the follower is the most up-to-date replica left. */
     private void goesOnWithHalfACopy(SimHost follower, SimHost third) {
         SimHost primary = list.get(0);
         assertThat(row(follower, "{" + KEY + "}69")).as("half a copy").isEmpty();
@@ -110,15 +114,15 @@ class HalfCopyScenarioTest extends Scenario {
         assertThat(again.field("v")).isEqualTo(applied.field("v"));
     }
 
-    /** The copied row is of the second write, and the first one's id is in a row of its own. */
+    /** The transferred row is from the second write, and the first write's request id is in a separate row. */
     @Test
     void a_write_that_was_overwritten_before_the_copy_is_not_applied_on_top_of_it() {
         SimHost follower = list.get(1);
         SimHost third = list.get(2);
         script.cluster().kill(third);
         script.seconds(1);
-        // The follower came further than the third did, or that would be preferred, which is not
-        // being copied to.
+        // The follower must be ahead of the third node. Otherwise recovery would prefer the third,
+        // which has no partial transfer.
         assertThat(script.put(list.get(0), LAST, "before").isOk()).isTrue();
         Request first = withId(put(EARLY, "first"), 1);
         missesMuch(

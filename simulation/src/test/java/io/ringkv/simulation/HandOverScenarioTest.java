@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Primaries leave a node and return to it, and no request notices. */
+/** A node hands off its primary roles and gets them back, and no request fails. */
 class HandOverScenarioTest extends Scenario {
-    /** Apart so little that each put begins before the one before it is answered. */
+    /** An interval so short that each put starts before the previous one has its reply. */
     private static final double CLOSE = 0.0005;
 
-    /** Puts through every node in turn, so many seconds apart. */
+    /** Sends puts through the nodes round-robin, this many seconds apart. */
     private List<Reply> putsWhile(BooleanSupplier goesOn, double seconds, SimHost... through) {
         List<Supplier<Reply>> puts = new ArrayList<>();
         while (goesOn.getAsBoolean()) {

@@ -27,8 +27,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * One replica was away while an operation wrote eight keys, which are too long for one piece, and nobody but the primary
- * has them. Whatever dies while they are copied, all of them have their old values or all have their new ones.
+ * One replica was down while an operation wrote eight keys, which are too large for one chunk, and only the primary has
+ * them. Whichever node dies during the slot transfer, all keys have their old values or all have their new ones.
  */
 class KeptCopyScenarioTest {
     private static final String KEY = Stage.KEY;
@@ -89,7 +89,7 @@ class KeptCopyScenarioTest {
         return stage.cluster().core(stage.heir).syncedTerm(SLOT) == 0;
     }
 
-    /** Looks more often than {@code waitFor}: what is waited for is over within a millisecond. */
+    /** Polls more often than {@code waitFor}, because the awaited state lasts less than a millisecond. */
     private void until(String what, BooleanSupplier isSo) {
         for (int i = 0; !isSo.getAsBoolean(); i++) {
             assertThat(i).as(what).isLessThan(200_000);

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A script that takes about a second delays only its own slot, and is carried out whole or not at all. */
+/** A script that takes about a second delays only its own slot, and is executed atomically. */
 class LongScriptScenarioTest extends Scenario {
     private static final String OTHER = "{user:alice}2";
     private static final String WORK = "for i = 1, 200000 do end ";

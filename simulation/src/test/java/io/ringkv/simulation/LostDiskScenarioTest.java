@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.function.Supplier;
 
-/** Disks that are wiped, and older copies of disks that are put back. */
+/** Disks that are wiped, or restored from an older copy. */
 class LostDiskScenarioTest extends Scenario {
     @Test
     void a_wiped_disk_is_filled_again_before_it_counts() {
@@ -113,7 +113,7 @@ class LostDiskScenarioTest extends Scenario {
         return copy;
     }
 
-    /** The only other copy of the last write is away, and the replica that is left never had it. */
+    /** The only other replica with the last write is down, and the remaining replica never had it. */
     @Test
     void an_old_copy_of_a_disk_cannot_outvote_what_was_acknowledged_after_it() {
         SimHost copied = list.get(1);
@@ -136,7 +136,7 @@ class LostDiskScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("second");
     }
 
-    /** In between its node ran with an empty disk, so that the coordinator knows of another one. */
+    /** In between, the node ran with an empty disk, so the coordinator has recorded another data id. */
     @Test
     void an_old_copy_that_returns_after_another_disk_cannot_outvote_either() {
         SimHost copied = list.get(1);
@@ -164,10 +164,11 @@ class LostDiskScenarioTest extends Scenario {
     }
 
     /**
-     * "second" is acknowledged in a term that an older copy of the coordinator's disk knows nothing of, and that copy is
-     * put back.
+     * Gets "second" acknowledged in a term that an older copy of the coordinator's disk does not know, and then
+     * restores that copy.
      *
-     * @return one of the two nodes that have it; the other is away, and the third, which has not, is started
+     * @return one of the two nodes that have the write; the other is down, and the third, which lacks the write, is
+     *     restarted
      */
     private SimHost putBackAnOldCopyOfTheLog(long lostLeap, long copysLeap) {
         SimHost behind = list.get(0);

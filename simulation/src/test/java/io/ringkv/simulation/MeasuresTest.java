@@ -7,7 +7,7 @@ import io.ringkv.simulation.scale.ScaleMeasure;
 
 import org.junit.jupiter.api.Test;
 
-/** What is said of large clusters is measured: the same for the same seed, and within what the design counts on. */
+/** The measurements of large clusters are deterministic for a seed, and within the bounds that the design assumes. */
 class MeasuresTest {
     @Test
     void gossip_of_a_seed_is_the_same_each_time() {

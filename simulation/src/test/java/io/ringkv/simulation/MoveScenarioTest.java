@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Nodes join and leave a cluster that has data, and nobody notices but by the load. */
+/** Nodes join and leave a cluster that has data, and clients notice nothing but the load. */
 class MoveScenarioTest extends Scenario {
     private static final int KEYS = 300;
 
@@ -48,7 +48,7 @@ class MoveScenarioTest extends Scenario {
         assertThat(script.violations()).isEmpty();
     }
 
-    /** As the coordinator knows it, which after a start may be nothing. */
+    /** Counts the node's slots in the coordinator's view, which may be empty right after a start. */
     private long slotsOn(SimHost node) {
         return script.cluster().view().shares().stream()
                 .filter(share -> share.assignment().voter(node.name()) != null)
@@ -86,7 +86,7 @@ class MoveScenarioTest extends Scenario {
         return fourth;
     }
 
-    /** It comes back elsewhere. */
+    /** Restarts the node with another weight and zone. */
     private void relocate(SimHost node, int weight, String zone) {
         script.cluster().kill(node);
         script.cluster().place(node, new SimCluster.Site(weight, zone));
@@ -95,7 +95,7 @@ class MoveScenarioTest extends Scenario {
             Member member = script.memberOf(node);
             return member.weight() == weight && member.zone().equals(zone);
         });
-        // Until it is counted as that.
+        // Wait until the placement uses the new weight and zone.
         script.seconds(3);
         script.waitFor("everything to have moved", this::atRest);
     }
@@ -147,7 +147,7 @@ class MoveScenarioTest extends Scenario {
         everythingIsThere(list.get(0));
     }
 
-    /** Three primaries, and none of them has done it before. */
+    /** Each of the three primaries moves slots for the first time, and so starts with a small batch. */
     @Test
     void the_first_slots_that_change_hands_are_few() {
         SimHost fourth = script.cluster().addNode();
@@ -184,7 +184,7 @@ class MoveScenarioTest extends Scenario {
                 && script.cluster().replicas().unequalSlot() < 0;
     }
 
-    /** The source, the target, and a replica of what moves, each while it moves. */
+    /** Kills the source, the target, and the other replicas in turn, each during the migration. */
     @Test
     void a_node_that_dies_meanwhile_only_slows_it_down() {
         SimHost fourth = script.cluster().addNode();
@@ -264,7 +264,9 @@ class MoveScenarioTest extends Scenario {
         everythingIsThere(fourth);
     }
 
-    /** Nodes whose disks were in one earlier list of this key's slot, and have no part in it any more. */
+    /**
+     * Returns the nodes that were in one earlier replica set of this key's slot, and are no longer in the current one.
+     */
     private List<SimHost> leftBy(String key) {
         Assignment assignment = Objects.requireNonNull(
                 script.cluster().view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8))));
@@ -278,7 +280,9 @@ class MoveScenarioTest extends Scenario {
                 .orElse(List.of());
     }
 
-    /** All that it finds is a view, which names the lists of before, and not that their data is elsewhere. */
+    /**
+     * The rebuild finds only a view, which lists the earlier replica sets but does not show that their data has moved.
+     */
     @Test
     @Tag("slow")
     void a_coordinator_that_lost_its_disk_does_not_wait_for_disks_that_had_given_everything_away() {

@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Stores that may have lost their newest writes count for nothing until somebody beyond doubt, or all of them, say what was written. */
+/**
+ * A suspect store may have lost its newest writes. It does not count toward a quorum until a trusted store, or all
+ * stores together, establish what was written.
+ */
 class PowerCutScenarioTest extends Scenario {
     private boolean writesGoOn(String key) {
         return script.put(list.get(0), key, "after").status() == Status.OK;
@@ -65,7 +68,7 @@ class PowerCutScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("v49");
     }
 
-    /** The disks that they follow had it for long, and are no longer asked. */
+    /** The previous replicas had synced the data long ago, but are no longer consulted. */
     @Test
     void what_has_moved_outlives_a_power_cut_of_everybody_who_got_it() {
         SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
@@ -90,7 +93,7 @@ class PowerCutScenarioTest extends Scenario {
                     .forEach(onlyThere::add);
             return !onlyThere.isEmpty();
         });
-        // Until their term is active, the disks of before are asked as well.
+        // Until the new term is active, the previous replicas are consulted as well.
         moved.seconds(1);
         joined.forEach(node -> cluster.disks().of(node).loseUnsynced());
         List<StoreHealth> left = joined.stream().map(cluster::powerCut).toList();
@@ -105,7 +108,7 @@ class PowerCutScenarioTest extends Scenario {
         assertThat(moved.violations()).isEmpty();
     }
 
-    /** Keys whose lists are these nodes, in any order. */
+    /** Returns a key whose replica set is these nodes, in any order. */
     private static String keyOn(Script script, List<SimHost> nodes) {
         return IntStream.range(0, 100_000)
                 .mapToObj(i -> "k" + i)
@@ -119,7 +122,7 @@ class PowerCutScenarioTest extends Scenario {
     }
 
     /**
-     * Two stores stay in doubt, because some slots wait for a fourth node that is away. In all other slots they are in
+     * Two stores stay suspect, because some slots wait for a fourth node that is down. In all other slots they are in
      * sync again, and count like any store: for writes, for reads, and when the primary is lost with its disk.
      */
     @Test

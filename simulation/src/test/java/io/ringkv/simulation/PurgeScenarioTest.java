@@ -11,7 +11,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Test;
 
-/** What is deleted stays deleted, and in the end takes no space. */
+/** A deleted key stays deleted, and its tombstone is eventually purged. */
 class PurgeScenarioTest extends Scenario {
     private int rows(SimHost node) {
         return script.cluster().disks().rows(node, RowSpace.DATA).size();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Map;
 
-/** Disks that lose or change rows and say nothing: a read at level {@code all} finds it, long before a sweep would. */
+/** Disks that silently lose or corrupt rows: a read at level {@code all} detects that long before a scrub would. */
 class ReadRepairScenarioTest extends Scenario {
     private static final byte[] KEY_BYTES = KEY.getBytes(UTF_8);
     private static final int SLOT = Slots.of(KEY_BYTES);
@@ -117,7 +117,7 @@ class ReadRepairScenarioTest extends Scenario {
         script.heal();
     }
 
-    /** Its replicas are whole, and nothing of the damage reaches them. */
+    /** The replicas are intact, and the corruption does not spread to them. */
     @Test
     void a_primary_that_lost_a_row_ends_and_others_serve() {
         script.cluster().disks().of(primary).loseRow(SLOT, KEY_BYTES);

@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What a Redis client is told about its writes is true, and what it has given up is not applied later. */
+/**
+ * The replies to a Redis client's writes are truthful, and a write that the client has abandoned is not applied later.
+ */
 class RedisRepliesScenarioTest {
     private static final List<String> KEYS =
             IntStream.range(0, 20).mapToObj(i -> "key" + i).toList();
@@ -65,7 +67,7 @@ class RedisRepliesScenarioTest {
         return read[0];
     }
 
-    /** With two nodes away some keys lack a majority, and with four all do. */
+    /** With two nodes paused some keys lack a majority, and with four all do. */
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {2, 4})

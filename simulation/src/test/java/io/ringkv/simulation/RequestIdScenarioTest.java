@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Each request takes effect once, whoever is asked again, however late. */
+/** A request with an id takes effect once, whichever node gets the retry, and however late. */
 class RequestIdScenarioTest extends Scenario {
     @Test
     void a_repeated_request_id_is_applied_once_and_gets_the_first_version() {
@@ -117,7 +117,7 @@ class RequestIdScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("NOT_FOUND");
     }
 
-    /** A lock that was refused, because another client holds it, is refused with the holder's version for ever. */
+    /** A retried attempt to acquire a lock that another client held always reports that holder's version. */
     @Test
     void a_repeated_conflict_names_the_version_that_refused_it_first() {
         String holder = ask(put("A")).field("v");

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * For each rule that the simulator can leave out, the schedule that shows what the rule is for: with the rule every
- * answer can be explained, without it the same steps lose or invent data, and the checks say so.
+ * For each safety rule that the simulator can disable, a fixed schedule that shows why the rule is needed. With the
+ * rule, all checks pass; without it, the same steps lose or invent data, and the checks detect that.
  */
 class RuleScheduleTest {
     private static final String KEY = Stage.KEY;
@@ -37,7 +37,7 @@ class RuleScheduleTest {
 
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));
 
-    /** How often tombstones are looked for, where a schedule is about them: a fourth of a session's life. */
+    /** The tombstone purge interval in the schedules about tombstones: a quarter of a session's lifetime. */
     private static final long PURGE_NANOS = 5_000_000_000L;
 
     @TestFactory
@@ -109,7 +109,7 @@ class RuleScheduleTest {
                 : quiet;
     }
 
-    /** A replica that was away counts as far as it had come before, and is taken for one that has everything. */
+    /** The restarted primary reuses log positions, so a replica that was down appears to have every write. */
     private static void aPrimaryRestartsAndCountsFromTheBeginning(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -127,7 +127,7 @@ class RuleScheduleTest {
         script.get(script.primaryOf(KEY), BESIDE);
     }
 
-    /** It still reads by its lease when another one has written; nobody can ask it anything but a client. */
+    /** The old primary still serves reads under its lease after the new one has written. Only clients can reach it. */
     private static void aPrimaryReadsByALeaseAndIsCutOff(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -138,7 +138,7 @@ class RuleScheduleTest {
         script.get(stage.primary, KEY);
     }
 
-    /** Of two that promised the next term, one restarts where only the old primary reaches it. */
+    /** One of the two replicas that promised the next term restarts, and only the old primary can reach it. */
     private static void aReplicaForgetsWhatItPromised(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -151,7 +151,7 @@ class RuleScheduleTest {
         script.get(stage.primary, KEY);
     }
 
-    /** As {@link #aReplicaOfANewerTermIsAskedByTheOldPrimary}, about a read: the replica knows of the next term. */
+    /** Like {@link #aReplicaOfANewerTermIsAskedByTheOldPrimary}, but for a read: the replica knows of the next term. */
     private static void aReplicaIsAskedByAPrimaryThatKnowsLess(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -159,7 +159,9 @@ class RuleScheduleTest {
         script.get(stage.primary, KEY);
     }
 
-    /** A read begins at the old primary; then that learns of the next term, and asks again in its name. */
+    /**
+     * A read starts at the old primary, which then learns of the next term and repeats the confirmation in that term.
+     */
     private static void aReadWaitsWhileItsTermEnds(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -193,7 +195,7 @@ class RuleScheduleTest {
         script.get(stage.heir, KEY);
     }
 
-    /** The old primary wrote much that nobody else has; then the only one who knows better dies. */
+    /** The old primary has many writes that no other node has. Then the new primary dies, and the old one is back. */
     private static void aLongerTailOfAnOlderTermComesBack(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -209,11 +211,11 @@ class RuleScheduleTest {
         stage.readByNext(next);
     }
 
-    /** A fourth node is to have the slot, and the old primary reaches nobody else. */
+    /** The slot is moving to a fourth node, and the old primary reaches only that learner. */
     private static void aLearnerAloneHasAWrite(Stage stage) {
         Script script = stage.script;
         SimCluster cluster = stage.cluster();
-        // A cluster without any data forms anew, and nobody has to learn anything.
+        // A cluster without any data would simply form again, without learners.
         script.put(stage.primary, "another", "first");
         script.seconds(1);
         cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
@@ -242,7 +244,7 @@ class RuleScheduleTest {
                         == stage.cluster().view().assignment(SLOT).term());
     }
 
-    /** It was away for one write, has the next one, and is the next primary. */
+    /** The replica misses one write, receives the next one, and then becomes primary. */
     private static void aReplicaIsWrittenToBeforeItIsInSync(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -268,7 +270,7 @@ class RuleScheduleTest {
         stage.readByNext(stage.primary);
     }
 
-    /** Without a coordinator nobody takes its place. */
+    /** Without a coordinator there is no failover. */
     private static void aWriteIsGivenUpAndArrivesLater(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -311,12 +313,13 @@ class RuleScheduleTest {
         stage.script.seconds(0.1);
         stage.script.putIfAbsent(stage.primary, KEY, "second");
         stage.cluster().kill(stage.primary);
-        // What it had sent is still on its way: it must not arrive before it is refused.
+        // The old primary's messages are still held by the partition. They must not arrive before
+        // the new term fences them.
         stage.waitForPrimaryOtherThan(stage.primary);
         stage.readByNext(stage.primary);
     }
 
-    /** One that was away for the delete is brought in sync without it, and acknowledges it. */
+    /** A replica that missed the delete is brought in sync without the tombstone, and acknowledges the delete. */
     private static void aTombstoneIsPurgedBeforeAllHaveIt(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
@@ -344,7 +347,9 @@ class RuleScheduleTest {
         stage.script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
     }
 
-    /** It tells what it held before the second write, and the primary hears that after it. */
+    /**
+     * The replica reports its state from before the second write, and the primary receives that report after the write.
+     */
     private static void aReplicaIsComparedWhileItIsWrittenTo(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");

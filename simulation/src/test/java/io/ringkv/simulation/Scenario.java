@@ -14,8 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A promise, step by step, on the cores that the server runs: three nodes, a key, and the nodes of its list, the
- * primary first.
+ * Base class for step-by-step tests of a guarantee on the real cores: three nodes, a key, and the nodes of its replica
+ * set, the primary first.
  */
 abstract class Scenario {
     static final String KEY = "user:alice";

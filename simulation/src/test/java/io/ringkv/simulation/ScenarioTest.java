@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a cluster promises whose nodes come and go. */
+/** The guarantees of a cluster whose nodes fail and restart. */
 class ScenarioTest extends Scenario {
     @Test
     void any_node_takes_a_request_and_passes_it_on() {
@@ -110,7 +110,7 @@ class ScenarioTest extends Scenario {
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
     }
 
-    /** The machine loses its power, so that nobody closes its connections, and is back before it was missed. */
+    /** The machine loses power, so its connections are not closed, and it is back before its failure is detected. */
     @Test
     void a_node_whose_old_connections_are_half_open_is_let_in_and_counts_once() {
         script.put(list.get(0), KEY, "first");

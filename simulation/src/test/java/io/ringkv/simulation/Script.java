@@ -35,8 +35,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A schedule written by hand: three nodes, no random faults, and every step told. What its clients see goes into the
- * same history that random runs are judged by.
+ * Drives a simulated cluster through a fixed schedule: three nodes, no random faults, and every step chosen by the
+ * test. The clients' operations go into a history, which is checked like that of a random run.
  */
 final class Script {
     private static final long SECOND = 1_000_000_000L;
@@ -69,7 +69,7 @@ final class Script {
         seconds(1);
     }
 
-    /** What the processes told whoever runs them. */
+    /** Returns the messages that the processes have logged. */
     List<String> told() {
         return told;
     }
@@ -78,7 +78,7 @@ final class Script {
         return cluster;
     }
 
-    /** The nodes of a key's list: its primary first, then the others in ring order. */
+    /** Returns the nodes of a key's replica set: its primary first, then the others in ring order. */
     List<SimHost> listOf(String key) {
         Assignment assignment =
                 cluster.view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
@@ -99,12 +99,12 @@ final class Script {
                 .orElseThrow();
     }
 
-    /** The time of day, as HELLO puts it into a session. */
+    /** Returns the wall-clock time that HELLO would put into a session id. */
     long session() {
         return world.now() / 1_000_000;
     }
 
-    /** A key that this node is primary of. */
+    /** Returns a key whose primary is this node. */
     String keyOf(SimHost node) {
         int number = 0;
         while (primaryOf("key" + number) != node) {
@@ -113,7 +113,7 @@ final class Script {
         return "key" + number;
     }
 
-    /** Every slot that prefers this node has it for its primary. */
+    /** Whether this node is the primary of every slot that prefers it. */
     boolean servesAllThatPreferIt(SimHost node) {
         View view = cluster.view();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
@@ -131,23 +131,23 @@ final class Script {
         return listOf(key).get(0);
     }
 
-    /** The node acts on the newest view and has taken over everything that is its own. */
+    /** Whether the node has the newest view and has finished term recovery for all its slots. */
     boolean serves(SimHost node) {
         return cluster.core(node).epoch() == cluster.view().epoch()
                 && cluster.core(node).recovering() == 0;
     }
 
-    /** The node as the coordinator has it on record. */
+    /** Returns the node's entry in the coordinator's view. */
     Member memberOf(SimHost node) {
         return Objects.requireNonNull(cluster.view().member(node.name()), node.name());
     }
 
-    /** Seconds since the beginning. */
+    /** Returns the seconds since the start of the run. */
     double now() {
         return (double) world.now() / SECOND;
     }
 
-    /** Nothing passes between the two, in either direction. */
+    /** Partitions the two hosts from each other, in both directions. */
     void cut(SimHost one, SimHost other) {
         network.cuts().cut(one, other);
         network.cuts().cut(other, one);
@@ -171,18 +171,18 @@ final class Script {
         }
     }
 
-    /** Puts through one node, and waits for the answer. */
+    /** Sends a PUT through one node, and waits for the reply. */
     Reply put(SimHost node, String key, String value) {
         return change(Operation.Kind.PUT, node, putOf(key, value), value);
     }
 
-    /** Puts where nothing is, through one node, and waits for the answer. */
+    /** Sends a PUT with {@code --if=absent} through one node, and waits for the reply. */
     Reply putIfAbsent(SimHost node, String key, String value) {
         return change(
                 Operation.Kind.CAS, node, putOf(key, value).option(Option.IF, "absent"), value);
     }
 
-    /** Begins to put through one node, and never learns what became of it. */
+    /** Sends a PUT through one node without waiting, and records its outcome as unknown. */
     void leavePut(SimHost node, String key, String value) {
         long called = begin();
         begin(node, putOf(key, value).build());
@@ -210,12 +210,12 @@ final class Script {
         return reply;
     }
 
-    /** Gets through one node, and waits for the answer. */
+    /** Sends a GET through one node, and waits for the reply. */
     Reply get(SimHost node, String key) {
         return beginGet(node, key).get();
     }
 
-    /** Begins to get through one node, and goes on; what is returned waits for the answer. */
+    /** Sends a GET through one node without waiting. The returned supplier waits for the reply. */
     Supplier<Reply> beginGet(SimHost node, String key) {
         long called = begin();
         Request request = Request.builder(Verb.GET).argument(key).build();
@@ -242,13 +242,13 @@ final class Script {
         history.add(new Operation(0, kind, key, input, null, output, status, called, returned));
     }
 
-    /** A step of its own: what ended before is over when this begins. */
+    /** Advances the clock, so that the next operation starts strictly after all completed ones. Returns the time. */
     private long begin() {
         seconds(0.001);
         return world.now();
     }
 
-    /** Asks one node, and waits for the answer; nothing goes into the history. */
+    /** Sends a request to one node, and waits for the reply; nothing goes into the history. */
     Reply ask(SimHost node, Request request) {
         return waitFor(request, begin(node, request));
     }
@@ -258,14 +258,14 @@ final class Script {
         return Objects.requireNonNull(asked.get());
     }
 
-    /** Asks one node, and goes on; the answer is null until it has come. */
+    /** Sends a request to one node without waiting. The returned supplier yields null until the reply has arrived. */
     Supplier<@Nullable Reply> begin(SimHost node, Request request) {
         Connection connection = connect(node);
         connection.send(request);
         return () -> connection.replies.isEmpty() ? null : connection.replies.get(0);
     }
 
-    /** A connection of its own to one node. */
+    /** Opens a new connection to one node. */
     Connection connect(SimHost node) {
         SimHost host = new SimHost(world, "script" + ++clients, 1, 0);
         Connection connection = new Connection(network.of(host), node);
@@ -273,17 +273,17 @@ final class Script {
         return connection;
     }
 
-    /** Something else is wrong. */
+    /** Records a violation that the test found itself. */
     void violated(String how) {
         violations.add(how);
     }
 
-    /** Every invariant that was broken. */
+    /** Returns the invariant violations so far. */
     List<Invariant.Broken> broken() {
         return broken;
     }
 
-    /** What is not linearizable, and every invariant that was broken. */
+    /** Returns all violations: those of the test, of invariants, and of linearizability. */
     List<String> violations() {
         List<String> violations = new ArrayList<>(this.violations);
         broken.forEach(invariant -> violations.add(String.valueOf(invariant.getMessage())));
@@ -291,7 +291,7 @@ final class Script {
         return violations;
     }
 
-    /** A client's connection: requests go out as they are sent, replies are kept as they come. */
+    /** A client's connection, which sends requests as soon as it is open, and records replies and pushes. */
     static final class Connection implements Actor {
         private final Network network;
         private final SimHost node;

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** Whole clusters from seeds: a few fixed ones in every build; in CI, others for each commit, and those that once failed. */
+/**
+ * Runs whole clusters from seeds: a few fixed seeds in every build; in CI, new seeds for each commit, and those that
+ * once failed.
+ */
 class SeedsTest {
     private static final int SECONDS = 60;
     private static final int FIXED_SECONDS = 20;
@@ -58,19 +61,19 @@ class SeedsTest {
     }
 
     /**
-     * Seeds that once failed, all of them with every slot, and what each showed:
+     * Regression seeds, all run with the full slot count, and the bug that each found:
      *
      * <ul>
      *   <li>1: a restarted node was refused as a second process of the same id
-     *   <li>3, 21, 27: a tag of one request met the tag of the replication stream, and took its reply
+     *   <li>3, 21, 27: the tag of a request collided with the tag of the replication stream, and took its reply
      *   <li>46: rows that were not synced yet counted as acknowledged under fsync
-     *   <li>79: a move that was given up made a list with the node's old disk
-     *   <li>147: a copy that ended half way lost the request ids of the rows that it had replaced
-     *   <li>172: a delayed repetition of a DELETE took effect after its client was answered
+     *   <li>79: a cancelled move created a replica set with the node's old disk
+     *   <li>147: a slot transfer that stopped halfway lost the request ids of the rows that it had replaced
+     *   <li>172: a delayed duplicate of a DELETE took effect after its client had the reply
      *   <li>500004: a key that was read during its purge kept its old state in memory
-     *   <li>13202375, 266012012: a take-over waited for the doubtful store of an earlier list
+     *   <li>13202375, 266012012: term recovery waited for the suspect store of an earlier replica set
      *   <li>52772889: a record that was lost with an append was not proposed again
-     *   <li>107929064, 202918804: faults of the simulator itself
+     *   <li>107929064, 202918804: bugs in the simulator itself
      * </ul>
      */
     @ParameterizedTest
@@ -88,9 +91,9 @@ class SeedsTest {
     }
 
     /**
-     * A copy brought rows first and request ids last; a repeated write was applied again after half a copy. It needs the
-     * few slots that the seed draws. So does 145970521, where a write replaced an evicted key's tombstone before any disk had
-     * it, and the judge knew of no eviction.
+     * Regression seeds that need the small slot count that they draw. 97112383: a slot transfer sent rows first and
+     * request ids last, so a retried write was applied again after a partial transfer. 145970521: a write replaced an
+     * evicted key's tombstone before any disk had it, so the checker did not know of the eviction.
      */
     @ParameterizedTest
     @ValueSource(longs = {97112383, 145970521})
@@ -113,7 +116,10 @@ class SeedsTest {
         throw new AssertionError("no seed shows what rule " + rule + " is for");
     }
 
-    /** What a hunt finds is not the work of what it draws; the other rules draw what one of these does. */
+    /**
+     * A hunt's violations must come from the disabled rule, not from its fault settings. The other rules use the same
+     * settings as one of these.
+     */
     @ParameterizedTest
     @EnumSource(names = {"E2", "E3", "E4", "E6", "I4", "T8", "G6"})
     @Tag("long")
@@ -154,7 +160,10 @@ class SeedsTest {
                 new Simulation(SimSettings.draw(seed, 20, Rules.ALL)).run().fingerprint());
     }
 
-    /** From the commit, so that every change is tried on seeds of its own; from the version without one. */
+    /**
+     * Derives the first seed from the commit, so that every change is tested with new seeds; a fixed seed outside a Git
+     * checkout.
+     */
     private static long firstSeed() {
         String root = System.getProperty("ringkv.root", ".");
         try {

@@ -11,7 +11,7 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever was away for a short time is sent what it missed, not everything. */
+/** A replica that was down briefly receives only the writes that it missed, not a full sync. */
 class ShortAbsenceScenarioTest extends Scenario {
     private static final int KEYS = 200;
     private static final String LARGE = "x".repeat(1_000);

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Three members of the simulated log: what a majority makes possible, and nothing that one could not do. */
+/** Three members of the simulated log: a majority makes progress, and a minority cannot. */
 class SimLogGroupTest {
     private static final long SECOND = 1_000_000_000L;
 

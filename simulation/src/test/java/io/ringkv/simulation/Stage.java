@@ -9,14 +9,17 @@ import io.ringkv.simulation.world.SimHost;
 
 import java.util.List;
 
-/** Three replicas of one key, in a cluster that keeps all rules or leaves one out, and what may happen to them. */
+/**
+ * The fixture of the rule schedules: the three replicas of one key, in a cluster with all rules or with one disabled,
+ * and common failure steps.
+ */
 final class Stage {
     static final String KEY = "user:alice";
 
     final Script script;
     final SimHost primary;
     final SimHost heir;
-    /** The last of the list. With two replicas it is the heir too. */
+    /** The last node of the replica set. With two replicas it is the successor too. */
     final SimHost third;
 
     Stage(SimSettings settings) {
@@ -46,7 +49,10 @@ final class Stage {
         script.cut(node, cluster().coordinators().first());
     }
 
-    /** The primary, which the third alone still reaches, knows of no other; that has a write of the next term. */
+    /**
+     * Leaves the old primary connected only to the third replica and unaware of the failover, and writes through the
+     * new primary.
+     */
     void writeBesideTheOldPrimary() {
         cutOffFromAllButTheThird();
         waitForPrimaryOtherThan(primary);
@@ -63,7 +69,7 @@ final class Stage {
         script.waitFor("it to serve", () -> script.serves(script.primaryOf(KEY)));
     }
 
-    /** Reads through whoever serves now, once everybody is together again. */
+    /** Waits for the failover, heals all partitions, and reads through the new primary. */
     void readByNext(SimHost dead) {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != dead);
         script.heal();

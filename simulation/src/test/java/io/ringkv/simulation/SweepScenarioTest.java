@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 
-/** Disks that lose or change rows and say nothing: a sweep finds it, and what is whole replaces what is not. */
+/** Disks that silently lose or corrupt rows: a scrub detects that, and repairs them from an intact replica. */
 class SweepScenarioTest extends Scenario {
     private static final int SLOT = Slots.of(KEY.getBytes(UTF_8));
 
@@ -95,7 +95,7 @@ class SweepScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("first");
     }
 
-    /** Nothing that was kept tells of it, and as the next primary its node would have spread it. */
+    /** No saved state shows the loss, and the node would have spread it as the next primary. */
     @Test
     void a_row_that_vanished_while_its_node_was_away_is_there_again_once_it_is_back() {
         putTwoRowsEverywhere();
@@ -107,7 +107,10 @@ class SweepScenarioTest extends Scenario {
         assertThat(rows(damaged)).hasSize(2);
     }
 
-    /** It leads again, and has come as far as the others: what it lacks comes from them, and is not dropped there. */
+    /**
+     * The damaged node is primary again, at the same log position as the others. It must fetch the missing row from
+     * them, not delete it there.
+     */
     @Test
     void a_row_that_vanished_while_all_were_away_comes_back_though_its_node_leads() {
         putTwoRowsEverywhere();
@@ -122,7 +125,10 @@ class SweepScenarioTest extends Scenario {
         }
     }
 
-    /** The others have promised before it may itself, the damaged one first: it goes by what it has all the same. */
+    /**
+     * The replicas, the damaged one first, promise the term before the primary can. The primary must still use its own
+     * data.
+     */
     @Test
     void a_row_that_vanished_at_a_replica_is_not_dropped_though_the_primary_starts_later() {
         putTwoRowsEverywhere();
@@ -150,7 +156,7 @@ class SweepScenarioTest extends Scenario {
         }
     }
 
-    /** Its replicas are whole: nothing of the damage reaches them, and it comes back as a store in doubt. */
+    /** The replicas are intact and the corruption does not spread to them. The primary restarts as a suspect store. */
     @Test
     void a_primary_that_lost_a_row_ends_and_gets_it_back_from_the_others() {
         script.put(list.get(0), KEY, "first");
@@ -169,7 +175,7 @@ class SweepScenarioTest extends Scenario {
         assertThat(script.cluster().core(damaged).doubtfulSlots()).isZero();
     }
 
-    /** Its primary cannot ask it, whatever it holds; the other one is compared all the same. */
+    /** The primary cannot query the partitioned replica, but still compares the other one. */
     @Test
     void a_replica_that_is_cut_off_is_not_comparable_and_never_a_match() {
         script.put(list.get(0), KEY, "first");
@@ -185,7 +191,7 @@ class SweepScenarioTest extends Scenario {
         assertSwept(list.get(0), 0);
     }
 
-    /** The heir was behind by one write, and what it lacks comes from a disk that has silently lost another one. */
+    /** The successor is one write behind, and fetches from a disk that has silently lost another row. */
     @Test
     void a_take_over_keeps_a_row_that_its_source_has_lost() {
         String beside = "{" + KEY + "}b";
@@ -204,7 +210,7 @@ class SweepScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("first");
     }
 
-    /** Both came equally far, and each has an older row of another key. */
+    /** Both replicas are at the same log position, and each has a stale row of a different key. */
     @Test
     void a_take_over_keeps_the_newer_row_of_two_disks_that_contradict_each_other() {
         String beside = "{" + KEY + "}b";
@@ -249,7 +255,7 @@ class SweepScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("first");
     }
 
-    /** With two copies nobody is left to outvote it, and its doubt is accepted. */
+    /** With two replicas no majority can outvote the damaged disk, so its suspect store is accepted. */
     @Test
     void a_disk_that_was_found_damaged_does_not_replace_the_whole_one() {
         Request two = Request.builder(Verb.SET_REPLICAS).argument("2").build();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which histories with expiries, increments and appended text are reported. Times are in milliseconds. */
+/** Which histories with expiries, evictions, increments and appends are linearizable. Times are in milliseconds. */
 class UntoldTest {
     private static final String EXPIRING = "key1";
     private static final String LASTING = "key0";
@@ -63,7 +63,7 @@ class UntoldTest {
         stored(bytes, Row.tombstone(Slots.of(bytes), bytes, nextVersion(), null));
     }
 
-    /** The value is put within a millisecond, and stored with this expiry. */
+    /** Records a put that takes one millisecond, and stores its value with this expiry. */
     private void put(String key, String value, long at, long expiryMs) {
         stored(key, value, expiryMs);
         add(Kind.PUT, key, value, null, null, at);

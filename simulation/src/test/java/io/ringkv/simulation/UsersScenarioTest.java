@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who may do what holds on every node, whichever servers are away. */
+/** Every node enforces the ACL users, whichever servers are down. */
 class UsersScenarioTest {
     private final Script script = new Script(SimSettings.quiet(7, Rules.ALL).coordinators(3));
     private final SimHost node = script.cluster().nodes().get(0);
@@ -100,7 +100,7 @@ class UsersScenarioTest {
                 .isTrue();
     }
 
-    /** Asks without a login from the first moment of a start on, until the server demands one. */
+    /** Sends the request without a login from the moment that the server starts, until the server demands a login. */
     private void assertNeverLetsIn(SimHost server, Request request) {
         Reply reply = script.ask(server, request);
         for (int i = 0; i < 1_000 && reply.isError(ErrorCode.STARTING); i++) {

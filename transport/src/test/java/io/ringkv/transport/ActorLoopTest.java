@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What one process does on real sockets, in the words of netcat. */
+/** Tests one event loop on real sockets, with raw text as netcat would send it. */
 @Timeout(30)
 class ActorLoopTest {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -56,7 +56,7 @@ class ActorLoopTest {
         out.flush();
     }
 
-    /** So many characters; carriage returns count for nothing and are left out. */
+    /** Reads up to this many characters, skipping carriage returns. */
     private static String read(Socket socket, int length) throws IOException {
         StringBuilder text = new StringBuilder();
         InputStream in = new BufferedInputStream(socket.getInputStream());
@@ -75,7 +75,7 @@ class ActorLoopTest {
         return read(socket, Integer.MAX_VALUE);
     }
 
-    /** {@code printf 'GET a\nGET b\n' | nc}: all is sent, the sending half closes, and then answers are read. */
+    /** Like {@code printf 'GET a\nGET b\n' | nc}: sends everything, half-closes the socket, and reads the replies. */
     private String netcat(String text) throws IOException {
         Socket socket = connect();
         send(socket, text);
@@ -275,7 +275,7 @@ class ActorLoopTest {
             try {
                 send(slow, "GET a\nGET later\n".repeat(50_000));
             } catch (IOException e) {
-                // Closed at the end of the test, in the middle of writing.
+                // The test closes the socket in the middle of this write.
             }
         });
         writer.start();
@@ -340,7 +340,7 @@ class ActorLoopTest {
         Wait.until(() -> actor.disconnects.get() == 2);
     }
 
-    /** A close with anything unread makes the system take back what it has not delivered yet. */
+    /** Closing a socket with unread input resets the connection, which discards undelivered replies. */
     @Test
     void answersArriveAlthoughTheClientSendsOnAfterALineThatCloses() throws Exception {
         start(4_096);
@@ -351,7 +351,7 @@ class ActorLoopTest {
             try {
                 send(socket, "GET more\n".repeat(100_000));
             } catch (IOException closed) {
-                // It takes no more.
+                // The server has closed the connection.
             }
         });
         writer.start();

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 
-/** What a running process may be told about its logs, and by whom. */
+/** Setting the log level of a running process, and who may do it. */
 class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 

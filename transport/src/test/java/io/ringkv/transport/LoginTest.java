@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Users log in on real connections, while the requests behind the login wait. */
+/** Users log in on real connections, while the requests after the login wait. */
 class LoginTest {
     private static final int PATIENCE_MILLIS = 30_000;
 
@@ -113,7 +113,7 @@ class LoginTest {
         admitNow(Users.UNKNOWN);
         try (Socket socket = send(sent.translateEscapes())) {
             socket.shutdownOutput();
-            // The loop has read the first connection once it has answered a later one.
+            // The loop has read the first connection once it has replied on a later one.
             assertThat(answers("QUIT\n")).containsExactly("OK");
             admit(users);
             assertThat(socket.getInputStream().readAllBytes()).asString().startsWith(reply);

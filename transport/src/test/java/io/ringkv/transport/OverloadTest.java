@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Many clients with deep pipelines get all their answers, while the process takes on little at a time. */
+/** Many clients with deep pipelines get all their replies, while the process keeps few requests in flight. */
 @Timeout(60)
 class OverloadTest {
     private static final int CLIENTS = 50;
@@ -74,7 +74,7 @@ class OverloadTest {
             }
         });
 
-        // Lines of 16 bytes end where reads do, so that none is incomplete.
+        // With lines of 16 bytes, every read ends at a line end, so no request is incomplete.
         allGet("later-still");
 
         assertThat(whileAllWait.get()).isZero();
@@ -91,7 +91,8 @@ class OverloadTest {
 
         allGet("k");
 
-        // A client may have a slice for the rest of its last read, and one for the next read.
+        // A client may get one slice of requests for the rest of its last read, and one for the
+        // next read.
         assertThat(most.get())
                 .isLessThanOrEqualTo(Slice.FULL_TURN + 2 * CLIENTS * Slice.REQUESTS_MIN);
     }

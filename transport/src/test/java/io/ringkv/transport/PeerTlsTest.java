@@ -83,7 +83,7 @@ class PeerTlsTest {
         return Request.builder(Verb.GET).argument(key).build();
     }
 
-    /** The actor sees one connection, whose first request is answered. */
+    /** Asserts that the dialing actor sees one connection, whose first request gets a reply. */
     private static void asks(Server one, Server other) throws InterruptedException {
         long replies = one.actor.replies.get();
         one.dial(other, get("k"));

@@ -17,7 +17,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 
-/** Which requests are remembered as slow, and what of them. */
+/** Which requests the slow log records, and with which fields. */
 class RequestTimesTest {
     private static final long LONG_AGO = System.nanoTime() - MINUTES.toNanos(5);
 

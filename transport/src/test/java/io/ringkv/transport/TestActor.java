@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Answers every GET with its key, holds back those of keys that start with "later", and counts what it sees. */
+/** Replies to every GET with its key, delays the replies for keys that start with "later", and counts its events. */
 final class TestActor implements Actor {
     final AtomicLong requests = new AtomicLong();
     final AtomicLong turns = new AtomicLong();
@@ -24,14 +24,14 @@ final class TestActor implements Actor {
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
     final AtomicLong mostHeld = new AtomicLong();
-    /** Whether it has work for another turn. */
+    /** Whether the actor reports work for another event loop turn. */
     volatile boolean isBusy;
 
     /** Why a connection could not be opened; empty if all could. */
     volatile String problem = "";
-    /** What a new connection asks at once; null for nothing. */
+    /** The request that a new outbound connection sends at once; null for none. */
     volatile @Nullable Request first;
-    /** The error that was last answered; empty if there was none. */
+    /** The text of the last error reply that was received; empty if there was none. */
     volatile String error = "";
 
     private final List<Runnable> held = new ArrayList<>();
@@ -39,7 +39,7 @@ final class TestActor implements Actor {
     private final Network network;
     private final int valueBytes;
 
-    /** @param valueBytes what a GET returns; 0 for its key */
+    /** @param valueBytes the size of the value that a GET returns; 0 to return the key */
     TestActor(Network network, int valueBytes) {
         this.network = network;
         this.valueBytes = valueBytes;
@@ -135,7 +135,7 @@ final class TestActor implements Actor {
         abandonments.incrementAndGet();
     }
 
-    /** What was held back two ticks long is answered. */
+    /** Sends the delayed replies on every second tick. */
     @Override
     public void tick(long now) {
         if (ticks.incrementAndGet() % 2 == 0) {

@@ -5,14 +5,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Ports for servers, from a range that this JVM has to itself while it listens on the range's first port. The ranges lie
- * below the ports of outgoing connections, so a stopped server finds its port free again.
+ * Allocates server ports from a range that this JVM claims by listening on the range's first port. The ranges lie below
+ * the ephemeral ports, so a stopped server finds its port free again.
  */
 public final class TestPorts {
-    /** The ports in use then avoid 15,000 to 15,500, which the examples of the documents take. */
+    /** With this start, the allocated ports avoid 15,000 to 15,500, which the examples in the docs use. */
     private static final int FIRST = 12_400;
 
-    /** A node also takes the port 10,000 above its own, which must not be in another range. */
+    /** A node also uses the port 10,000 above its own, which must not be in another range. */
     private static final int END = FIRST + 10_000;
 
     /** The rest of a range is for the metadata logs of the quickstart, up to 1,100 above a server's port. */

@@ -93,7 +93,7 @@ class TlsTest {
         String asked = "PING\nGET a\nQUIT\n";
         String plain = talk(new Socket("127.0.0.1", loop.boundPort()), asked);
         assertThat(plain).hasSizeGreaterThan(VALUE_BYTES).startsWith("+PONG").contains("\nOK");
-        // A client that read on to the end without an error was told that this is the end.
+        // Reading to the end without an error shows that the server sent close_notify.
         assertThat(talk(secure(made), asked)).isEqualTo(plain);
     }
 

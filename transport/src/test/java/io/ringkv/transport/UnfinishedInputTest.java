@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Many clients that send half of a request, and some that send all of it, at one process on real sockets. */
+/**
+ * Tests the memory limit for incomplete requests on real sockets, with clients that stall mid-request and clients that
+ * finish.
+ */
 @Timeout(60)
 class UnfinishedInputTest {
     private static final int VALUE_BYTES = 1 << 20;
@@ -162,7 +165,7 @@ class UnfinishedInputTest {
         awaitHeld(4000);
     }
 
-    /** A few bytes now and then are no reason to keep everybody else out. */
+    /** Clients that trickle a few bytes now and then must not lock out all others. */
     @Test
     void whoSendsByDripsMakesRoomInTheEnd() throws IOException {
         fill();

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Many clients that never read, and some that do, at one process on real sockets. */
+/** Tests the memory limit for unread replies on real sockets, with many clients that never read and some that do. */
 @Timeout(60)
 class UnsentOutputTest {
     private static final int VALUE_BYTES = 1 << 20;
@@ -66,7 +66,7 @@ class UnsentOutputTest {
         return line.toString();
     }
 
-    /** Asks for one value after the other, again when the answer is BUSY, until it has so many. */
+    /** Reads this many values one after another, and retries when the reply is BUSY. */
     private void read(Socket socket, int values) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] value = new byte[VALUE_BYTES + 2];
@@ -147,7 +147,7 @@ class UnsentOutputTest {
         actor.eachTurn(() -> most.accumulateAndGet(loop.unsentBytes(), Math::max));
         deaf();
         awaitClosed(1);
-        // Beside values there are the lines around them.
+        // The slack is for the reply lines around the values.
         assertThat(most.get()).isBetween(BYTES_MAX / 2, BYTES_MAX + (1 << 20));
     }
 
@@ -163,7 +163,7 @@ class UnsentOutputTest {
         deaf();
         actor.awaitReads();
         for (int i = 0; i < 2; i++) {
-            // More than the kernel frees of a send buffer before it wakes the writer.
+            // Read more than the kernel must free in a send buffer before it wakes the writer.
             skipValues(in, 2);
             actor.awaitReads();
             letPass(UnsentOutput.STALLED_NANOS / 2);

@@ -16,7 +16,7 @@ class AnswerReaderTest {
     private static final String REPLIES =
             "OK v=8.1 acks=2/3\r\nVALUE 4 v=8.1\r\na\r\nb\r\nVALUE 0 v=8.2\r\n\r\nNOT_FOUND\r\n";
 
-    /** Network packets end anywhere. */
+    /** A network packet can end at any byte. */
     @Test
     void answers_are_found_however_they_are_cut() {
         byte[] bytes = REPLIES.getBytes(US_ASCII);

@@ -27,7 +27,7 @@ class RingKvWorkloadTest {
         return new RingKvWorkload(mix, KEYS, 1);
     }
 
-    /** As a server reads it. */
+    /** Returns the workload's next request, as a server decodes it. */
     private static Request sent(RingKvWorkload workload, Operation expected) {
         ByteBuffer out = ByteBuffer.allocate(workload.operationBytesMax());
         assertThat(workload.append(out)).isEqualTo(expected);

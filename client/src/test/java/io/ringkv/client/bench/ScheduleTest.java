@@ -48,7 +48,7 @@ class ScheduleTest {
         }
     }
 
-    /** 3 a second are 333,333,333.3 ns apart. */
+    /** At 3 ops/s, requests are 333,333,333.3 ns apart. */
     @Test
     void fractions_of_a_nanosecond_do_not_add_up() {
         Schedule schedule = Schedule.openLoop(3, 1, 0, 0);

@@ -17,14 +17,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The command as scripts see it, run in this process: stdin, stdout, stderr, exit code. */
+/** Runs {@code kv} in this process, with the interface that scripts see: stdin, stdout, stderr and the exit code. */
 public abstract class InProcessKv {
     public final ByteArrayOutputStream out = new ByteArrayOutputStream();
     public final ByteArrayOutputStream err = new ByteArrayOutputStream();
     public byte[] input = {};
     public String server = "127.0.0.1:1";
     public boolean terminal;
-    /** Beside the server. */
+    /** Environment variables in addition to KV_SERVER. */
     final Map<String, String> environment = new HashMap<>();
 
     public final int kv(String... args) {

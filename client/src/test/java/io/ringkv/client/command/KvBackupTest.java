@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** {@code kv backup}, with the one node of a cluster, whose answers are given. */
+/** {@code kv backup} against a one-node cluster with scripted replies. */
 class KvBackupTest extends InProcessKv {
     private static final long LATER = System.currentTimeMillis() + 3_600_000;
 

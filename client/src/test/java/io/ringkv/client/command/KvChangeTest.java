@@ -20,11 +20,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** INCR, APPEND, EXPIRE and PERSIST as commands, and what expires. */
+/** The commands incr, append, expire and persist, and the TTL options. */
 class KvChangeTest extends InProcessKv {
     private static final Reply WRITTEN = Reply.ok().with("v", "3.1");
 
-    /** Runs the command against a server that writes everything. Returns the requests that the server got. */
+    /** Runs the command against a server that accepts every write. Returns the requests that the server received. */
     private List<Request> asked(String... args) throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> WRITTEN)) {
             server = node.address().toString();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 
-/** {@code kv coordinators} at one of two coordinators. */
+/** {@code kv coordinators} against one of two coordinators. */
 class KvCoordinatorsTest extends InProcessKv {
     private static Reply list(String leader, String roleOfTheOther) {
         return Reply.ok()

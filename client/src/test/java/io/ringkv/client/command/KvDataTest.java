@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** PUT, GET and DELETE as commands: where values come from, how answers are written. */
+/** The commands put, get and delete: the sources of values, and the output formats of replies. */
 class KvDataTest extends InProcessKv {
     @Test
     void putPrintsTheReceiptAndExitsWith0() throws IOException {
@@ -123,7 +123,7 @@ class KvDataTest extends InProcessKv {
                 .doesNotContain("Exception");
     }
 
-    /** Its size is known before a byte is read. */
+    /** The file's size is checked before any byte is read. */
     @Test
     void aFileThatNoServerTakesIsRefusedHere(@TempDir Path dir) throws IOException {
         Path file = dir.resolve("large");
@@ -221,7 +221,7 @@ class KvDataTest extends InProcessKv {
         }
     }
 
-    /** As the launcher says it with kv.stdin, and as the shell has none. */
+    /** The launcher reports a closed stdin with kv.stdin, and the shell has no stdin for values. */
     @Test
     void whereThereIsNoInputThereIsNoValue() {
         assertThatThrownBy(() -> new ValueOptions().bytes("-", new NoInput("it is closed")))
@@ -232,7 +232,7 @@ class KvDataTest extends InProcessKv {
                 .isEqualTo(ExitCode.USAGE);
     }
 
-    /** So that the prompt stands on a line of its own; a pipe gets the value alone. */
+    /** The newline keeps the prompt on its own line; a pipe gets only the value. */
     @Test
     void onATerminalAValueEndsItsLine() throws IOException {
         for (String value : new String[] {"v", "v\n"}) {
@@ -254,7 +254,7 @@ class KvDataTest extends InProcessKv {
         }
     }
 
-    /** As at a terminal, where one Ctrl-D ends what is read, and the next one ends something else. */
+    /** On a terminal, Ctrl-D ends the value, but more input can follow. */
     @Test
     void theInputIsReadUpToItsFirstEnd() throws IOException {
         InputStream typed = new InputStream() {

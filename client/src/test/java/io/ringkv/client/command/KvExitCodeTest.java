@@ -17,7 +17,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Map;
 
-/** What scripts branch on: the exit code of each way to fail, and the sentence beside it. */
+/** The exit code and the error message of each kind of failure. Scripts depend on these codes. */
 class KvExitCodeTest extends InProcessKv {
     @Test
     void anAbsentKeyExitsWith1AndKeepsStdoutEmpty() throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 
-/** {@code kv gossip} at a server whose one node is n1, which suspects n2. */
+/** {@code kv gossip} against a server whose only node is n1, which suspects n2. */
 class KvGossipTest extends InProcessKv {
     private static @Nullable Reply answer(Request request) {
         return request.verb() != Verb.GOSSIP
@@ -64,7 +64,7 @@ class KvGossipTest extends InProcessKv {
         return Reply.ok().with("node", node).with("epoch", 17);
     }
 
-    /** Refuses as a coordinator does. */
+    /** Rejects the request as a coordinator does. */
     private static Reply noNode(Request request) {
         return Reply.error(
                 ErrorCode.UNSUPPORTED, request.verb() + " is not served by a coordinator");

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The commands that look at the cluster, in their formats. */
+/** The commands that inspect the cluster, and their output formats. */
 class KvInspectTest extends InProcessKv {
     @Test
     void statusExitsByHealth() throws IOException {
@@ -141,7 +141,7 @@ class KvInspectTest extends InProcessKv {
         Reply healthy = Reply.ok().with("health", "HEALTHY");
         int exitCode = kvAgainst(request -> healthy, "doctor");
         assertThat(out()).contains("answers; version ").contains("fine   health: HEALTHY");
-        // This process may have as few files as the machine gives it.
+        // The doctor may report this process's own open-file limit as too low.
         assertThat(exitCode).isEqualTo(out().endsWith("nothing is wrong\n") ? 0 : 9);
     }
 

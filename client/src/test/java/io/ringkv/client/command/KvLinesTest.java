@@ -20,7 +20,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Map;
 
-/** Lines of the protocol, from stdin or an option. */
+/** Text protocol lines from stdin or {@code --command}. */
 class KvLinesTest extends InProcessKv {
     @Test
     void oneLineIsEnough() throws IOException {
@@ -161,7 +161,7 @@ class KvLinesTest extends InProcessKv {
         assertThat(err()).startsWith("kv: cannot read lines from standard input: is a directory;");
     }
 
-    /** As {@code yes 'PUT k v' | kv | head -2}. */
+    /** As in {@code yes 'PUT k v' | kv | head -2}. */
     @Test
     void linesEndWithTheReaderOfTheirAnswers() throws IOException {
         byte[] line = "PUT k v\n".getBytes(UTF_8);

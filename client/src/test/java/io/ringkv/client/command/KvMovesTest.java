@@ -99,7 +99,7 @@ class KvMovesTest extends KvWhileSlotsMove {
         }
     }
 
-    /** Its state says nothing of it: where it is counted again, it stays. */
+    /** A DOWN node's state does not show the cancellation; the plan does, by assigning slots to the node again. */
     @Test
     void theRemovalOfANodeThatIsDownIsCalledOffToo() throws IOException {
         Reply counted = Reply.ok()
@@ -162,7 +162,7 @@ class KvMovesTest extends KvWhileSlotsMove {
         assertThat(out()).isEqualTo("node,state,slots\nn2,REMOVED,0\n");
     }
 
-    /** Each try finds that the epoch has gone on; after the third more would be lost. */
+    /** Each attempt fails because the epoch has advanced; after the third, more slots are at risk. */
     private @Nullable Reply removal(Request request, AtomicLong epoch) {
         if (request.verb() != Verb.REMOVE_NODE) {
             return answer(request, Reply.ok());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** What would move is shown first, and decided in the epoch that was shown. */
+/** {@code --plan} shows what would move, and {@code --if-epoch} applies the change only in the plan's epoch. */
 class KvPlansTest extends KvWhileSlotsMove {
     @Test
     void aPlanSaysWhatWouldMoveAndWhereItLeadsAndAsksForNothingElse() throws IOException {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code kv quickstart} where no server has to be started. */
+/** The cases of {@code kv quickstart} that start no server. */
 class KvQuickstartTest extends InProcessKv {
     @Test
     void whereNoClusterWasStartedNothingIsCleaned(@TempDir Path dir) {
@@ -31,7 +31,7 @@ class KvQuickstartTest extends InProcessKv {
         }
     }
 
-    /** As the start of a server leaves it. */
+    /** Writes the files that a started and then stopped coordinator leaves. */
     private static void stoppedCoordinator(Path dir) throws IOException {
         Path home = Files.createDirectory(dir.resolve("coordinator"));
         Files.writeString(home.resolve("process"), "port=5000\npid=1\nstarted=0\n");

@@ -20,7 +20,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code kv repair} and {@code kv verify}, at the one node of a cluster, whose answers are given. */
+/** {@code kv repair} and {@code kv verify} against a one-node cluster with scripted replies. */
 class KvRepairTest extends InProcessKv {
     private final Deque<Reply> starts = new ArrayDeque<>();
     private final Deque<Reply> looks = new ArrayDeque<>();

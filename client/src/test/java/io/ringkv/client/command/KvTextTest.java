@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 
-/** Lines from a pipe, as editors, other systems and spreadsheets write them. */
+/** Piped input in the encodings and line ends that editors, other systems and spreadsheets produce. */
 class KvTextTest extends InProcessKv {
     private static final String MARK = "\uFEFF";
     private static final String LINES = "PUT city Zürich\nput 北京 x y\n\nPUT a 1\n";
@@ -29,7 +29,7 @@ class KvTextTest extends InProcessKv {
 
     private int exitCode;
 
-    /** What the lines store, as a server hears it. */
+    /** Runs the input, and returns the writes that the server received, as {@code key=value}. */
     private List<String> stored(byte[]... parts) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
@@ -84,7 +84,7 @@ class KvTextTest extends InProcessKv {
         assertThat(err()).contains("line 2: byte 1 of the line is a CR that ends no line");
     }
 
-    /** What stands behind it would be carried out as a command of its own. */
+    /** Otherwise the text after the CR would be executed as a separate command. */
     @Test
     void a_carriage_return_within_the_first_line_begins_no_other_one() throws IOException {
         assertThat(stored("PUT a 1\rPUT b 2\nPUT c 3\n")).doesNotContain("b=2").contains("c=3");

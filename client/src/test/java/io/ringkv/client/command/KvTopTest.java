@@ -22,7 +22,7 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** {@code kv top} at a server whose counts grow by a thousand between two looks. Its one node is n1. */
+/** {@code kv top} against a server whose counters grow by a thousand between two polls. Its only node is n1. */
 class KvTopTest extends InProcessKv {
     private final AtomicInteger looks = new AtomicInteger();
 

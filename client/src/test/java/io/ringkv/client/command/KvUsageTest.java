@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Words that are wrong, and the help that says which are right. */
+/** Usage errors and help texts. */
 class KvUsageTest extends InProcessKv {
     @Test
     void wrongUsageExitsWith2() {
@@ -219,7 +219,7 @@ class KvUsageTest extends InProcessKv {
         assertThat(err()).contains("did you mean coordinator?");
     }
 
-    /** Each byte that Java cannot read becomes one and the same character, and many keys one key. */
+    /** The JVM decodes every unmappable byte to the same character, so different keys would collide. */
     @Test
     void wordsThatTheLocaleCannotTellAreRefused() {
         assertThat(kv("put", "\uFFFD\uFFFD", "v")).isEqualTo(2);

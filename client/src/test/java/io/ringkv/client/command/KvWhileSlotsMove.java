@@ -13,16 +13,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** {@code kv} at a coordinator whose answers are given. Its one node is n1. */
+/** Base class for tests of {@code kv} against a coordinator with scripted replies. Its only node is n1. */
 abstract class KvWhileSlotsMove extends InProcessKv {
-    /** Of a request that changes something: later than the view that the scripted server lists its nodes from. */
+    /** The epoch in the reply to a change; newer than the scripted server's view. */
     static final long NEWER_EPOCH = 4;
 
     final Deque<Reply> left = new ArrayDeque<>();
     List<Request> asked = List.of();
     int replicas = 3;
 
-    /** What n1 has, and what is left to move. */
+    /** Returns a REBALANCE reply with the slots that n1 holds and the replicas that remain to be moved. */
     static Reply left(long slots, long copies, String mode) {
         return Reply.ok()
                 .withItem(Item.of("NODE", "n1")
@@ -44,7 +44,7 @@ abstract class KvWhileSlotsMove extends InProcessKv {
             .withItem(Item.of("COORDINATOR", "c1", "127.0.0.1:5000"))
             .with("leader", "c1");
 
-    /** The last answer is given again. */
+    /** Returns the next REBALANCE reply; the last one is repeated. */
     Reply nextLeft() {
         Reply last = left.getFirst();
         return left.size() > 1 ? left.removeFirst() : last;

@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Map;
 
-/** The commands that look into running servers, on one whose edge is the real one. */
+/** The commands that inspect running servers, against a scripted server with the real transport layer. */
 class OperatorCommandsTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -115,7 +115,7 @@ class OperatorCommandsTest {
         }
     }
 
-    /** As stats and slowlog say it. */
+    /** An unreachable server yields the same exit code as in stats and slowlog. */
     @Test
     void anExplanationThatLacksAReplicaSaysSoToScripts() throws IOException {
         Reply places = Reply.ok().withItem(Item.of("PRIMARY", "n9", "127.0.0.1:1"));

@@ -418,7 +418,7 @@ class ClientCoreTest {
         assertThat(outcomes.get(0)).startsWith("none of the given servers is a coordinator");
     }
 
-    /** The coordinator was found earlier, and is the only server that answers. */
+    /** The coordinator's address is cached, and it is the only server that responds. */
     @Test
     void aCoordinatorIsNotAskedAgainAndAgainWhileNoNodeAnswers() {
         client.remember("k1", List.of(HostAndPort.parse("c:1")));
@@ -481,7 +481,7 @@ class ClientCoreTest {
         assertThat(outcomes.get(0)).contains("none of the given servers is a coordinator");
     }
 
-    /** As where everybody advertises an address that only the others can reach. */
+    /** This happens when all servers advertise addresses that only other servers can reach. */
     @Test
     void whoeverIsConnectedPassesOnWhatGoesToAddressesOutOfReach() {
         client = newClient("door:7");

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Servers that exist only as answers: HELLO and GET_VIEW are answered at once, data requests wait for the test to
- * answer them. Addresses that are down refuse; those that are silent accept nothing and say nothing.
+ * A fake network of servers. HELLO and GET_VIEW get their replies at once; other requests wait for the test to reply.
+ * Addresses in {@code down} refuse connections; those in {@code silent} never respond.
  */
 final class FakeServers implements Network {
     record Sent(long connection, String address, Request request) {}
@@ -62,7 +62,7 @@ final class FakeServers implements Network {
         return new View("k1", "test", epoch, 3, 100, members, List.of(all), EpochGaps.NONE);
     }
 
-    /** The same, which names a coordinator at this host, on port 7. */
+    /** Returns the view with a coordinator at this host, on port 7. */
     static View naming(View view, String coordinator) {
         return new View(
                 view.clusterId(),
@@ -76,7 +76,7 @@ final class FakeServers implements Network {
                 List.of(new Coordinator(coordinator, coordinator, 7)));
     }
 
-    /** By the last HELLO that went there; null when it named none. */
+    /** Returns the cluster id in the last HELLO to this address; null if it had none. */
     @Nullable
     String clusterAskedFor(String address) {
         return clusters.get(address);
@@ -95,7 +95,7 @@ final class FakeServers implements Network {
         return java.util.Objects.requireNonNull(client);
     }
 
-    /** Lets everything that was caused happen. */
+    /** Runs all pending events. */
     void settle() {
         while (!events.isEmpty()) {
             events.remove(0).run();
@@ -111,7 +111,7 @@ final class FakeServers implements Network {
         }
     }
 
-    /** The only data request that is not answered yet. */
+    /** Returns the only request that has no reply yet. */
     Sent only() {
         if (sent.size() != 1) {
             throw new AssertionError("one request is expected, not " + sent);

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A real client core, driven by whoever waits, against real sockets. */
+/** A real client core on real sockets, driven by the calling thread. */
 class CallerLoopTest {
     private static final Limits LIMITS =
             Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);

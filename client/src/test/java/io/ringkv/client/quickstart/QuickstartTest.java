@@ -18,12 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** This process stands for the servers that run. */
+/** The test's own process id stands in for those of running servers. */
 class QuickstartTest {
     @TempDir
     private Path dir;
 
-    /** One that has just started may not know yet what the others decided. */
+    /** A coordinator that has just started may have a stale view. */
     @Test
     void aNodeIsLeftOutOnceTheCoordinatorThatKnowsMostSaysThatItWasRemoved() throws IOException {
         try (ScriptedServer behind = ScriptedServer.coordinator(QuickstartTest::healthy);

@@ -18,7 +18,7 @@ class RunningServersTest {
                 .isEqualTo("s2");
     }
 
-    /** The last one is no path at all, as letters are that the locale does not have. */
+    /** The last value is not a valid path, like one with characters that the locale cannot encode. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -69,7 +69,7 @@ class ServerProcessTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("nothing runs");
     }
 
-    /** A process that says where its data is, as servers do. */
+    /** Starts a process that has {@code --data-dir} on its command line, as servers do. */
     private static Process withData(Path data) throws IOException {
         return new ProcessBuilder(
                         "sh", "-c", "sleep 1000 & wait", "sh", "--data-dir", data.toString())
@@ -115,7 +115,7 @@ class ServerProcessTest {
         assertThat(ServerLog.lastLines(log, 9)).hasSize(4).endsWith("one", "two", "three");
     }
 
-    /** Its parent has become a program that never asks what became of it. */
+    /** The parent execs a program that never reaps its child. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void aProcessThatHasEndedAndWaitsForItsParentDoesNotRun() throws Exception {
@@ -172,7 +172,7 @@ class ServerProcessTest {
         assertThat(status.servers()).isEmpty();
     }
 
-    /** Its port is the one before the first node's, as they are handed out. */
+    /** The coordinator's port is inferred: ports are assigned in order, so it is the one before the first node's. */
     @Test
     void nodesWithoutACoordinatorsRecordAreNoNewCluster() throws IOException {
         Files.createDirectories(dir.resolve("n1"));

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** What is said of a cluster of which a part runs; this process stands for what does. */
+/** The status of a partly running cluster. The test's own process id stands in for those of running servers. */
 class StatusInquiryTest {
     private static final Path DIR = Path.of("/a/dir");
     private static final Function<Request, Reply> HEALTHY =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.OS;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What people are told to type, from where they stand. */
+/** The commands that are suggested to the user, relative to the working directory. */
 @DisabledOnOs(OS.WINDOWS)
 class SuggestedCommandsTest {
     private static final Map<String, String> ENV = Map.of("PATH", "/bin::/opt/ringkv/bin");
@@ -27,7 +27,7 @@ class SuggestedCommandsTest {
                 .isEqualTo("'/else/it'\\''s here/kv' quickstart stop");
     }
 
-    /** As the quickstart's own script calls it, by its whole path. */
+    /** The quickstart script calls kv by its absolute path. */
     @Test
     void belowThisDirectoryItIsTypedFromHere() {
         assertThat(stop("/home/me/bin/kv", "/home/me", "ringkv-data"))

@@ -85,7 +85,7 @@ class VocabularyTest {
         assertThat(own.complete(List.of("nodes", "--output", "c"))).containsExactly("csv");
     }
 
-    /** In capitals the rest of the line is the value. */
+    /** After an upper-case verb and its key, the rest of the line is the value. */
     @Test
     void aCommandInLowerCaseHasItsOptionsBehindItsWordsToo() {
         Vocabulary own = new Vocabulary(

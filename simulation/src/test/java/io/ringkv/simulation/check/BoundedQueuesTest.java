@@ -14,7 +14,7 @@ class BoundedQueuesTest {
 
     private final BoundedQueues invariant = new BoundedQueues(BOUNDS);
 
-    /** As much as there may be of everything, and so much more. */
+    /** Reports a backlog that exceeds each limit by the given amount. */
     private void holds(long requests, long values, long questions, long toPeer, long copies) {
         invariant.turned(
                 "n1",

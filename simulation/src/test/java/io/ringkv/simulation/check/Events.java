@@ -13,7 +13,7 @@ import io.ringkv.simulation.check.AcknowledgedWrites.Write;
 
 import org.jspecify.annotations.Nullable;
 
-/** What invariants are told of one key, made by hand; all its versions are of one term. */
+/** Builds invariant events for one key. All its versions are in one term. */
 final class Events {
     static final long TERM = 5;
 
@@ -62,7 +62,7 @@ final class Events {
         return Reply.value(KEY).with("v", version(sequence).toString());
     }
 
-    /** @param before the newest write that was acknowledged when this was asked */
+    /** @param before the newest write that was acknowledged when the request arrived */
     static Answered answered(Request.Builder request, Reply reply, @Nullable Write before) {
         return new Answered("n1", request.build(), reply, before);
     }

@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The definition, word for word: tries every order of every choice of the unknown. For a handful of operations. */
+/**
+ * A reference checker that follows the definition of linearizability literally: it tries every order of every subset of
+ * the unknown operations. Only for a handful of operations.
+ */
 final class BruteForce {
     private BruteForce() {}
 
-    /** Of the operations of one key. */
+    /** Checks the operations of one key. */
     static boolean linearizable(List<Operation> operations) {
         return ordered(new ArrayList<>(operations), null);
     }

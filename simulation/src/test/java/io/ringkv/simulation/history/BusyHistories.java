@@ -13,18 +13,18 @@ import java.util.PriorityQueue;
 import java.util.Random;
 
 /**
- * Histories of one key on which all clients work all the time, from a register that works; half of what has an unknown
- * outcome takes effect, and may do so late. They are linearizable; with some of the answers changed they are so hardly, or
- * hardly not.
+ * Generates histories of one key, from a correct register on which all clients are always busy. Half of the operations
+ * with an unknown outcome take effect, possibly late. The histories are linearizable; with some results changed, they
+ * are borderline cases that are hard to check.
  *
  * @param values how many different values are written
- * @param casPercent how many of the writes are compare-and-sets
- * @param late how long after its call an operation of unknown outcome takes effect at most; others take up to 220
+ * @param casPercent the percentage of writes that are compare-and-sets
+ * @param late the maximum time from the call of an unknown operation to its effect; other operations take up to 220
  */
 record BusyHistories(
         int clients, int values, int unknownPercent, int writePercent, int casPercent, int late) {
 
-    /** A client is free, or an operation takes effect. */
+    /** A client becomes free, or an operation takes effect. */
     private record Event(
             long time, int order, int client, @Nullable Pending effect) {}
 
@@ -57,7 +57,7 @@ record BusyHistories(
             this.returned = returned;
         }
 
-        /** The value afterwards. */
+        /** Applies the operation, and returns the register's new value. */
         @Nullable
         String happen(@Nullable String value) {
             found = value;
@@ -130,7 +130,7 @@ record BusyHistories(
         return "v" + random.nextInt(values);
     }
 
-    /** So many of the answers of reads become any value, behind the first operations. */
+    /** Replaces the results of {@code changes} random reads, from index {@code first} on, by random values. */
     List<Operation> withOtherAnswers(
             Random random, List<Operation> history, int first, int changes) {
         List<Operation> changed = new ArrayList<>(history);

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What {@code kv check-history} says of a file, and its exit code. */
+/** The output and the exit code of {@code kv check-history}. */
 @Isolated("replaces System.out")
 class CheckHistoryCommandTest {
     @TempDir
@@ -35,7 +35,7 @@ class CheckHistoryCommandTest {
         assertThat(ran.exitCode()).isZero();
     }
 
-    /** Programs read it, whatever their caller's language is. */
+    /** Programs parse the output, whatever the locale is. */
     @Test
     void numbers_have_the_digits_0_to_9_in_every_language() throws Exception {
         Locale before = Locale.getDefault();
@@ -66,7 +66,10 @@ class CheckHistoryCommandTest {
         assertThat(ran.exitCode()).isEqualTo(2);
     }
 
-    /** From any of six values to any other, all at a time, and too often from 0 to 1: only all orders show that. */
+    /**
+     * Concurrent swaps between all pairs of six values, with too many from 0 to 1. Only an exhaustive search shows
+     * that.
+     */
     @Test
     void one_that_has_too_many_orders_exits_with_2() throws Exception {
         List<Operation> history = new ArrayList<>();

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Histories made by hand; the name of each says what it shows, and in a bad one a line is marked as wrong. */
+/**
+ * Example histories. Each file's name says what it shows, and in a bad history the offending line is marked as wrong.
+ */
 class HandMadeHistoriesTest {
     private static final Path ALL = Path.of("src/test/resources/histories");
     private static final String MARK = ",\"wrong\":true";

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** A checker that has never failed proves nothing: histories that are right, and histories that are not. */
+/**
+ * Tests the checker with linearizable histories and, because a checker that never fails proves nothing, with others.
+ */
 class LinearizabilityTest {
     private static final long NEVER = Long.MAX_VALUE;
 

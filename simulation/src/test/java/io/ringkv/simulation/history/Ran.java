@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What a command came to that ran in this process.
+ * The result of a command that ran in this process.
  *
- * @param said on both of its streams
+ * @param said its standard output and standard error together
  */
 public record Ran(int exitCode, String said) {
-    /** @param command made anew, since it keeps the streams that it finds */
+    /** @param command creates a new command, because a command keeps the streams that it finds at its creation */
     public static Ran of(Supplier<CommandLine> command, List<String> words) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream to = new PrintStream(said, true, UTF_8);

@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Random;
 
 /**
- * Histories from a register that works: each operation takes effect at one moment between its call and its return, so
- * they are linearizable; and the same with one answer changed.
+ * Generates histories from a correct register: each operation takes effect at one moment between its call and its
+ * return, so they are linearizable. It can also change one result of a history.
  *
  * @param values how many different values are written; 0 for a new one each time
- * @param unknownPercent of how many the answer is lost; half of those took effect
+ * @param unknownPercent the percentage of operations whose reply is lost; half of those took effect
  */
 record RandomHistories(int clients, int values, int unknownPercent, int writePercent) {
 
@@ -23,8 +23,8 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
         long now = 0;
         String value = null;
         for (int i = 0; i < operations; i++) {
-            // Moments of effect go up; around each, the call and the return reach as far as the
-            // client is free.
+            // The linearization points increase. Each call and return is placed around its point,
+            // without overlapping the client's other operations.
             now += 2 + random.nextInt(3);
             int client = random.nextInt(clients);
             while (free[client] >= now) {
@@ -80,7 +80,7 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
         return "v" + (values == 0 ? number : random.nextInt(values));
     }
 
-    /** One answer, or one condition, becomes another; mostly, but not always, one that nothing explains. */
+    /** Changes one result or one condition, which usually, but not always, makes the history non-linearizable. */
     static List<Operation> mutated(Random random, List<Operation> history) {
         List<Operation> changed = new ArrayList<>(history);
         int at = random.nextInt(history.size());

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** What the checker says beside what the definition says, and how large a history may be. */
+/** Compares the checker with the brute-force definition, and tests how large a history may be. */
 class RandomHistoriesTest {
     private static final int HISTORIES = 5_000;
     private static final int LARGE = Integer.getInteger("ringkv.history.size", 50_000);
@@ -49,7 +49,10 @@ class RandomHistoriesTest {
         assertThat(bad).as("histories of both kinds").isBetween(HISTORIES / 10, HISTORIES / 2);
     }
 
-    /** Few values, and so much unknown that it takes counting to tell: what each effort says beside the definition. */
+    /**
+     * Few values and so many unknown outcomes that they must be counted. Compares each {@code Effort} with the
+     * definition.
+     */
     @Test
     void it_agrees_with_the_definition_where_the_unknown_must_be_counted() {
         int bad = 0;
@@ -113,7 +116,7 @@ class RandomHistoriesTest {
         }
     }
 
-    /** What was known at a moment. */
+    /** Returns the history as it was known at a moment. */
     private static List<Operation> until(List<Operation> history, long moment) {
         List<Operation> part = new ArrayList<>();
         for (Operation one : history) {
@@ -184,7 +187,7 @@ class RandomHistoriesTest {
         assertThat(Linearizability.check(all)).isEmpty();
     }
 
-    /** Near the limit between the two kinds, where neither a few orders explain it nor ignoring the counts refutes it. */
+    /** Borderline histories, which neither a bounded search proves nor a search without counts refutes. */
     @Test
     @Tag("slow")
     void histories_that_the_unknown_hardly_explains_or_hardly_not_are_judged() {

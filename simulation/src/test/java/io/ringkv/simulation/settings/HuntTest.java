@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.stream.LongStream;
 
-/** What hunts draw; that they find something is the matter of {@code SeedsTest}. */
+/**
+ * The settings of hunts, which are runs with one safety rule disabled. {@code SeedsTest} checks that they find
+ * violations.
+ */
 class HuntTest {
     @ParameterizedTest
     @EnumSource
@@ -44,7 +47,7 @@ class HuntTest {
                 .isBetween(150L, 250L);
     }
 
-    /** With fewer copies than three, the disk that is given up may have been half of them. */
+    /** With fewer than three replicas, the lost disk may have been half of them. */
     @Test
     void nodes_are_removed_where_three_copies_are_kept() {
         assertThat(LongStream.range(0, 1_200)

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The simulated log keeps the contract, and breaks nothing but what the contract leaves open. */
+/** The simulated log keeps the contract of the metadata log, and fails only in the ways that the contract allows. */
 class SimLogTest extends MetadataLogContract {
     private static final long SECOND = 1_000_000_000L;
 
@@ -63,7 +63,7 @@ class SimLogTest extends MetadataLogContract {
         to.append(entry.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A core that leads, after it appended one entry of this fate and then one that is committed. */
+    /** Returns a leading core that has appended one entry with this outcome, and then one that is committed. */
     private RecordingCore afterOneOf(AppendFate fate) {
         SimProcess process = start(member);
         seconds(1);
@@ -132,7 +132,7 @@ class SimLogTest extends MetadataLogContract {
         assertThat(heardAtFirst).containsExactly(0, 1, 2, 3, 4);
     }
 
-    /** Random fates, leaders lost and processes killed, with two proposals under way at most times. */
+    /** Random append outcomes, lost leaders and killed processes, with two proposals in flight most of the time. */
     @Test
     void whateverTheSeedDrawsEveryStartReplaysTheSameAndNothingIsLostInSilence() {
         Set<AppendFate> met = EnumSet.noneOf(AppendFate.class);
@@ -173,13 +173,13 @@ class SimLogTest extends MetadataLogContract {
         assertThat(met).containsExactlyInAnyOrder(AppendFate.values());
     }
 
-    /** One is the beginning of the other: a process that is behind has not heard of the rest yet. */
+    /** One list must be a prefix of the other: a lagging process has not received the rest yet. */
     private static void assertSameOrder(List<String> one, List<String> other) {
         int common = Math.min(one.size(), other.size());
         assertThat(one.subList(0, common)).isEqualTo(other.subList(0, common));
     }
 
-    /** Every append of this start was committed, or its proposer was told of a failure or that it was deposed. */
+    /** Every append of this process was committed, or its proposer was notified of a failure or that it was deposed. */
     private static void assertSilenceMeansCommitted(
             RecordingCore core, List<String> appended, int starts) {
         long missing = appended.stream()

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Some libraries log why they cannot go on, and end the process. */
+/** Some libraries log a fatal error and then exit the process. That log line must not be lost. */
 @Timeout(60)
 class LastWordsTest {
     private static final long SLOW_NANOS = 200_000_000L;

@@ -14,7 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 
-/** Standard error is a terminal that somebody holds with Ctrl-S, or a file on a busy disk. */
+/** Logging while standard error blocks, like a terminal paused with Ctrl-S or a file on a busy disk. */
 @Timeout(30)
 class LogSetupTest {
     private final Logger log = LoggerFactory.getLogger(LogSetupTest.class);

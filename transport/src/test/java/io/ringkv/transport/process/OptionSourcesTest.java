@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** What an option is worth, wherever it is written and by whatever program. */
+/** Option values from the command line, variables and files, in the encodings that editors produce. */
 class OptionSourcesTest {
     @TempDir
     Path temp;

@@ -32,7 +32,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A new certificate, which can sign others, in files as servers and clients take them. */
+/** A new certificate that can sign others, and can be written as PEM files for servers and clients. */
 public final class TestCertificate {
     private static final Duration VALID = Duration.ofDays(2);
 
@@ -44,12 +44,12 @@ public final class TestCertificate {
         this.keys = keys;
     }
 
-    /** Returns one for this machine that nobody else has signed. */
+    /** Returns a self-signed certificate for localhost. */
     public static TestCertificate make() throws Exception {
         return authority("localhost");
     }
 
-    /** The same with an Ed25519 key. */
+    /** Like {@link #make()}, with an Ed25519 key. */
     public static TestCertificate ed25519() throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         return make(new X500Name("CN=localhost"), keys, keys, "localhost", VALID);
@@ -60,12 +60,12 @@ public final class TestCertificate {
         return make(new X500Name("CN=" + name), keys, keys, name, VALID);
     }
 
-    /** Returns one that this one has signed. */
+    /** Returns a new certificate that is signed by this one. */
     public TestCertificate sign(String name) throws Exception {
         return sign(name, VALID);
     }
 
-    /** @param valid from two days ago on */
+    /** @param valid the validity period, which starts one day ago */
     public TestCertificate sign(String name, Duration valid) throws Exception {
         X500Name own = new X500Name(certificate.getSubjectX500Principal().getName());
         return make(own, keys, newKeys(), name, valid);
@@ -104,7 +104,7 @@ public final class TestCertificate {
         return new TestCertificate(new JcaX509CertificateConverter().getCertificate(made), keys);
     }
 
-    /** Writes it, and returns the file. */
+    /** Writes the certificate as PEM, and returns the file. */
     public Path writeCertificate(Path file) throws Exception {
         return write(file, "CERTIFICATE", certificate.getEncoded());
     }
@@ -120,12 +120,12 @@ public final class TestCertificate {
                         + "\n-----END " + what + "-----\n");
     }
 
-    /** Returns what a client has that trusts this certificate alone, and shows none. */
+    /** Returns a client context that trusts only this certificate, and presents none. */
     public SSLContext trusted() throws IOException, GeneralSecurityException {
         return trusted(null);
     }
 
-    /** @param shown what the client shows */
+    /** @param shown the client certificate to present */
     public SSLContext trusted(@Nullable TestCertificate shown)
             throws IOException, GeneralSecurityException {
         KeyStore known = KeyStore.getInstance("PKCS12");

@@ -33,7 +33,7 @@ class ManifestFuzzTest {
                 input -> assertThat(Manifest.decode(new String(input, UTF_8))).isEqualTo(SAMPLE));
     }
 
-    /** The checksum would keep every mutation from the parser. */
+    /** Recomputes the checksum, which would otherwise keep every mutation from reaching the parser. */
     @Test
     void aManifestWithTheRightChecksumIsRefusedOrComesBack() {
         String checksum = ",\"sha256\":\"";

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Files as people and other tools write them. A character of these files stands for one byte. */
+/** Reads files as people and other tools write them. Each character of the test strings stands for one byte. */
 class EntryReaderTest {
     private static final String ZURICH = "Z\u00c3\u00bcrich";
 

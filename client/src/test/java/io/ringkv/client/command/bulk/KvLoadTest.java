@@ -36,14 +36,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** {@code kv load} and {@code kv export}, with a node whose replies are given. */
+/** {@code kv load} and {@code kv export} against a node with scripted replies. */
 class KvLoadTest extends InProcessKv {
     private static final String LOUD = "\u001b]0;title\u0007";
 
     @TempDir
     private Path dir;
 
-    /** What the node applied, in order. */
+    /** The requests that the node applied, in order. */
     private final List<String> applied = Collections.synchronizedList(new ArrayList<>());
 
     private final AtomicBoolean refusesNext = new AtomicBoolean();

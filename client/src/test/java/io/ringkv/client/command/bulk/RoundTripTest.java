@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Arbitrary keys, values and expiry times come back from an export and from a backup. */
+/** Arbitrary keys, values and expiry times survive a round trip through an export and through a backup. */
 class RoundTripTest extends InProcessKv {
     private static final long SEED = 20_260_101;
     private static final int KEYS = 150;

@@ -16,7 +16,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 
-/** What an examination makes of what servers say. */
+/** The findings that {@code kv doctor} derives from the servers' replies. */
 class ExaminationTest {
     private static final long NOW = 1_700_000_000_000L;
 
@@ -133,7 +133,7 @@ class ExaminationTest {
                 .containsExactly("--max-value-bytes: differs: {1048576=[n1], 4096=[n2]}");
     }
 
-    /** The system takes connections for it, as for a program that was stopped with SIGSTOP. */
+    /** The kernel accepts connections for the socket, as for a process that was stopped with SIGSTOP. */
     @Test
     void whoTakesConnectionsAndIsSilentIsNotToldToStart() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {

@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 
-/** What only a coordinator knows, asked of a node. */
+/** Commands that need a coordinator's state, when {@code kv} is given only a node's address. */
 class CoordinatorStatusTest extends InProcessKv {
     private static final String NOTE =
             "no majority of whole stores was left of these slots. Look at what was written then,"

@@ -24,7 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A command of kv as a line: the same wherever the line comes from. */
+/** A kv command in a line behaves the same from stdin and from {@code --command}. */
 class LineCommandsTest extends InProcessKv {
     @TempDir
     private Path dir;

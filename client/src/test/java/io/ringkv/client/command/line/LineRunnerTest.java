@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
-/** Lines as the shell hands them on. */
+/** Runs lines as the interactive shell submits them. */
 class LineRunnerTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -66,7 +66,7 @@ class LineRunnerTest {
         }
     }
 
-    /** There is a terminal, though a line of the shell does not read it. */
+    /** The shell can prompt on its terminal, although its lines cannot read stdin. */
     @Test
     void theShellAsksBeforeALossIsAcceptedOrANodeRemoved() throws IOException {
         Item lost = Item.of("REASON").with("slots", "7").with("next", "accept-loss");
@@ -143,7 +143,7 @@ class LineRunnerTest {
         }
     }
 
-    /** {@code get k | wc -c} counts what the key holds; on a screen a line ends. */
+    /** {@code get k | wc -c} must count only the value's bytes; on a screen, a newline is added. */
     @Test
     void aProgramIsHandedExactlyTheBytesOfAValue() throws IOException {
         Reply value = Reply.value("abc".getBytes(UTF_8));
@@ -158,7 +158,10 @@ class LineRunnerTest {
         }
     }
 
-    /** It waits for a new primary when it is interrupted, and what is typed next is the newer word. */
+    /**
+     * The interrupted write is waiting for a new primary. A later retry would overwrite the value that the user writes
+     * next.
+     */
     @Test
     void whatWasInterruptedIsNotSentLater() throws IOException {
         Thread asking = Thread.currentThread();

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** {@code kv load --from-redis}, between a small Redis and a small cluster. */
+/** {@code kv load --from-redis}, from a fake Redis into a fake cluster. */
 class RedisLoadTest {
     @TempDir
     private Path dir;
@@ -77,7 +77,9 @@ class RedisLoadTest {
         return exitCode;
     }
 
-    /** Does this before the n-th pass through the keys; the first one only looks at them. */
+    /**
+     * Runs the change before the n-th scan of the keys; the first scan is the preflight check, which copies nothing.
+     */
     private void beforeScan(int number, Runnable change) {
         AtomicInteger scans = new AtomicInteger();
         redis.before = words -> {
@@ -158,7 +160,7 @@ class RedisLoadTest {
         assertThat(out).startsWith("result=equal");
     }
 
-    /** A Redis that was started anew without its data must not take the copy with it. */
+    /** A Redis that restarted without its data must not cause the copied keys to be deleted. */
     @Test
     void anEmptyRedisDeletesNothing() {
         redis.strings.put("key", "1");

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** A cluster that keeps its keys in a map. Bytes are characters of ISO 8859-1. */
+/** A fake cluster that keeps its keys in a map. Bytes are stored as ISO 8859-1 characters. */
 final class SmallCluster implements AutoCloseable {
     record Row(String value, String version, long expiryMs) {}
 
@@ -27,7 +27,7 @@ final class SmallCluster implements AutoCloseable {
         return server.address().toString();
     }
 
-    /** Somebody else writes. */
+    /** Simulates a write by another client. */
     synchronized void put(String key, String value) {
         put(key, value, 0);
     }

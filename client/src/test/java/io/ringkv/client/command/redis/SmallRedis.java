@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** As much of a Redis as a load asks for. Bytes are characters of ISO 8859-1. */
+/** A fake Redis with only the commands that a load uses. Bytes are stored as ISO 8859-1 characters. */
 final class SmallRedis implements AutoCloseable {
     private static final int PAGE_KEYS = 3;
 
@@ -27,17 +27,17 @@ final class SmallRedis implements AutoCloseable {
     final Map<String, Long> expiries = new ConcurrentHashMap<>();
     final Map<String, String> otherTypes = new ConcurrentSkipListMap<>();
     final Queue<String> asked = new ConcurrentLinkedQueue<>();
-    /** Replies that replace the right ones, by command. */
+    /** Replies that override the normal ones, by command. */
     final Map<String, String> replies = new ConcurrentHashMap<>();
 
     String password = "";
     String info = "cluster_enabled:0";
-    /** Runs before each request is answered, and may change what the answer is. */
+    /** Runs before each request is executed, and may change the data. */
     Request before = words -> {};
 
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
 
-    /** What a test does with a request; an exception breaks the connection. */
+    /** A hook that sees each request; an exception closes the connection. */
     interface Request {
         void come(List<String> words) throws IOException;
     }
@@ -91,7 +91,7 @@ final class SmallRedis implements AutoCloseable {
         return words;
     }
 
-    /** Reads such as {@code *3} or {@code $12}. */
+    /** Reads a RESP length line, such as {@code *3} or {@code $12}. */
     private static int number(DataInputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         byte next = in.readByte();

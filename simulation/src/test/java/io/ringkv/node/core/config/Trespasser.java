@@ -1,6 +1,6 @@
 package io.ringkv.node.core.config;
 
-/** Never runs: sees a package that comes after its own, so that the rule can be seen to find it. */
+/** A fixture that depends on a higher layer, to prove that the architecture test detects it. */
 public interface Trespasser {
 
     void sees(io.ringkv.node.core.NodeCore later);
