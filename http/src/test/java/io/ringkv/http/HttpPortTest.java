@@ -45,7 +45,7 @@ import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
 
-/** The HTTP port on real sockets, in front of an actor that keeps a few values. */
+/** The HTTP port on real sockets, in front of an actor that stores a few values. */
 @Timeout(30)
 class HttpPortTest {
     private static final int VALUE_BYTES_MAX = 1 << 20;
@@ -283,7 +283,7 @@ class HttpPortTest {
                 .isEqualTo(400);
         assertThat(send("PUT", "/v1/keys/k", new byte[VALUE_BYTES_MAX + 1]).statusCode())
                 .isEqualTo(413);
-        // Whoever forgets the key must not believe that it was written.
+        // A client that forgets the key must not get a success status.
         assertThat(send("PUT", "/v1/keys", new byte[1]).statusCode()).isEqualTo(405);
         assertThat(send("DELETE", "/v1/keys?prefix=a", new byte[0]).statusCode())
                 .isEqualTo(405);
@@ -297,18 +297,18 @@ class HttpPortTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            PUT    | keys/k?if=absent         | 'if' is no parameter    | header, If-None-Match: *
-            PUT    | keys/k?db=1              | 'db' is no parameter    | write database=1
-            PUT    | keys/k?TTL=1s            | 'TTL' is no parameter   | knows level, database, ttl
-            PUT    | keys/k?database=1&x      | 'x' is no parameter     | nothing was applied
+            PUT    | keys/k?if=absent         | 'if' is not a parameter    | header, If-None-Match: *
+            PUT    | keys/k?db=1              | 'db' is not a parameter    | write database=1
+            PUT    | keys/k?TTL=1s            | 'TTL' is not a parameter   | accepts level, database, ttl
+            PUT    | keys/k?database=1&x      | 'x' is not a parameter     | nothing was applied
             PUT    | keys/k?ttl=0s            | ttl is at least 1ms     | DELETE removes a key
             PUT    | keys/k?database=16       | database needs a number | from 0 to 15, not '16'
-            DELETE | keys/k?ttl=1s            | 'ttl' is no parameter   | knows level, database
-            GET    | keys/k?ttl=1s            | 'ttl' is no parameter   | knows level, database
-            GET    | keys?prefx=t             | 'prefx' is no parameter | knows prefix, limit, cursor, database
-            GET    | follow?cursor=t          | 'cursor' is no parameter| knows prefix, database
-            GET    | slot?key=k&database=1    | 'database' is no param  | knows key
-            GET    | status?verbose=true      | 'verbose' is no param   | knows none
+            DELETE | keys/k?ttl=1s            | 'ttl' is not a parameter   | accepts level, database
+            GET    | keys/k?ttl=1s            | 'ttl' is not a parameter   | accepts level, database
+            GET    | keys?prefx=t             | 'prefx' is not a parameter | accepts prefix, limit, cursor, database
+            GET    | follow?cursor=t          | 'cursor' is not a parameter| accepts prefix, database
+            GET    | slot?key=k&database=1    | 'database' is not a param  | accepts key
+            GET    | status?verbose=true      | 'verbose' is not a param   | accepts none
             """)
     void a_parameter_that_is_unknown_or_malformed_is_refused(
             String method, String path, String problem, String advice) throws Exception {
@@ -337,7 +337,7 @@ class HttpPortTest {
         }
     }
 
-    /** Returns the whole answer to somebody who knows the server by this name. */
+    /** Returns the whole response to a request with this Host header. */
     private String livez(String host) throws IOException {
         String request = "GET /livez HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
         try (Socket socket = new Socket("127.0.0.1", port)) {
@@ -389,7 +389,7 @@ class HttpPortTest {
         }
     }
 
-    /** Sends one body more, and the last request of this connection behind it. */
+    /** Sends the requests, one more body, and a final request that closes the connection. Returns all responses. */
     private String pipelined(String requests, byte[] body) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             OutputStream out = socket.getOutputStream();

@@ -13,8 +13,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.function.Consumer;
 
 /**
- * A lock on the cluster in a directory. If two processes start or stop the same cluster, the second waits, and then
- * finds what the first did.
+ * A file lock on a quickstart directory. If two processes start or stop the same cluster, the second waits, and then
+ * sees the result of the first.
  */
 final class QuickstartLock implements AutoCloseable {
     static final String FILE = "quickstart.lock";
@@ -34,7 +34,7 @@ final class QuickstartLock implements AutoCloseable {
             @Nullable Object opened = identity(file);
             FileLock lock = channel.tryLock();
             if (lock == null) {
-                say.accept("another quickstart is at work in " + dir + "; waiting for it");
+                say.accept("another quickstart is running in " + dir + "; waiting for it");
                 lock = channel.lock();
             }
             if (opened != null && opened.equals(identity(file))) {

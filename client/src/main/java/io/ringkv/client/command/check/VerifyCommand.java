@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code kv verify}: compares every slot with all of its replicas on disk, and gives scripts a verdict. */
+/** {@code kv verify}: scrubs every slot against all of its replicas on disk, and reports the result as an exit code. */
 @Command(
         name = "verify",
         description = {
@@ -66,10 +66,10 @@ public final class VerifyCommand extends InspectCommand {
                 .until(sweeps::advance, Sweeps::over);
     }
 
-    /** Waits for orphaned copies as long as their number falls, and returns the rest. */
+    /** Waits for orphaned replicas to be dropped while their number falls, and returns how many remain. */
     private long leftBehind(Cluster cluster) {
         OrphanedCopies orphaned = new OrphanedCopies(cluster);
-        return new Waiting(options(), "the nodes go on dropping old copies")
+        return new Waiting(options(), "the nodes keep dropping old replicas")
                 .until(orphaned::look, OrphanedCopies::over)
                 .left();
     }
@@ -80,7 +80,7 @@ public final class VerifyCommand extends InspectCommand {
                 && sweeps.brokenOff().isEmpty();
     }
 
-    /** Another round may help if moves have ended by then. A node that is away will not be back so soon. */
+    /** Another round may succeed once moves have finished. It does not help while a node is unreachable. */
     private static boolean isWorthAnother(Sweeps sweeps) {
         return !isWhole(sweeps) && sweeps.unreached().isEmpty();
     }
@@ -98,11 +98,11 @@ public final class VerifyCommand extends InspectCommand {
         long compared = sweeps.total("checked");
         if (compared != sweeps.slots()) {
             problems.add("slots that were compared: " + compared + " of " + sweeps.slots()
-                    + "; primaries are away or have changed meanwhile");
+                    + "; primaries are down or have changed meanwhile");
         }
         long not = sweeps.total("not-comparable");
         if (not > 0) {
-            problems.add("replicas that could not be compared: " + not + "; they are away, out of"
+            problems.add("replicas that could not be compared: " + not + "; they are down, out of"
                     + " sync, or have changed their primary meanwhile");
         }
         if (repaired > 0) {
@@ -110,7 +110,7 @@ public final class VerifyCommand extends InspectCommand {
                     + repaired + "; the log of the primary names them: look at their disks");
         }
         if (left > 0) {
-            problems.add("copies of slots that have moved away, and are not dropped: " + left
+            problems.add("replicas of moved slots that are not dropped: " + left
                     + "; the logs of the nodes say why");
         }
         return problems;

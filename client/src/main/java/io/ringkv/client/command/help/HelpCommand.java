@@ -24,11 +24,11 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** {@code kv help}: explains a command's options, or a verb's syntax, reply and example. It asks no server. */
+/** {@code kv help}: explains a command's options, or a verb's syntax, reply and example. It contacts no server. */
 @Command(
         name = HelpCommand.NAME,
         mixinStandardHelpOptions = true,
-        description = "Explains a command of kv, or a verb of the protocol, without a server.",
+        description = "Explains a command of kv, or a verb of the text protocol, without a server.",
         footer = {"", "Example: kv help put"})
 public final class HelpCommand implements Callable<Integer> {
     static final String NAME = "help";
