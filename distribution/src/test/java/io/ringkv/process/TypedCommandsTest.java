@@ -41,10 +41,10 @@ class TypedCommandsTest extends AtOneNode {
 
     @Test
     void lines_of_kv_run_a_transaction_in_its_database() throws IOException {
-        assertThat(kv("MULTI\nSET line:a 1\nCALL APPEND line:b xy\nEXEC\n", "--db=5").out())
+        assertThat(kv("MULTI\nSET line:a 1\nCALL APPEND line:b xy\nEXEC\n", "--database=5").out())
                 .isEqualTo("OK\nQUEUED\nQUEUED\n1) OK\n2) (integer) 2\n");
-        assertThat(kv("MULTI\nDEL line:a\n", "--db=5").err()).contains("ended before the EXEC");
-        assertThat(kv("", "--db=5", "get", "line:a").out()).isEqualTo("1");
+        assertThat(kv("MULTI\nDEL line:a\n", "--database=5").err()).contains("ended before the EXEC");
+        assertThat(kv("", "--database=5", "get", "line:a").out()).isEqualTo("1");
     }
 
     @Test

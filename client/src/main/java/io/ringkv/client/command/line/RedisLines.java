@@ -63,7 +63,7 @@ final class RedisLines {
             Command command = RedisCommands.TABLE.find(words);
             boolean isLocal = isInTransaction() || command != null && command.group() == CommandGroup.TRANSACTIONS;
             if (command != null && command.name().equals("select") || isLocal && line.has(Option.DB)) {
-                throw rejected("start kv with --db=N to work in another database; outside a transaction, a line can have --db=N too");
+                throw rejected("start kv with --database N to work in another database; outside a transaction, a line can have --db=N too");
             }
             checks.checkCommand(command, isInTransaction(), false);
             if (isLocal && command != null && command.handler() instanceof SessionHandler && command.keySpecs().isEmpty()
