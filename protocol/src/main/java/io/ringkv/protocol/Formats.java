@@ -1,21 +1,24 @@
 package io.ringkv.protocol;
 
 /**
- * The formats that members of a cluster share: records, options and messages. Members of several versions run side by
- * side during an upgrade. A new format is used only once every member knows it, which the coordinators decide.
+ * The versions of the format that members of a cluster share: records, options and messages. Members of several
+ * releases run side by side during an upgrade, so the coordinators enable a new format only once every member supports
+ * it.
  */
 public final class Formats {
     /** The format of version 0.1.0. */
     public static final int FIRST = 1;
 
-    /** The newest format that this build knows. Format 2 has keys that expire, counters, appended text, lists of
-     * keys, operations on several keys, databases and users. Format 3 has ACL rules that name any command of Redis, and
-     * forwards Redis commands to their primary as they are. */
+    /**
+     * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
+     * operations, databases and users. Format 3 adds ACL rules that name any Redis command, and forwards Redis commands
+     * unchanged to their primary.
+     */
     public static final int NEWEST = 3;
 
     private Formats() {}
 
-    /** Returns the format that a request about keys needs. */
+    /** Returns the minimum format that a data request requires. */
     public static int neededBy(Request request) {
         Invocation command = request.invocation();
         if (command != null) {

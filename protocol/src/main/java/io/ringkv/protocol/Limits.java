@@ -1,15 +1,15 @@
 package io.ringkv.protocol;
 
 /**
- * The limits on what a connection may make the other side hold, in bytes and in counts. {@code HELLO} advertises them.
- * The codec enforces them before it allocates memory; the transport enforces the two about pipelines.
+ * The limits on how much a connection may make its peer buffer, in bytes and in counts. {@code HELLO} advertises them.
+ * The codec enforces them before it allocates memory; the transport enforces the two pipeline limits.
  *
- * @param lineBytesMax one line without its end
- * @param keyBytesMax one key, typed or in a block
- * @param valueBytesMax one value; a larger one, up to the ceiling, is read, dropped and answered TOO_LARGE
+ * @param lineBytesMax one line, without its line ending
+ * @param keyBytesMax one key, inline or in a block
+ * @param valueBytesMax one value; a larger one, up to the ceiling, is read, discarded and rejected with TOO_LARGE
  * @param argumentsMax arguments of one request
- * @param pipelineRequestsMax unanswered requests of one connection
- * @param pipelineBytesMax keys and values of these requests together
+ * @param pipelineRequestsMax requests in flight on one connection
+ * @param pipelineBytesMax total size of the keys and values of these requests
  */
 public record Limits(
         int lineBytesMax,
@@ -21,10 +21,10 @@ public record Limits(
     /** The largest value that an operator may allow. A longer announced block closes the connection. */
     public static final int VALUE_BYTES_CEILING = 64 << 20;
 
-    /** The most keys or requests in one atomic operation. A replica applies them without yielding. */
+    /** The maximum number of keys or requests in one atomic operation. A replica applies them without yielding. */
     public static final int OPERATION_KEYS_MAX = 4096;
 
-    /** The most bytes that one atomic operation writes or returns, unless two values are larger. */
+    /** The maximum size that one atomic operation writes or returns, unless two values of maximum size are larger. */
     public static final int OPERATION_BYTES_MAX = 16 << 20;
 
     public static final Limits DEFAULT = new Limits(8 << 10, 1 << 10, 1 << 20, 1024, 1024, 8 << 20);
@@ -51,7 +51,7 @@ public record Limits(
                 pipelineBytesMax);
     }
 
-    /** Returns a copy with longer lines, because a forwarded request is longer than the typed one. */
+    /** Returns a copy with another line limit. Forwarding adds options to a request, which makes its line longer. */
     public Limits withLineBytesMax(int bytes) {
         return new Limits(
                 bytes,
@@ -68,14 +68,14 @@ public record Limits(
     }
 
     /**
-     * Returns the limit for all lines and blocks of one reply. It keeps an endless reply from filling a client's
+     * Returns the limit for all lines and blocks of one reply. It keeps an unbounded reply from exhausting a client's
      * memory.
      */
     public long replyBytesMax() {
         return (long) valueBytesMax + pipelineBytesMax;
     }
 
-    /** Returns the most bytes of one atomic operation, which always has space for two values. */
+    /** Returns the maximum size of one atomic operation, which always allows two values of maximum size. */
     public long operationBytesMax() {
         return Math.max(OPERATION_BYTES_MAX, 2L * valueBytesMax);
     }

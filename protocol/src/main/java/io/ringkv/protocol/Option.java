@@ -5,65 +5,67 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 
 /**
- * The closed table of options of this protocol, each with the kind of value it takes. {@link Verb} says which verb
- * knows which option. {@link #LENGTH} and {@link #KEY_LENGTH} announce blocks. They are framing: the encoder writes
- * them, the decoder consumes them, and no {@link Request} contains them.
+ * All options of the text protocol, each with the kind of value it takes. {@link Verb} says which verb accepts which
+ * option. {@link #LENGTH} and {@link #KEY_LENGTH} announce blocks. They are framing: the encoder writes them, the
+ * decoder consumes them, and no {@link Request} contains them.
  */
 public enum Option {
     LENGTH(OptionKind.NUMBER),
     KEY_LENGTH(OptionKind.NUMBER),
 
-    /** The database of the keys; 0 without the option. */
+    /** The database of the keys; 0 by default. */
     DB(OptionKind.DATABASE),
     LEVEL(OptionKind.LEVEL),
     TIMEOUT(OptionKind.DURATION),
     EPOCH(OptionKind.NUMBER),
     IF(OptionKind.CONDITION),
-    /** How long the key has to live from now on. */
+    /** The key's time to live. */
     TTL(OptionKind.DURATION),
     /** When the key expires, in milliseconds since 1970. */
     UNTIL(OptionKind.NUMBER),
-    /** The key keeps the expiry that it has. */
+    /** The key keeps its current expiry. */
     KEEP_TTL(OptionKind.FLAG),
-    /** The reply has the value from before the write. */
+    /** The reply includes the previous value. */
     GET(OptionKind.FLAG),
-    /** What {@code INCR} adds, a whole or a decimal number. */
+    /** The increment of {@code INCR}, an integer or a decimal number. */
     BY(OptionKind.TEXT),
-    /** The byte of the value at which {@code APPEND} writes. */
+    /** The byte offset at which {@code APPEND} writes. */
     AT(OptionKind.NUMBER),
-    /** Which expiry the key must have for a new one: none, some, sooner or later. */
+    /** The condition for setting an expiry: none, some, sooner or later, like NX, XX, GT and LT in Redis. */
     HAS(OptionKind.TEXT),
-    /** The most keys in one answer. */
+    /** The maximum number of keys in one reply. */
     LIMIT(OptionKind.NUMBER),
-    /** Where an earlier answer ended. */
+    /** The cursor from the previous reply, where a scan continues. */
     CURSOR(OptionKind.TEXT),
-    /** The keys come with their values. */
+    /** Return the values together with the keys. */
     VALUES(OptionKind.FLAG),
     REVERSE(OptionKind.FLAG),
-    /** The arguments are the first key and the one after the last. */
+    /** The arguments are the start (inclusive) and the end (exclusive) of a key range. */
     RANGE(OptionKind.FLAG),
-    /** A pattern for keys, with * and ?. */
+    /** A glob pattern for keys, with * and ?. */
     MATCH(OptionKind.TEXT),
-    /** The keys come as one block for programs. */
+    /** Return the keys packed into one block, for programs. */
     PACKED(OptionKind.FLAG),
-    /** One of the keys, chosen by chance. */
+    /** Return one random key. */
     SAMPLE(OptionKind.FLAG),
-    /** Only keys whose primary is the node that is asked. */
+    /** Only keys whose primary is the node that receives the request. */
     OWN(OptionKind.FLAG),
-    /** Each request of a batch has its own result, and a condition that does not hold stops no other. */
+    /** Each request of a batch has its own result, and a failed condition does not abort the others. */
     EACH(OptionKind.FLAG),
-    /** The place of the slot's order since which a key must not have changed. */
+    /** The position in the slot's log after which the key must not have changed. */
     SINCE(OptionKind.VERSION),
-    /** A script may not write. */
+    /** The script must not write. */
     READ_ONLY(OptionKind.FLAG),
-    /** What a script may do, as rules about keys and commands; without it, everything. */
+    /** The permissions of a script, as ACL rules for keys and commands; unrestricted by default. */
     RIGHTS(OptionKind.TEXT),
-    /** The version of the users that the sender enforces. */
+    /** The version of the user list that the sender enforces. */
     USERS(OptionKind.NUMBER),
     /** The version of RESP in which the reply of a script or a Redis command is written. */
     RESP(OptionKind.NUMBER),
     REQUEST_ID(OptionKind.TEXT),
-    /** Requests of the request id's session up to this number will not, or cannot, be repeated. */
+    /**
+     * Acknowledges the requests of the request id's session up to this number: they will not, or cannot, be retried.
+     */
     SETTLED(OptionKind.NUMBER),
     FORWARDED(OptionKind.FLAG),
     TRACE(OptionKind.TAG),
@@ -88,16 +90,16 @@ public enum Option {
     THROTTLE(OptionKind.NUMBER),
     CANCEL(OptionKind.FLAG),
     PLAN(OptionKind.FLAG),
-    /** The epoch of the plan whose losses the operator accepts. */
+    /** The epoch of the plan whose data loss the operator accepts. */
     FORCE(OptionKind.NUMBER),
     SICK(OptionKind.MARK),
-    /** The newest format that the sender knows. */
+    /** The newest format that the sender supports. */
     FORMAT(OptionKind.NUMBER),
-    /** Where clients in the cluster mode of Redis reach the sender; 0 for nowhere. */
+    /** The sender's port for Redis Cluster clients; 0 if it has none. */
     CLUSTER_PORT(OptionKind.NUMBER),
-    /** Nodes that neither the sender nor the nodes it asked could reach: ids with commas. */
+    /** Nodes that the sender could reach neither directly nor through other nodes, as comma-separated ids. */
     SUSPECTS(OptionKind.TEXT),
-    /** UP nodes that the sender has no connection to: ids with commas, or a star for too many to name. */
+    /** UP nodes that the sender has no connection to, as comma-separated ids, or * if there are too many to list. */
     UNCONNECTED(OptionKind.TEXT),
     TURN_AGE(OptionKind.DURATION),
     IF_NEWER(OptionKind.NUMBER),
@@ -147,7 +149,7 @@ public enum Option {
         return this == LENGTH || this == KEY_LENGTH;
     }
 
-    /** Returns the option of this name in any case, or null. */
+    /** Returns the option with this name, ignoring case, or null. */
     public static @Nullable Option find(byte[] line, int from, int to) {
         return NAMES.find(line, from, to);
     }

@@ -54,7 +54,7 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * The options that a family of verbs knows. Separate from {@link Verb}, so that its table stays one line per verb.
+ * The options that a family of verbs accepts. Separate from {@link Verb}, so that the verb table has one line per verb.
  */
 final class OptionSet {
     static final OptionSet NONE = of();

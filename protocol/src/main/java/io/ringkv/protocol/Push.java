@@ -1,11 +1,14 @@
 package io.ringkv.protocol;
 
 /**
- * A {@code !} line: an event, its fields, and perhaps a block. A push answers no request, and only connections that
- * subscribed get it. Immutable. A receiver skips events that it does not know.
+ * A server push, the {@code !} line of the text protocol: an event, its fields, and an optional block. A push is not a
+ * reply to a request, and is sent only to connections that subscribed. Immutable. A receiver skips unknown events.
  */
 public record Push(Line line) implements Incoming, Lined {
-    /** The event that carries the replies to {@link Verb#FORWARD}. Like other replies, these are bounded by their requests. */
+    /**
+     * The event that carries the replies to {@link Verb#FORWARD}. As with other replies, their number is bounded by the
+     * requests in flight.
+     */
     public static final String FORWARDED_REPLIES = "REPLIES";
 
     public Push {
@@ -26,7 +29,7 @@ public record Push(Line line) implements Incoming, Lined {
         return with(name, Long.toString(value));
     }
 
-    /** @param text for people */
+    /** @param text a human-readable message */
     public Push withText(String text) {
         return new Push(line.withText(text));
     }

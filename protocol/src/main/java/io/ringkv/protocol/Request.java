@@ -12,9 +12,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * One request, as decoded or to be sent. Immutable: the returned arrays are its own, copied once from the wire, and
- * callers must not write to them. Every option has a value of its kind and belongs to the verb. A core therefore checks
- * only what the values mean.
+ * One request, as decoded or to be sent. Immutable: the returned arrays are not defensive copies, and callers must not
+ * modify them. Every option is valid for the verb and has a value of the right kind, so a core has to check only what
+ * the values mean.
  */
 public final class Request implements Inbound {
     private static final byte[][] NO_ARGUMENTS = new byte[0][];
@@ -44,12 +44,12 @@ public final class Request implements Inbound {
         this.invocation = invocation;
     }
 
-    /** Returns a request that consists of a verb alone. */
+    /** Returns a request that consists of only a verb. */
     public static Request of(Verb verb) {
         return builder(verb).build();
     }
 
-    /** Returns a request about one key, without options. */
+    /** Returns a request for one key, without options. */
     public static Request of(Verb verb, byte[] key, byte @Nullable [] value) {
         requireShape(verb, 1, value);
         return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of(), null);
@@ -60,7 +60,9 @@ public final class Request implements Inbound {
         return new Request(null, Verb.CALL, Options.NONE, NO_ARGUMENTS, null, List.of(), invocation);
     }
 
-    /** Returns this {@link Verb#CALL} request with the command that its arguments or its block spell. */
+    /**
+     * Returns this {@link Verb#CALL} request with the Redis command that was parsed from its arguments or its block.
+     */
     public Request resolved(Invocation command) {
         return new Request(tag, verb, options, NO_ARGUMENTS, null, parts, command);
     }
@@ -99,7 +101,7 @@ public final class Request implements Inbound {
         return verb;
     }
 
-    /** True if the request has a key, as always for a verb whose shape demands one. */
+    /** Whether the request has a key; always true for a verb that requires one. */
     public boolean hasKey() {
         if (invocation != null) {
             return !invocation.keys().isEmpty();
@@ -128,7 +130,7 @@ public final class Request implements Inbound {
         return Slots.of(database(), key());
     }
 
-    /** Returns all keys of a data request, including those of a batch. A script may use others in the same slot. */
+    /** Returns all keys of a data request, including those of a batch. A script may use other keys in the same slot. */
     public List<byte[]> keys() {
         if (parts.isEmpty()) {
             return invocation == null ? arguments() : invocation.keys();
@@ -146,7 +148,7 @@ public final class Request implements Inbound {
         return true;
     }
 
-    /** Returns the same request for the keys of a database, unless it names one, or is not about keys. */
+    /** Returns this request with the given database, unless it already names a database or its verb takes none. */
     public Request in(int database) {
         return database == 0 || !verb.supports(Option.DB) || has(Option.DB)
                 ? this
@@ -166,12 +168,12 @@ public final class Request implements Inbound {
         return value;
     }
 
-    /** Returns the requests of a batch; of any other request, none. */
+    /** Returns the requests of a batch; empty for any other request. */
     public List<Request> parts() {
         return parts;
     }
 
-    /** Returns the bytes of the value, or of all values of a batch. */
+    /** Returns the size of the value, or the total size of all values of a batch. */
     public long valueBytes() {
         long bytes = invocation != null ? invocation.size() : value == null ? 0 : value.length;
         for (int i = 0; i < parts.size(); i++) {
@@ -189,12 +191,12 @@ public final class Request implements Inbound {
         return arguments.length;
     }
 
-    /** Returns the length of an argument, without the list that {@link #arguments} makes. */
+    /** Returns the length of an argument, without allocating the list that {@link #arguments} returns. */
     public int argumentBytes(int i) {
         return arguments[i].length;
     }
 
-    /** Returns an argument as text; {@code i} must be below the number of {@link #arguments}. */
+    /** Returns an argument as text; {@code i} must be less than the number of {@link #arguments}. */
     public String argument(int i) {
         return new String(arguments[i], StandardCharsets.UTF_8);
     }
@@ -208,7 +210,7 @@ public final class Request implements Inbound {
         return options.get(option);
     }
 
-    /** Returns the option as a number, or {@code orElse} if it is absent, or a free text that is no number from 0. */
+    /** Returns the option as a number, or {@code orElse} if it is absent or not a non-negative integer. */
     public long longOption(Option option, long orElse) {
         String text = options.get(option);
         long number = text == null ? -1 : OptionKind.number(text);
@@ -226,7 +228,7 @@ public final class Request implements Inbound {
         return options.size();
     }
 
-    /** Returns the option at this place, in the order written. */
+    /** Returns the option at this index, in the order in which the options were written. */
     public Option optionAt(int i) {
         return options.option(i);
     }
@@ -236,12 +238,12 @@ public final class Request implements Inbound {
                 newTag == null ? null : Tags.check(newTag), verb, options, arguments, value, parts, invocation);
     }
 
-    /** Returns this request, which has no options, with those of another one; the verb must know them. */
+    /** Returns this request, which has no options, with the options of another request; the verb must accept them. */
     public Request withOptionsOf(Request other) {
         return new Request(tag, verb, other.options, arguments, value, parts, invocation);
     }
 
-    /** Returns a builder that starts with all parts of this request. */
+    /** Returns a builder initialized from this request. */
     public Builder toBuilder() {
         Builder builder = new Builder(verb);
         builder.tag = tag;
@@ -271,7 +273,7 @@ public final class Request implements Inbound {
         return 31 * verb.name().hashCode() + Arrays.deepHashCode(arguments);
     }
 
-    /** True for a request that writes a key or changes the cluster. */
+    /** Whether the request writes a key or changes the cluster. */
     public boolean changes() {
         return switch (verb) {
             case BATCH -> parts.stream().anyMatch(Request::changes);
@@ -280,7 +282,7 @@ public final class Request implements Inbound {
         };
     }
 
-    /** True for an operator's request that changes nothing, and only shows a plan or a status. */
+    /** Whether this is an administrative request that changes nothing, and only shows a plan or a status. */
     private boolean onlyShows() {
         return switch (verb) {
             case DRAIN, REMOVE_NODE, SET_REPLICAS -> has(Option.PLAN);
@@ -290,7 +292,7 @@ public final class Request implements Inbound {
         };
     }
 
-    /** For logs: leaves out the value and everything secret. */
+    /** For logs: omits the value and all secrets. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(tag == null ? "" : "@" + tag + " ");
@@ -303,8 +305,8 @@ public final class Request implements Inbound {
     }
 
     /**
-     * Gathers the parts of a request. {@link #build} refuses a request that no decoder would accept, so the error
-     * appears where the request is made. An option that is given twice keeps its last value.
+     * Builds a request. {@link #build} rejects a request that no decoder would accept, so the error appears where the
+     * request is created. An option that is given twice keeps its last value.
      */
     public static final class Builder {
         private final Verb verb;
@@ -340,14 +342,14 @@ public final class Request implements Inbound {
 
         public Builder argument(byte[] argument) {
             if (count == arguments.length) {
-                // Nearly every request has one argument, so the first array has room for one.
+                // Nearly every request has one argument, so the initial capacity is one.
                 arguments = Arrays.copyOf(arguments, Math.max(1, 2 * count));
             }
             arguments[count++] = argument;
             return this;
         }
 
-        /** Puts the key in front of the arguments given so far. */
+        /** Inserts the key before the arguments given so far. */
         public Builder key(byte[] key) {
             argument(key);
             System.arraycopy(arguments, 0, arguments, 1, count - 1);

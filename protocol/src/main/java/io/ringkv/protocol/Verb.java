@@ -19,10 +19,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * The one table of verbs: who may send each, which process answers it, what it does to keys or to the cluster, the
- * shape of its arguments, its options, and whether this build has it. The decoder checks every line against the table,
- * and so does the builder of requests. {@link VerbHelp} describes each verb in words. A verb marked {@code LATER} is
- * recognised and answered UNSUPPORTED.
+ * The table of verbs, the commands of the text protocol: who may send each, which process handles it, its effect on
+ * keys or the cluster, the shape of its arguments, its options, and whether this build supports it. The decoder checks
+ * every line against the table, and so does the request builder. {@link VerbHelp} has the help texts. A verb marked
+ * {@code LATER} is recognised and rejected with UNSUPPORTED.
  */
 public enum Verb {
     HELLO(ANY, EVERYONE, OTHER, Shape.words(1, 1), OptionSet.HELLO, NOW),
@@ -110,7 +110,7 @@ public enum Verb {
         NODE
     }
 
-    /** Which process answers a verb. */
+    /** Which process handles a verb. */
     public enum Side {
         EVERYONE,
         COORDINATOR,
@@ -123,7 +123,7 @@ public enum Verb {
         READS,
         /** Writes keys. */
         WRITES,
-        /** Changes the cluster, for an operator. */
+        /** An administrative change of the cluster. */
         CHANGES,
         OTHER
     }
@@ -165,7 +165,7 @@ public enum Verb {
         return side;
     }
 
-    /** True for a request about keys: the primary of their slot answers it, and its latency is measured. */
+    /** Whether the verb reads or writes keys. The primary of their slot executes it, and its latency is measured. */
     public boolean isData() {
         return effect == READS || effect == WRITES;
     }
@@ -175,7 +175,7 @@ public enum Verb {
         return effect == WRITES;
     }
 
-    /** True for a verb with which an operator changes the cluster, unless its request only shows a plan. */
+    /** Whether this is an administrative verb that changes the cluster, unless the request only shows a plan. */
     boolean changesCluster() {
         return effect == CHANGES;
     }
@@ -184,12 +184,12 @@ public enum Verb {
         return shape;
     }
 
-    /** Whether this build has the verb. If not, the answer is UNSUPPORTED. */
+    /** Whether this build supports the verb. If not, the reply is UNSUPPORTED. */
     public boolean supported() {
         return support == NOW;
     }
 
-    /** Whether the verb knows the option. */
+    /** Whether the verb accepts the option. */
     public boolean supports(Option option) {
         return options.has(option);
     }
@@ -203,18 +203,18 @@ public enum Verb {
         return VerbHelp.of(this);
     }
 
-    /** Returns the verb of this name in any case, or null. */
+    /** Returns the verb with this name, ignoring case, or null. */
     public static @Nullable Verb find(byte[] line, int from, int to) {
         return NAMES.find(line, from, to);
     }
 
-    /** Returns the verb of this name in any case, or null. */
+    /** Returns the verb with this name, ignoring case, or null. */
     public static @Nullable Verb named(String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         return find(bytes, 0, bytes.length);
     }
 
-    /** Returns the verb that a mistyped name probably means: the nearest one, at most two letters away; or null. */
+    /** Returns the verb that a mistyped name probably means: the nearest within an edit distance of two, or null. */
     public static @Nullable Verb nearest(String name) {
         String upper = OtherNames.here(name).toUpperCase(Locale.ROOT);
         Verb nearest = null;

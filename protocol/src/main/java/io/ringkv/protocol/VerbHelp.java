@@ -3,13 +3,13 @@ package io.ringkv.protocol;
 
 
 /**
- * The words about a verb, for HELP on a connection and offline: its syntax, what it does, and one example with its
- * reply. Every syntax error quotes the syntax. A verb without help does not compile.
+ * The help text of a verb, for HELP on a connection and offline: its syntax, a summary, and one example with its reply.
+ * Every syntax error quotes the syntax. A verb without help does not compile.
  *
- * @param syntax one line; {@code [x]} is optional, lower case is to be replaced
+ * @param syntax one line; {@code [x]} is optional, and lower-case words are placeholders
  * @param summary one line that ends with a full stop
- * @param example a line that can be typed as it stands
- * @param reply what a healthy cluster answers to the example, its lines separated by LF
+ * @param example a line that can be typed verbatim
+ * @param reply a healthy cluster's reply to the example, its lines separated by LF
  */
 public record VerbHelp(String syntax, String summary, String example, String reply) {
     private static final String DATA =
@@ -22,7 +22,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case HELLO ->
                 help(
                         "HELLO [--client=name] [--cluster=id] [--role=client|node] [--ooo] 1",
-                        "Agrees on the protocol version and learns the limits.",
+                        "Negotiates the protocol version and returns the limits.",
                         "HELLO --client=shell 1",
                         "OK proto=1 node=n1 cluster=c1 epoch=17 session=1760000000000-5f session-ms=600000"
                                 + " line=8192 key=1024 value=1048576");
@@ -31,7 +31,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case SET_USER -> UserHelp.SET_USER;
             case DELETE_USER -> UserHelp.DELETE_USER;
             case GET_USERS -> UserHelp.GET_USERS;
-            case PING -> help("PING", "Checks that the server answers.", "@1 PING", "@1 PONG");
+            case PING -> help("PING", "Checks that the server responds.", "@1 PING", "@1 PONG");
             case HELP ->
                 help(
                         "HELP [verb]",
@@ -42,27 +42,26 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                 help(
                         "INFO [section]",
                         "Describes this server. INFO process shows its version, JVM, clock,"
-                                + " uptime and limits; INFO latency shows how long recent"
-                                + " requests of keys took.",
+                                + " uptime and limits; INFO latency shows the latency of recent data requests.",
                         "INFO process",
                         "* version 0.3.0\n* uptime 812s\nOK section=process");
             case QUIT ->
                 help(
                         "QUIT",
-                        "Closes the connection after everything before it is answered.",
+                        "Closes the connection once all earlier replies have been sent.",
                         "QUIT",
                         "OK");
             case SLOWLOG ->
                 help(
                         "SLOWLOG [count]",
-                        "Lists the last requests that took long on this server, the newest first.",
+                        "Lists the most recent slow requests on this server, newest first.",
                         "SLOWLOG 1",
                         "* PUT user:alice at-ms=1760000000000 took-us=131072 status=OK"
                                 + " from=10.0.0.7:51034\nOK slow-after-ms=100");
             case LOG_LEVEL ->
                 help(
                         "LOG_LEVEL [logger] level",
-                        "Sets how much this server logs; accepted from its own machine only.",
+                        "Sets this server's log level; accepted only from its own machine.",
                         "LOG_LEVEL io.ringkv debug",
                         "OK logger=io.ringkv old=INFO new=DEBUG");
             case GET_NODES_FOR_KEY ->
@@ -105,7 +104,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case SET_REPLICAS ->
                 help(
                         "SET_REPLICAS [--plan] [--if-epoch=n] n",
-                        "Sets how many copies of each slot the cluster keeps, 1 to 7. --plan"
+                        "Sets how many replicas of each slot the cluster keeps, 1 to 7. --plan"
                                 + " only shows what would move; --if-epoch makes the change"
                                 + " only in the epoch of that plan.",
                         "SET_REPLICAS 3",
@@ -113,8 +112,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case RAISE_EPOCH ->
                 help(
                         "RAISE_EPOCH n",
-                        "Raises the epoch to n at least, and with it all versions that are given out from"
-                                + " now on. kv backup restore does this.",
+                        "Raises the epoch to at least n, and with it all versions that are assigned from now on. kv backup restore does this.",
                         "RAISE_EPOCH 2000000000",
                         "OK epoch=2000000000");
             case DRAIN ->
@@ -127,27 +125,22 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case REMOVE_NODE ->
                 help(
                         "REMOVE_NODE [--plan] [--if-epoch=n] [--force=epoch] [--data-id=id] node",
-                        "Moves everything off a node, then takes it out of the cluster for"
-                                + " good. --plan only shows what would move. --force is for a"
-                                + " node that is down and never comes back: slots that have"
-                                + " lost a majority with it go on with what is left, which the"
-                                + " plan shows, with the epoch to give. --data-id removes the"
-                                + " node only while it has that disk, so that a late request"
-                                + " spares a node that has joined anew.",
+                        "Moves everything off a node, then removes it from the cluster permanently. --plan only shows what would move. --force is for a"
+                                + " node that is down and never comes back: slots that lost their majority with it continue with the remaining replicas; the plan shows these slots, and the epoch to pass. --data-id removes the"
+                                + " node only while it has that disk, so that a delayed request cannot remove a node that has rejoined.",
                         "REMOVE_NODE n2",
                         "OK epoch=18");
             case ACKNOWLEDGE_LOSS ->
                 help(
                         "ACKNOWLEDGE_LOSS epoch",
-                        "Ends the report of a possible loss, once you have read it; STATUS"
+                        "Clears the report of a possible data loss, once you have read it; STATUS"
                                 + " names its epoch.",
                         "ACKNOWLEDGE_LOSS 47",
                         "OK");
             case ACCEPT_LOSS ->
                 help(
                         "ACCEPT_LOSS epoch",
-                        "Lets slots that have lost a majority for good go on with the stores"
-                                + " that are left; STATUS names the epoch.",
+                        "Lets slots that have permanently lost their majority continue with the remaining replicas; STATUS names the epoch.",
                         "ACCEPT_LOSS 47",
                         "OK epoch=48 slots=16384");
             case SAFE_TO_STOP ->
@@ -161,16 +154,15 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                 help(
                         "REBALANCE [--throttle=bytes-per-second] [--if-epoch=n] [--node=id [--weight=n] [--zone=name]]"
                                 + " PLAN|START|PAUSE|RESUME|CANCEL|STATUS",
-                        "Plans, starts and steers the movement of slots. The throttle applies"
-                                + " to each node, 0 for none. PLAN can suppose that a node"
-                                + " comes back with another weight, or in another zone.",
+                        "Plans, starts and controls slot migration. The throttle applies"
+                                + " to each node, 0 for none. PLAN can assume that a node restarts with another weight, or in another zone.",
                         "REBALANCE STATUS",
                         "* NODE n1 slots=16384 comes=0 goes=0 needed=16384 then=16384 primaries-then=5461\n"
                                 + "OK slots=0 copies=0 bytes=0 moves=running throttle=0 epoch=17");
             case LIST_COORDINATORS ->
                 help(
                         "LIST_COORDINATORS",
-                        "Lists the coordinators, and which of them leads or is away; roles are"
+                        "Lists the coordinators, and which of them is the leader or unreachable; roles are"
                                 + " unknown without a leader.",
                         "LIST_COORDINATORS",
                         "* COORDINATOR c1 10.0.0.1:5000 role=leader\nOK leader=c1");
@@ -205,7 +197,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case PROBE ->
                 help(
                         "PROBE host port",
-                        "Asks for a second opinion on whether an address answers.",
+                        "Asks the receiver to check whether an address is reachable.",
                         "PROBE 10.0.0.2 5002",
                         "OK reachable=1");
             case ACTIVE ->
@@ -217,13 +209,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case HAND_OVER ->
                 help(
                         "HAND_OVER --incarnation=n --length=n id",
-                        "Passes a node's primary role for idle slots on to replicas in sync.",
+                        "Hands off a node's primary role for idle slots to in-sync replicas.",
                         "HAND_OVER --incarnation=7 --length=8 n1\nn2 0-512",
                         "OK epoch=18");
             case PROMOTE ->
                 help(
                         "PROMOTE --incarnation=n --length=n id",
-                        "Reports that the next list of idle slots is in sync.",
+                        "Reports that the pending replica set of idle slots is in sync.",
                         "PROMOTE --incarnation=7 --length=8 n1\n17 0-512",
                         "OK");
             case SLOT_SIZES ->
@@ -235,14 +227,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case RELEASE ->
                 help(
                         "RELEASE --data-id=id --length=n id",
-                        "Asks which slots a disk may drop, because no list has the disk for"
-                                + " them.",
+                        "Asks which slots a disk may drop, because the disk is in none of their replica sets.",
                         "RELEASE --data-id=d1 --length=8 n1\n17 0-512",
                         "OK len=8\n17 0-512");
             case UNREGISTER_NODE ->
                 help(
                         "UNREGISTER_NODE id",
-                        "Reports that a node stops on purpose.",
+                        "Reports that a node is shutting down gracefully.",
                         "UNREGISTER_NODE n1",
                         "OK epoch=18");
             case PUT ->
@@ -250,14 +241,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "PUT" + CHANGE
                                 + " [--ttl=30s|--until=ms|--keep-ttl] [--get] [--length=n]"
                                 + " [--key-length=n] key value",
-                        "Stores a value under a key, and answers once enough replicas have it.",
+                        "Stores a value under a key, and replies once enough replicas have it.",
                         "PUT user:alice hello",
                         "OK v=17.812 acks=2/3");
             case GET ->
                 help(
                         "GET" + DATA + " [--key-length=n] key",
-                        "Returns the newest value of a key; with --level=one, the value on the"
-                                + " node that is asked, which may be older.",
+                        "Returns the newest value of a key; with --level=one, the value on the node that receives the request, which may be older.",
                         "GET user:alice",
                         "VALUE 5 v=17.812\nhello");
             case DELETE ->
@@ -276,7 +266,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                 help(
                         "EXPIRE" + CHANGE
                                 + " --ttl=1h|--until=ms [--has=none|some|sooner|later] [--get] key",
-                        "Sets when a key expires; --has asks for the expiry that it must have now.",
+                        "Sets when a key expires; --has is a condition on its current expiry.",
                         "EXPIRE --ttl=1h user:alice",
                         "OK v=17.813 acks=2/3");
             case PERSIST ->
@@ -294,21 +284,21 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case COPY ->
                 help(
                         "COPY" + CHANGE + " key to",
-                        "Writes the value and the expiry of a key to another key of its slot.",
+                        "Copies the value and the expiry of a key to another key in the same slot.",
                         "COPY {user:1}mail {user:1}old",
                         "OK v=17.815 acks=2/3");
             case RENAME ->
                 help(
                         "RENAME" + CHANGE + " key to",
-                        "Gives a value and its expiry another key of the same slot.",
+                        "Renames a key within its slot, and keeps its expiry.",
                         "RENAME {user:1}new {user:1}mail",
                         "OK v=17.816 acks=2/3");
             case BATCH ->
                 help(
                         "BATCH --count=n [--each] [--level=one|quorum|all] [--timeout=2s]"
                                 + " [--request-id=id [--settled=n]], and n requests on the next lines",
-                        "Carries out all requests as one, or none of them; in database 0 their keys share a {tag}."
-                                + " With --each, a request that fails stops no other.",
+                        "Executes all requests atomically, or none of them; in database 0 their keys share a {tag}."
+                                + " With --each, a failed request does not abort the others.",
                         "BATCH --count=2\nINCR {cart:1}items\nEXPIRE --ttl=1h {cart:1}items",
                         "* OK v=17.816 value=1\n* OK v=17.816\nOK acks=2/3");
             case EVAL ->
@@ -326,26 +316,25 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case SCRIPT ->
                 help(
                         "SCRIPT LOAD --length=n | SCRIPT EXISTS sha1... | SCRIPT FLUSH | SCRIPT KILL",
-                        "Keeps scripts on all nodes, under their digests. KILL ends those that take long.",
+                        "Caches scripts on all nodes, by their SHA1 digests. KILL stops long-running scripts.",
                         "SCRIPT EXISTS e0e1f9fabfc9d4800c877a703b823ac0578ff8db",
                         "* e0e1f9fabfc9d4800c877a703b823ac0578ff8db exists=0\nOK");
             case WATCH ->
                 help(
                         "WATCH [--since=place] [--timeout=2s] key",
-                        "Tells the place of the key's slot. In a BATCH, --since stops it if the key"
-                                + " has changed after that place.",
+                        "Returns the log position of the key's slot as place=. In a BATCH, --since aborts the batch if the key has changed after that position.",
                         "WATCH {cart:1}items",
                         "OK place=17.816");
             case INCR ->
                 help(
                         "INCR" + CHANGE + " [--by=n] key",
-                        "Adds to a number, whole or decimal; an absent key counts as 0.",
+                        "Increments an integer or a decimal number; an absent key counts as 0.",
                         "INCR --by=5 visits",
                         "OK v=17.815 value=5 acks=2/3");
             case APPEND ->
                 help(
                         "APPEND" + CHANGE + " [--at=byte] [--length=n] key text",
-                        "Writes text at the end of a value, or at a byte of it.",
+                        "Writes text at the end of a value, or at a byte offset.",
                         "APPEND log hello",
                         "OK v=17.816 bytes=5 acks=2/3");
             case MGET ->
@@ -364,14 +353,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                 help(
                         "SCAN [--limit=n] [--cursor=c] [--values] [--reverse] [--match=pattern]"
                                 + " [--own] [--packed] [prefix | --range from to]",
-                        "Lists keys in their order, those with a prefix or in a range. The answer"
-                                + " has a cursor while there are more.",
+                        "Lists keys in sorted order, by prefix or by range. The reply has a cursor if more keys remain.",
                         "SCAN --limit=2 user:",
                         "* KEY user:alice\n* KEY user:bob\nOK cursor=user:bob");
             case COUNT ->
                 help(
                         "COUNT [--own] [--slot=n]",
-                        "Counts the keys of the cluster, of the node that is asked, or of a slot.",
+                        "Counts the keys of the cluster, of the node that receives the request, or of a slot.",
                         "COUNT",
                         "OK keys=3");
             case DELETE_ALL ->
@@ -382,7 +370,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "DELETE_ALL session:",
                         "OK deleted=2");
             case STATS ->
-                help("STATS", "Counts what this node has done.", "STATS", "* reads 12\nOK");
+                help("STATS", "Returns this node's counters.", "STATS", "* reads 12\nOK");
             case REPAIR ->
                 help(
                         "REPAIR STATUS|START",
@@ -395,22 +383,20 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case BACKUP ->
                 help(
                         "BACKUP BEGIN | BACKUP --pos=n READ id | BACKUP SAVED",
-                        "Keeps the rows of one moment on all nodes, for kv backup. Each node named by"
-                                + " BEGIN is then asked for its parts, from 0 on, until one has last=1."
+                        "Takes a consistent snapshot on all nodes, for kv backup. READ then fetches the parts of each node that BEGIN lists, starting at 0, until a reply has last=1."
                                 + " SAVED is for the metrics.",
                         "BACKUP BEGIN",
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->
                 help(
                         "FOLLOW [prefix], or FOLLOW --length=n [prefix] and a cursor as block",
-                        "Sends each change of the cluster from now on, or since a cursor, until the"
-                                + " connection ends.",
+                        "Streams all key changes in the cluster, from now or from a cursor, until the connection closes.",
                         "FOLLOW user:",
                         "OK\n! CURSOR len=24\n! CHANGED user:alice v=17.812 len=11");
             case REPLICATE ->
                 help(
                         "REPLICATE --pos=n --count=n --length=n, or --slot=n --term=n --version=v key value",
-                        "Hands records of the ordered stream to a replica.",
+                        "Sends records of the replication stream to a replica.",
                         "REPLICATE --pos=812 --count=0 --length=0",
                         "OK pos=812 durable=810");
             case CONFIRM ->
@@ -436,26 +422,25 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case FETCH_SLOT ->
                 help(
                         "FETCH_SLOT --slot=n --term=n [--version=v] [--length=n]",
-                        "Fetches a piece of a slot's rows, or of those that are newer than a version.",
+                        "Fetches a chunk of a slot's rows, or of the rows that are newer than a version.",
                         "FETCH_SLOT --slot=4489 --term=17",
                         "OK len=0");
             case SYNC_SLOT ->
                 help(
                         "SYNC_SLOT --slot=n --term=n --length=n",
-                        "Hands a piece of a slot's rows to a replica.",
+                        "Sends a chunk of a slot's rows to a replica.",
                         "SYNC_SLOT --slot=4489 --term=17 --length=0",
                         "OK");
             case FORWARD ->
                 help(
                         "FORWARD --epoch=n --pos=n --length=n",
-                        "Carries client requests to the primary of their keys; the replies come as a push.",
+                        "Forwards client requests to the primary of their keys; the replies come as a push.",
                         "FORWARD --epoch=17 --pos=812 --length=230",
                         "OK");
             case GOSSIP ->
                 help(
                         "GOSSIP [--node=id] [--epoch=n] [--length=n]",
-                        "Exchanges epochs and suspicions with a peer; without a block, shows"
-                                + " any client what this node has been told.",
+                        "Exchanges epochs and suspicions with a peer; without a block, shows any client this node's gossip state.",
                         "GOSSIP",
                         "* n2 addr=10.0.0.2:5002 start=8123 inc=0 epoch=17 state=alive age-ms=310\nOK node=n1"
                                 + " epoch=17");

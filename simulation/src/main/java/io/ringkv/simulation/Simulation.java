@@ -44,8 +44,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * One seeded run. A cluster works under load and faults, then all faults are healed and the cluster must converge.
- * Finally the history is judged. The same seed gives the same run, event for event.
+ * One seeded run. A cluster runs under load and faults, then all faults are healed and the cluster must converge.
+ * Finally the history is checked for linearizability. The same seed gives the same run, event for event.
  */
 public final class Simulation {
     private static final long SECOND = 1_000_000_000L;
@@ -57,8 +57,8 @@ public final class Simulation {
     /**
      * The outcome of a run.
      *
-     * @param damaged whether an invariant was broken, including a node's own, or a history cannot be explained; a run
-     *     may fail without damage
+     * @param damaged whether an invariant was violated, including a node's internal ones, or the history is not
+     *     linearizable; a run can also fail without a safety violation
      */
     public record Outcome(
             SimSettings settings,
@@ -96,7 +96,7 @@ public final class Simulation {
         }
     }
 
-    /** An event that becomes text only when it is read, because most events never are. */
+    /** A trace event that is formatted only when it is read, because most events never are. */
     private record Traced(long at, Object what) {
         @Override
         public String toString() {
@@ -231,7 +231,7 @@ public final class Simulation {
         trace(addition);
     }
 
-    /** Runs to the end, and judges the history. */
+    /** Runs the simulation to its end, and checks the history. */
     public Outcome run() {
         try {
             cluster.startAll();
@@ -279,7 +279,7 @@ public final class Simulation {
     }
 
     /**
-     * Sends all clients to a few keys at once, again and again, because operations that do not overlap prove little.
+     * Repeatedly makes all clients operate on a few keys at once, because operations that do not overlap prove little.
      */
     private void workload(long end) {
         if (world.now() >= end) {
@@ -329,7 +329,7 @@ public final class Simulation {
         requireUsersEverywhere();
     }
 
-    /** Requires that a change of the users reaches every node. */
+    /** Requires that a change of the user list reaches every node. */
     private void requireUsersEverywhere() {
         for (int tries = 0; tries < LAST_TRIES && !usersAreEverywhere(); tries++) {
             cluster.makeUser(cluster.nodes().get(tries % cluster.nodes().size()));
@@ -351,8 +351,8 @@ public final class Simulation {
     }
 
     /**
-     * Requires an answer from the healed cluster. It may take several tries, because the network still loses packets,
-     * and connections may break.
+     * Requires a successful reply from the healed cluster. It may take several attempts, because the network still
+     * loses packets, and connections may break.
      */
     private void requireAnswer(SimClient client, String what, Runnable asks) {
         for (int tries = 0; tries < LAST_TRIES; tries++) {

@@ -25,20 +25,20 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection that another process opened: requests come in, and replies go out in their order. Reading pauses while
- * too much of this connection is open or unsent, so a client that does not read holds up itself alone. Once the actor
- * has accepted the client as a node, the limits between nodes apply.
+ * An inbound connection: requests come in, and replies go out in request order. Reading pauses while the connection has
+ * too many requests in flight or too much unsent output, so a client that does not read stalls only itself. Once the
+ * actor has accepted the peer as a server, the limits for connections between servers apply.
  */
 final class AcceptedConnection extends Connection {
     private static final int PUSH_BACKLOG_BYTES_MAX = 16 << 20;
 
     /**
-     * A Redis client that closes its socket after such a wait has timed out, and may repeat its command. A program like netcat
-     * closes its output at once, and still reads the replies.
+     * A Redis client that closes its socket after waiting this long has timed out, and may retry its command. A program
+     * like netcat closes its output at once, and still reads the replies.
      */
     private static final long GAVE_UP_NANOS = 200_000_000L;
 
-    /** Netty's longest read, behind the rest of the one before. */
+    /** Netty's largest read, plus the unread remainder of the previous read. */
     private static final int READ_BYTES_MAX = 128 << 10;
 
     private final LocalAnswers localAnswers;
@@ -57,7 +57,7 @@ final class AcceptedConnection extends Connection {
     private final RequestTimes times;
     private final UnsentOutput.Share share;
     private final UnfinishedInput.Share unfinished;
-    /** How many things have to happen before the next request is read. */
+    /** The number of pending events (a yield or a password check) that must finish before the next request is read. */
     private int holds;
 
     private long nodeHello = -1;
@@ -94,12 +94,12 @@ final class AcceptedConnection extends Connection {
         return peer;
     }
 
-    /** Admits only servers, because there is no room for one more client. */
+    /** Admits only servers, because the limit for client connections has been reached. */
     void admitServersAlone() {
         admission.admitServersAlone();
     }
 
-    /** Speaks RESP from the first byte, so that a line of words is an inline command. */
+    /** Uses RESP from the first byte, so that a plain text line is parsed as a RESP inline command. */
     void speakOnlyResp(boolean ofClusterNode) {
         protocol.speak(respCodec(ofClusterNode));
     }
@@ -113,8 +113,8 @@ final class AcceptedConnection extends Connection {
     }
 
     /**
-     * Takes changed users. The connection of a user who is gone, or may no longer follow, ends once its open requests are
-     * answered.
+     * Applies a changed user list. If the connection's user was deleted, or may no longer run its FOLLOW, the
+     * connection closes after its pending replies.
      */
     void admit(Users users) {
         if (!admission.adopt(users) && !promoted) {
@@ -145,7 +145,8 @@ final class AcceptedConnection extends Connection {
         decodeAll(actor, bytes);
         long held = heldBytes(bytes);
         if (paused || ending || closing()) {
-            // This connection asks for no more memory, so the bytes are only counted.
+            // This connection reads no more input for now, so its bytes are only accounted for, and
+            // never refused.
             unfinished.holds(held);
         } else if (!unfinished.tryHold(held)) {
             refuse(protocol.codec().closeForWantOfRoom());
@@ -155,8 +156,9 @@ final class AcceptedConnection extends Connection {
     }
 
     /**
-     * A buffer stays in memory as a whole while any part of it is unread. One read of requests that only wait for their turn does not
-     * count: in a crowd, these would leave no room for any request that arrives in two pieces.
+     * Returns the input memory to account for. A whole buffer stays in memory while any part of it is unread. One
+     * read's worth of requests that are only waiting to be served is not counted: with many clients, these buffers
+     * would use up the budget, and any request that arrives in two fragments would be refused.
      */
     private long heldBytes(ByteBuf bytes) {
         boolean waitsForTurn = paused && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
@@ -195,7 +197,8 @@ final class AcceptedConnection extends Connection {
     }
 
     /**
-     * Connections between nodes have limits of their own, and requests forwarded on them must not hold up the stream.
+     * Connections between nodes have their own limits, and forwarded requests on them must not stall the replication
+     * stream.
      */
     private boolean mustPause() {
         boolean waits =
@@ -207,7 +210,9 @@ final class AcceptedConnection extends Connection {
         return unsent || !promoted && (pipeline.isFull(paused) || share.mustWait());
     }
 
-    /** Postpones the next requests of this connection until the loop has served the others, ticks included. */
+    /**
+     * Postpones this connection's next requests until the event loop has served the other connections and the timer.
+     */
     private void yieldLoop() {
         Channel current = channel();
         if (current != null && holds == 0) {
@@ -225,7 +230,7 @@ final class AcceptedConnection extends Connection {
     private void pause(boolean on) {
         if (paused != on) {
             paused = on;
-            // A socket whose input has ended cannot be asked for more.
+            // A socket cannot be read after its input has been closed.
             autoRead(!on && !inputOver);
         }
         if (on) {
@@ -256,7 +261,7 @@ final class AcceptedConnection extends Connection {
             nodeHello = sequence;
         }
         if (request.verb() == Verb.FOLLOW) {
-            // It waits for changes, which is no slowness.
+            // Not timed: FOLLOW waits for changes, so it is not a slow request.
             admission.follows(request);
         } else if (request.verb().role() != Verb.Role.NODE) {
             times.began(sequence, now, request);
@@ -271,7 +276,10 @@ final class AcceptedConnection extends Connection {
         }
     }
 
-    /** Reads nothing more before the outcome, which decides what the user of the next request may do. */
+    /**
+     * Stops reading until the password request has finished, because its result determines the permissions of the next
+     * request.
+     */
     private void serveSecret(long sequence, Request request) {
         holds++;
         String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
@@ -292,8 +300,8 @@ final class AcceptedConnection extends Connection {
         if (reply != null) {
             answer(pipeline.refused(reply.tag()), reply);
         } else if (raw != null && channel() != null) {
-            // Raw bytes are only ever the first answer on a connection, so no reply is due before
-            // them.
+            // Raw bytes are only ever the first reply on a connection, so no other reply is due
+            // before them.
             out(channel()).writeBytes(raw);
         }
         if (refusal.closes()) {
@@ -301,7 +309,7 @@ final class AcceptedConnection extends Connection {
         }
     }
 
-    /** Stops reading. The connection closes once its open requests are answered. */
+    /** Stops reading. The connection closes once all its pending requests have their replies. */
     private void end() {
         ending = true;
         mark();
@@ -320,9 +328,7 @@ final class AcceptedConnection extends Connection {
         inputOver = true;
     }
 
-    /**
-     * Ends the connection after its last byte. A request that broke off is answered too, because its client may wait.
-     */
+    /** Handles the end of the input. A truncated request gets an error reply, because its client may be waiting. */
     private void finishInput() {
         Refusal brokenOff = ending || closing() ? null : protocol.codec().ended(received());
         if (brokenOff != null) {
@@ -353,8 +359,8 @@ final class AcceptedConnection extends Connection {
     }
 
     /**
-     * Returns the bytes of answers that have not reached the client. They wait for earlier replies, for the end of the
-     * turn, or for the client to read.
+     * Returns the size of the replies that have not reached the client. They wait for earlier replies, for the end of
+     * the event loop turn, or for the client to read.
      */
     long unsentBytes() {
         return pipeline.parkedBytes() + outBytes() + pendingBytes();
@@ -383,19 +389,21 @@ final class AcceptedConnection extends Connection {
         }
     }
 
-    /** Has the end of the turn check again whether there is room to read on. */
+    /** Schedules a check, at the end of the turn, of whether reading can resume. */
     void goOn() {
         if (paused) {
             mark();
         }
     }
 
-    /** Whether the client has taken all its answers, and so may be waiting for those to earlier requests. */
+    /**
+     * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
+     */
     boolean waitsForAnswers() {
         return (paused || !pipeline.isEmpty() && !admission.follows()) && unsentBytes() == 0;
     }
 
-    /** Closes the connection, because others need the memory of its incomplete request. */
+    /** Closes the connection, because other connections need the memory of its incomplete request. */
     void giveUpInput() {
         protocol.codec().close();
         closeNow("its incomplete request has not grown for a while, and others need the memory");

@@ -14,17 +14,20 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Decides who may use an accepted connection: its user, or only a server if there is no room for one more client. */
+/**
+ * Access control for an inbound connection: tracks its user, and admits only servers once the limit for client
+ * connections is reached.
+ */
 final class Admission {
     private static final int INTRODUCTION_SECONDS = 2;
 
-    /** A server that starts learns its users within this time, unless no coordinator answers. */
+    /** A starting server receives the user list within this time, unless no coordinator responds. */
     private static final int USERS_SECONDS = 5;
 
     private final Login login;
     private boolean serversAlone;
 
-    /** The request since which this client gets changes. */
+    /** The FOLLOW request with which this client subscribed to changes; null if there is none. */
     private @Nullable Request followed;
 
     Admission(Users users) {
@@ -42,8 +45,8 @@ final class Admission {
     /**
      * Starts the timeouts of a new connection.
      *
-     * @param endUnlessServer runs when a server would have introduced itself, if only servers are admitted
-     * @param goOn runs when requests no longer wait for the users
+     * @param endUnlessServer runs when the timeout for a server's HELLO expires, if only servers are admitted
+     * @param goOn runs when requests stop waiting for the user list
      */
     void opened(Channel channel, Runnable endUnlessServer, Runnable goOn) {
         if (serversAlone) {
@@ -77,7 +80,7 @@ final class Admission {
         return followed != null;
     }
 
-    /** Takes changed users. Returns false if the user is gone, or may no longer follow. */
+    /** Applies a changed user list. Returns false if the user was deleted, or may no longer run its FOLLOW. */
     boolean adopt(Users users) {
         return login.adopt(users) && (followed == null || VerbPermissions.refusal(login, followed) == null);
     }

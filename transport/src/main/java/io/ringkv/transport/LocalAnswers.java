@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Answers the requests that every process answers alike, without asking its actor. The answers come from the verb table
- * and from what the transport has measured.
+ * Handles the requests that are the same for every kind of process, without involving the actor. The replies come from
+ * the verb table and from the transport's statistics.
  */
 final class LocalAnswers {
-    /** The section of INFO that suggests a password. */
+    /** The section of INFO that generates a random password. */
     private static final String PASSWORD = "password";
 
     private static final int PASSWORD_BYTES = 32;
@@ -37,9 +37,9 @@ final class LocalAnswers {
     }
 
     /**
-     * Returns null for a request that the actor answers.
+     * Returns the reply, or null for a request that the actor handles.
      *
-     * @param trusted whether the sender may change what this process does
+     * @param trusted whether the sender may change this process's settings
      */
     @Nullable
     Reply to(Request request, boolean trusted) {

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The requests that this process asks itself, for its HTTP port. The actor answers them as those of one client on this
- * machine, which has no socket. For the loop's own thread.
+ * Submits the requests of this process's HTTP port to its actor. The actor sees them as coming from one local client,
+ * which has no socket. Must be used only on the event loop thread.
  */
 final class OwnRequests {
     private static final int OPEN_MAX = 1_000;
@@ -45,12 +45,12 @@ final class OwnRequests {
         users = changed;
     }
 
-    /** Asks for somebody who uses the HTTP port, if this user may do so. */
+    /** Submits a request for an HTTP caller, if the caller's user is allowed to send it. */
     void ask(Actor actor, Request request, Visitor visitor, CompletableFuture<Reply> answer) {
         judge(request, visitor, login -> ask(actor, request, answer), answer::complete);
     }
 
-    /** Logs a visitor in, and finds out whether this user may send the request. */
+    /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
     void judge(Request request, Visitor visitor, Consumer<Login> allowed, Consumer<Reply> refused) {
         Login login = new Login(users);
         login.asCertified(visitor.certified());
@@ -88,7 +88,7 @@ final class OwnRequests {
         if (open.size() >= OPEN_MAX) {
             answer.complete(Reply.error(
                             ErrorCode.OVERLOADED,
-                            OPEN_MAX + " requests of the HTTP port are open; try again soon")
+                            OPEN_MAX + " requests of the HTTP port are in flight; try again soon")
                     .with("retry-after", "1s"));
             return;
         }
@@ -98,13 +98,14 @@ final class OwnRequests {
         }
         open.put(++sequence, answer);
         if (request.verb().isData()) {
-            // Those of a page that shows the cluster are nobody's slow requests.
+            // Only data requests are timed, so that the status page's requests stay out of the slow
+            // log.
             times.began(sequence, now, request);
         }
         actor.request(now, connection, sequence, request);
     }
 
-    /** Ignores an answer on another connection, whose client has left. */
+    /** Completes a request. Ignores a reply for another connection, whose client has disconnected. */
     void answer(long ofConnection, long ofSequence, Reply reply) {
         CompletableFuture<Reply> answer =
                 ofConnection == connection ? open.remove(ofSequence) : null;

@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Subscriptions of users of the HTTP port. For the actor, each is a client on this machine with a connection of its own,
- * which has no socket. For the loop's own thread.
+ * The change subscriptions of HTTP clients. The actor sees each as a local client with its own connection, which has no
+ * socket. Must be used only on the event loop thread.
  */
 final class OwnSubscriptions {
     private record Open(Request request, Login login, Subscriber subscriber) {}
 
-    /** Runs an input of the actor after the present one. */
+    /** Schedules a call into the actor, to run after the current one. */
     private final Consumer<Consumer<Actor>> later;
 
     private final Map<Long, Open> byConnection = new HashMap<>();
@@ -32,7 +32,7 @@ final class OwnSubscriptions {
         this.later = later;
     }
 
-    /** @param login of a user who may send the request */
+    /** @param login the login of a user who is allowed to send the request */
     void open(Actor actor, long connection, Request request, Login login, Subscriber subscriber) {
         byConnection.put(connection, new Open(request, login, subscriber));
         long now = System.nanoTime();
@@ -40,7 +40,7 @@ final class OwnSubscriptions {
         actor.request(now, connection, 0, request);
     }
 
-    /** Ends what this subscriber has, who has left. */
+    /** Closes the subscriptions of a subscriber that has disconnected. */
     void leave(Actor actor, Subscriber subscriber) {
         for (Map.Entry<Long, Open> one : List.copyOf(byConnection.entrySet())) {
             if (one.getValue().subscriber == subscriber) {
@@ -55,7 +55,7 @@ final class OwnSubscriptions {
         }
     }
 
-    /** Takes changed users, and ends the subscriptions of those who have lost the right. */
+    /** Applies a changed user list, and closes the subscriptions of users who have lost the permission. */
     void admit(Users users) {
         for (Map.Entry<Long, Open> one : List.copyOf(byConnection.entrySet())) {
             Open open = one.getValue();
@@ -67,7 +67,7 @@ final class OwnSubscriptions {
         }
     }
 
-    /** Returns null for a connection of somebody else. */
+    /** Returns the connection's subscriber; null if the connection is not one of these subscriptions. */
     private @Nullable Subscriber subscriber(long connection) {
         Open open = byConnection.get(connection);
         return open == null ? null : open.subscriber;
@@ -95,7 +95,7 @@ final class OwnSubscriptions {
         return subscriber == null ? 0 : subscriber.unsentBytes();
     }
 
-    /** Ends a subscription for the actor, which is not told. */
+    /** Closes a subscription at the actor's request, so the actor is not notified. */
     void close(long connection) {
         Open closed = byConnection.remove(connection);
         if (closed != null) {

@@ -17,17 +17,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What became of the requests about keys since the start, and how long they took. For the loop's own thread. */
+/**
+ * Counts the outcomes and latencies of data requests since the process started. Must be used only on the event loop
+ * thread.
+ */
 final class RequestCounts {
     private static final long[] BOUNDS =
             LoopFigures.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
 
     private final @Nullable OfVerb[] all = new @Nullable OfVerb[Verb.values().length];
 
-    /** The counts of Redis commands, and again those of the verbs. A command shares those of a verb with its name. */
+    /**
+     * The counters of all Redis commands and verbs, by name. A command and a verb with the same name share their
+     * counters.
+     */
     private final Map<String, OfVerb> byName = new LinkedHashMap<>();
 
-    /** @param ready verbs whose counts are told from the start, so that their first request is seen as a change */
+    /**
+     * @param ready verbs whose counters are reported from the start, at zero, so that their first request shows as an
+     *     increase
+     */
     RequestCounts(Verb... ready) {
         for (Verb verb : ready) {
             of(verb);
@@ -82,7 +91,7 @@ final class RequestCounts {
         return read;
     }
 
-    /** Returns the counts of success and of every class of error, and of other statuses if there were any. */
+    /** Returns the counts of successes and of every error class, and of the other statuses that have occurred. */
     private static Map<String, Long> outcomes(OfVerb counts) {
         Map<String, Long> outcomes = new LinkedHashMap<>();
         outcomes.put("ok", 0L);

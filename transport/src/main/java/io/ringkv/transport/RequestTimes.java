@@ -7,14 +7,15 @@ import io.ringkv.protocol.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When each open request of one connection reached the actor. From this follow the latencies, and slow requests reach
- * the {@link SlowLog}. A quick request allocates nothing here, and the actor holds the open requests anyway.
+ * Records, in a ring buffer, when each pending request of one connection reached the actor. It feeds the latency
+ * statistics and the {@link SlowLog}. A fast request allocates nothing here, and the actor holds the pending requests
+ * anyway.
  */
 final class RequestTimes {
-    /** The status of a request whose client did not wait for the answer. */
+    /** The slow log status of a request whose client disconnected before the reply. */
     private static final String LEFT = "LEFT";
 
-    /** A power of two. Most connections wait for one answer at a time. */
+    /** Must be a power of two. Most connections have one request in flight at a time. */
     private static final int FIRST_OPEN = 4;
 
     private final SlowLog log;
@@ -36,12 +37,12 @@ final class RequestTimes {
         this.from = from;
     }
 
-    /** Requests come from another server from now on, which has counted them itself. */
+    /** Marks the connection as coming from another server, which has already counted the requests that it forwards. */
     void ofServer() {
         ofServer = true;
     }
 
-    /** Sequences only grow, with gaps for requests that the actor does not answer. */
+    /** Records the start of a request. Sequences only increase, with gaps for requests that are not timed. */
     void began(long sequence, long now, Request request) {
         if (open == 0) {
             first = sequence;
@@ -55,13 +56,13 @@ final class RequestTimes {
         open++;
     }
 
-    /** Returns the request while the actor has it. */
+    /** Returns the request with this sequence while it is in flight; otherwise null. */
     @Nullable
     Request open(long sequence) {
         return sequence >= first && sequence < next ? requests[at(sequence)] : null;
     }
 
-    /** The actor has answered the request. The time that its reply waits for earlier ones does not count. */
+    /** Records that the actor has replied. The time that the reply then waits for earlier replies does not count. */
     void answered(long sequence, long now, Reply reply) {
         Request request = open(sequence);
         if (request == null) {
@@ -86,12 +87,12 @@ final class RequestTimes {
         }
     }
 
-    /** Returns how long the oldest open request has waited; 0 if there is none. */
+    /** Returns how long the oldest pending request has waited; 0 if there is none. */
     long longestWaitNanos() {
         return open == 0 ? 0 : System.nanoTime() - began[at(first)];
     }
 
-    /** The client is gone. Operators look for the requests that it waited for in vain, so slow ones are logged. */
+    /** Logs the slow requests that were pending when the client disconnected, because operators look for those. */
     void clientLeft() {
         long now = System.nanoTime();
         for (long sequence = first; open > 0 && sequence < next; sequence++) {

@@ -6,20 +6,21 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 /**
- * How much of one connection is read before the others have their turn. Without a bound over all connections, hundreds of deep
- * pipelines would make one turn last for seconds: its requests would fill the heap, and other nodes would take this one for dead.
- * What is not read waits in the sockets. For the loop's own thread.
+ * The time slice of one connection: how much of its input is read before the event loop serves other connections.
+ * Without a bound over all connections, hundreds of deep pipelines would make one event loop turn last for seconds: its
+ * requests would fill the heap, and other nodes would consider this one dead. Unread input waits in the sockets. Must
+ * be used only on the event loop thread.
  */
 final class Slice {
-    /** Larger turns save no more messages or writes. */
+    /** Beyond this number of requests, a larger turn does not improve the batching of messages or disk writes. */
     static final int FULL_TURN = 2_048;
 
-    /** What a client still gets of a full turn. */
+    /** The number of requests that each client may still send once the turn is full. */
     static final int REQUESTS_MIN = 32;
 
     private static final long NANOS_MAX = 5_000_000L;
 
-    /** So many requests that take little time share one reading of the clock. */
+    /** This many cheap requests share one reading of the clock. */
     private static final int QUICK_MAX = 16;
 
     private int ofTurn;
@@ -28,7 +29,7 @@ final class Slice {
     private long began;
     private long now;
 
-    /** Begins with a connection whose bytes have arrived. */
+    /** Starts the slice of a connection that has input. */
     void begin() {
         began = System.nanoTime();
         now = began;
@@ -36,7 +37,7 @@ final class Slice {
         quick = 0;
     }
 
-    /** Counts a request that is about to be served. Returns the time for it, which is never before its arrival. */
+    /** Counts a request that is about to be served. Returns its timestamp, which is never before its arrival. */
     long take(Inbound found) {
         if (quick == QUICK_MAX) {
             quick = 0;
@@ -53,7 +54,10 @@ final class Slice {
                 && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
     }
 
-    /** @param ofServer what servers send finishes requests that are open already, so a full turn does not hold it up */
+    /**
+     * @param ofServer whether the peer is a server. Its messages complete requests that are already in flight, so a
+     *     full turn does not delay them.
+     */
     boolean isOver(boolean ofServer) {
         return now - began > NANOS_MAX
                 || !ofServer && ofTurn > FULL_TURN && requests >= REQUESTS_MIN;

@@ -9,14 +9,14 @@ import io.ringkv.protocol.codec.Shown;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request that took long, without its value.
+ * One entry of the slow log. It does not include the request's value.
  *
- * @param key shortened and printable; null for a verb without one
- * @param atMillis when the request came, milliseconds since 1970
- * @param tookMicros from its arrival to its answer
- * @param status the first word of the reply, or the code of an error
- * @param from the address that sent it
- * @param forwarded whether another node forwarded it; the client then waits for both nodes
+ * @param key shortened and printable; null for a verb without a key
+ * @param atMillis when the request arrived, in milliseconds since 1970
+ * @param tookMicros the time from arrival to reply
+ * @param status the first word of the reply, or the error code
+ * @param from the sender's address
+ * @param forwarded whether another node forwarded the request; the client's latency then includes both nodes
  */
 record SlowRequest(
         String verb,

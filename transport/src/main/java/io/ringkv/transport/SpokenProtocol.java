@@ -24,12 +24,15 @@ import org.slf4j.LoggerFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
-/** The protocol of a client, which the first byte of its connection tells, with the codec for it. */
+/**
+ * Detects a client's protocol, text protocol or RESP, from the first byte of its connection, and holds the matching
+ * codec.
+ */
 final class SpokenProtocol {
     private static final Logger LOG = LoggerFactory.getLogger(SpokenProtocol.class);
     private static final String FOR_CLIENTS =
             "TLS is required here, so connect with it (--tls); if you have sent a password,"
-                    + " change it, because it went over the network unprotected";
+                    + " change it, because it went over the network unencrypted";
 
     private static final String FOR_SERVERS =
             "this cluster requires TLS between servers, which make their certificates from the"
@@ -42,7 +45,7 @@ final class SpokenProtocol {
     private boolean isKnown;
     private boolean lacksTls;
 
-    /** @param resp makes the codec for a client that turns out to speak RESP */
+    /** @param resp creates the codec for a client that turns out to speak RESP */
     SpokenProtocol(TextCodec text, Supplier<RespCodec> resp, ClientCounts counts) {
         this.counts = counts;
         counts.connected();
@@ -58,20 +61,20 @@ final class SpokenProtocol {
         return codec instanceof RespCodec;
     }
 
-    /** Speaks RESP from the first byte. */
+    /** Uses RESP from the first byte, without detection. */
     void speak(RespCodec its) {
         isKnown = true;
         codec = its;
     }
 
-    /** Speaks as servers do among themselves. */
+    /** Switches to the codec for connections between servers. */
     void isOfServer(Limits limits) {
         codec = new TextCodec(new ClientState(0, "", false), Login.ofServer(), limits, any -> true, System::currentTimeMillis);
         isCounted = false;
         counts.wasServer();
     }
 
-    /** Stops counting the client, whose connection has ended. */
+    /** Stops counting the client, whose connection has closed. */
     void release() {
         if (isCounted) {
             isCounted = false;
@@ -79,12 +82,12 @@ final class SpokenProtocol {
         }
     }
 
-    /** Refuses whatever comes, in the words of its protocol, because it comes without TLS. */
+    /** Rejects all input, with an error in the client's protocol, because the connection does not use TLS. */
     void refuse() {
         lacksTls = true;
     }
 
-    /** Finds the next request. An empty line before the first one tells nothing of the protocol. */
+    /** Decodes the next request. Empty lines before the first request are ignored when detecting the protocol. */
     @Nullable
     Inbound next(ByteBuf bytes) {
         while (!isKnown && bytes.isReadable()) {
@@ -116,13 +119,13 @@ final class SpokenProtocol {
             return codec.next(bytes);
         } catch (RuntimeException bug) {
             LOG.error(
-                    "cannot decode a request, and closes its connection; please report this", bug);
+                    "cannot decode a request, so its connection is closed; please report this", bug);
             codec.close();
             return Refusal.raw(new byte[0], true);
         }
     }
 
-    /** Whether another server says hello. */
+    /** Whether the first request is the HELLO of another server. */
     private boolean isServer(ByteBuf bytes) {
         return codec.next(bytes) instanceof Request request && Admission.introducesServer(request);
     }

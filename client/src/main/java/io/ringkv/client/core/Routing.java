@@ -18,7 +18,7 @@ import java.util.StringJoiner;
  * which forward, then the seeds. An address that just failed is skipped while there are others.
  */
 final class Routing {
-    /** How often every address that refuses connections is tried before a call that was never sent is given up. */
+    /** How many times each address that refuses connections is tried before a call that was never sent fails. */
     private static final int CONNECT_ROUNDS = 3;
 
     private final List<HostAndPort> seeds;
@@ -32,7 +32,7 @@ final class Routing {
         this.links = links;
     }
 
-    /** Sets the servers that are asked last, by calls that could not reach another server. */
+    /** Sets the servers cached from earlier commands. A call tries them last, after it has failed to connect. */
     void remember(List<HostAndPort> servers) {
         remembered = List.copyOf(servers);
     }
@@ -89,7 +89,7 @@ final class Routing {
                 && !candidate.equals(call.avoided());
     }
 
-    /** Returns the best candidate if it can be found without listing all, which is the case for nearly every call. */
+    /** Returns the best candidate if it can be found without listing all candidates, as for nearly every call. */
     private @Nullable HostAndPort best(Call call) {
         if (call.redirect() != null) {
             return call.redirect();
@@ -98,15 +98,15 @@ final class Routing {
         return primary == null ? null : addressOf(primary);
     }
 
-    /** Returns the primary of the call's key, or null if it has none as far as is known. */
+    /** Returns the primary of the call's key, or null if the primary is unknown or DOWN. */
     private @Nullable Member primary(Call call) {
         Member primary = viewKnown ? view.primaryOf(call.request().slot()) : null;
         return primary == null || primary.state() == MemberState.DOWN ? null : primary;
     }
 
     /**
-     * Returns a connected server, which forwards the call. The advertised address of the primary may be unreachable
-     * from here. The connected server may itself be cut off and only refuse, so later tries also open a second
+     * Returns a connected server, which forwards the call, because the primary's advertised address may be unreachable
+     * from here. The connected server may itself be partitioned and reject every call, so retries also open a second
      * connection.
      */
     private @Nullable HostAndPort connected(long now, Call call, List<HostAndPort> candidates) {
@@ -165,7 +165,7 @@ final class Routing {
         return new ArrayList<>(all);
     }
 
-    /** Returns the role of servers that would only pass the call back; null if any server will do. */
+    /** Returns the role of servers that would only redirect the call; null if any server will do. */
     private static Link.@Nullable Role roleThatCannotServe(Call call) {
         return switch (call.route().kind()) {
             case NODE -> Link.Role.COORDINATOR;
@@ -223,8 +223,8 @@ final class Routing {
     }
 
     /**
-     * Whether every address has refused often enough, or there is no server of the wanted kind. A server that may only
-     * be slow gets the call's whole timeout.
+     * Whether every address has refused connections often enough, or no server has the required role. A server that may
+     * only be slow gets the call's whole timeout.
      */
     boolean hopeless(Call call) {
         HostAndPort only = call.route().address();
@@ -242,7 +242,7 @@ final class Routing {
                 && awaited(call).stream().noneMatch(address -> links.at(address).maybeSlow());
     }
 
-    /** Returns the candidates, after the seeds if the call still needs a view from them. */
+    /** Returns the candidates, preceded by the seeds if the call still needs to fetch a view from them. */
     private Set<HostAndPort> awaited(Call call) {
         List<HostAndPort> candidates = candidates(call);
         boolean needsSeeds = call.route().address() == null && (!viewKnown || candidates.isEmpty());

@@ -9,11 +9,14 @@ import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who uses one connection. It begins as the default user, and keeps its user until it logs in as another one. */
+/**
+ * The authentication state of one connection. A connection starts as the default user, and keeps its user until it logs
+ * in as another one.
+ */
 public final class Login {
-    /** Why requests are refused while the users are {@link Users#UNKNOWN}. */
+    /** The error text for requests that arrive while the users are {@link Users#UNKNOWN}. */
     public static final String USERS_UNKNOWN =
-            "this server has not learnt its cluster's users from a coordinator yet; nothing was applied."
+            "this server has not received its cluster's users from a coordinator yet; nothing was applied."
                     + " Try again, or see: kv status";
 
     private Users users;
@@ -22,7 +25,7 @@ public final class Login {
     private boolean loggedIn;
     private boolean patient;
     private String certified = "";
-    /** Whether nothing needs to be judged. Every request reads this, so it is a field. */
+    /** Whether permission checks can be skipped. Cached in a field, because every request reads it. */
     private boolean free;
 
     public Login(Users users) {
@@ -31,12 +34,12 @@ public final class Login {
         reset();
     }
 
-    /** Returns a login that is never judged, for what the process does itself. */
+    /** Returns a login that may do everything, for the servers' own requests. */
     public static Login ofServer() {
         return new Login(Users.NONE);
     }
 
-    /** Becomes the default user again, as a new connection does. */
+    /** Reverts to the default user, as on a new connection. */
     public void reset() {
         as(users.first());
         loggedIn = false;
@@ -44,7 +47,7 @@ public final class Login {
         free &= known;
     }
 
-    /** Takes the user whose password was right. */
+    /** Logs in as a user whose password has been verified. */
     public void as(User newUser) {
         user = newUser;
         loggedIn = true;
@@ -52,7 +55,9 @@ public final class Login {
         free = user.mayDoAll();
     }
 
-    /** Takes the user whom a certificate names. Nothing changes if there is none who may log in. */
+    /**
+     * Logs in as the user that a client certificate names. The user stays unchanged if there is no such enabled user.
+     */
     public void asCertified(String name) {
         certified = name;
         User named = users.find(name);
@@ -62,8 +67,10 @@ public final class Login {
     }
 
     /**
-     * Takes changed users. A connection that has never logged in begins anew, so that it loses its rights as soon as the
-     * default user needs a password. Returns false if the user of this connection is gone, and so the connection has to end. */
+     * Applies a changed user list. A connection that has never logged in is reset, so that it loses its permissions as
+     * soon as the default user needs a password. Returns false if this connection's user was deleted; the connection
+     * must then be closed.
+     */
     public boolean adopt(Users changed) {
         boolean first = !users.areKnown();
         users = changed;
@@ -86,17 +93,17 @@ public final class Login {
         return true;
     }
 
-    /** Decides whether requests wait while the server does not know its users yet, or are refused. */
+    /** Sets whether requests are delayed or rejected while the server has not yet received the user list. */
     public void waitForUsers(boolean waits) {
         patient = waits;
     }
 
-    /** Whether requests that need a user have to wait. */
+    /** Whether requests that need authentication must wait for the user list. */
     public boolean waitsForUsers() {
         return patient && !users.areKnown();
     }
 
-    /** Whether this request has to wait. Servers introduce themselves meanwhile, and operators ask for the status. */
+    /** Whether this request must wait for the user list. Handshakes between servers and status requests do not wait. */
     public boolean delays(Request request) {
         return waitsForUsers()
                 && request.verb().role() != Verb.Role.NODE
@@ -104,7 +111,10 @@ public final class Login {
                 && (request.verb() == Verb.AUTH || !needsNoLogin(request.verb()));
     }
 
-    /** A leader asks this of a coordinator before it adds it, and sends no secret to an address that a client has named. */
+    /**
+     * Whether the request is a bare INFO. The leader sends one, unauthenticated, to a coordinator before adding it,
+     * because it must not send the cluster secret to an address that a client supplied.
+     */
     private static boolean isIntroduction(Request request) {
         return request.verb() == Verb.INFO && request.arguments().isEmpty();
     }
@@ -117,12 +127,12 @@ public final class Login {
         return user;
     }
 
-    /** Whether the connection has a user: it has logged in, or needs no password. */
+    /** Whether the connection has logged in, or needs no password. */
     public boolean isKnown() {
         return known;
     }
 
-    /** Whether this user may do everything, so that requests need not be judged. */
+    /** Whether this user may do everything, so that permission checks can be skipped. */
     public boolean isFree() {
         return free;
     }
@@ -135,7 +145,10 @@ public final class Login {
         };
     }
 
-    /** Returns the error for a request of the text protocol while the connection {@linkplain #isKnown has no user}. */
+    /**
+     * Returns the error for a text protocol request on a connection that is not {@linkplain #isKnown authenticated};
+     * null if the request is allowed.
+     */
     public @Nullable Reply refusalWithoutUser(Request request) {
         if (!users.areKnown()) {
             return isIntroduction(request) ? null : Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
@@ -145,7 +158,7 @@ public final class Login {
                 "log in first, with AUTH USER PASSWORD, kv --user or HTTP's Basic; nothing was applied");
     }
 
-    /** Has a script take the user's rights along, because the node that runs it judges the commands in it. */
+    /** Attaches the user's permissions to a script, because the node that runs the script checks its commands. */
     public Request withRights(Request request) {
         if (free) {
             return request;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A user: how to log in, and what is allowed afterwards. Immutable; {@link UserRules} makes others from it.
+ * An ACL user: credentials and permissions. Immutable; {@link UserRules} derives changed copies.
  *
- * @param on whether anybody can log in as this user
- * @param nopass whether any password is right
- * @param channels as given by {@code &} rules; there are no channels here, so they have no effect
+ * @param on whether the user is enabled, and so can log in
+ * @param nopass whether any password is accepted
+ * @param channels the patterns from {@code &} rules; RingKV has no Pub/Sub channels, so they have no effect
  */
 public record User(
         String name,
@@ -21,10 +21,10 @@ public record User(
         List<KeyPattern> keys,
         List<String> channels,
         CommandRules commands) {
-    /** The user that each connection begins as. */
+    /** The name of the user that each connection starts as. */
     public static final String DEFAULT = "default";
 
-    /** What {@link #DEFAULT} may do until it is changed: everything. */
+    /** The initial {@link #DEFAULT} user, who needs no password and may do everything. */
     static final User ANYBODY = new User(
             DEFAULT,
             true,
@@ -34,17 +34,17 @@ public record User(
             List.of("*"),
             CommandRules.ALL);
 
-    /** Returns a new user, who may do nothing. */
+    /** Returns a new user, who is disabled and has no permissions. */
     static User named(String name) {
         return new User(name, false, false, List.of(), List.of(), List.of(), CommandRules.NONE);
     }
 
-    /** Whether nothing needs to be checked for this user. */
+    /** Whether the user may run all commands on all keys. */
     boolean mayDoAll() {
         return commands.allowAll() && mayUseAllKeys();
     }
 
-    /** Returns the format that a member must know in order to read the rules. */
+    /** Returns the cluster format that a member must support in order to read this user's rules. */
     public int format() {
         return commands.needFormat3() ? 3 : 2;
     }
@@ -76,17 +76,17 @@ public record User(
         return keys.stream().anyMatch(pattern -> pattern.coversAllWith(prefix, reads, writes));
     }
 
-    /** Returns "on" or "off", and "nopass" if any password is right. */
+    /** Returns "on" or "off", and "nopass" if any password is accepted. */
     public List<String> flags() {
         return nopass ? List.of(on ? "on" : "off", "nopass") : List.of(on ? "on" : "off");
     }
 
-    /** Returns the patterns of keys, as rules with spaces between them. */
+    /** Returns the key patterns as space-separated rules. */
     public String keyRules() {
         return String.join(" ", keys.stream().map(KeyPattern::rule).toList());
     }
 
-    /** Returns the patterns of channels, as rules with spaces between them. */
+    /** Returns the channel patterns as space-separated rules. */
     public String channelRules() {
         return String.join(" ", channels.stream().map(one -> "&" + one).toList());
     }
@@ -100,17 +100,17 @@ public record User(
         return keyRules() + (keys.isEmpty() ? "" : " ") + commandRules();
     }
 
-    /** Returns somebody with the rights that a script has brought along. */
+    /** Returns a temporary user with the permissions that are attached to a script request. */
     public static User ofScript(String rights) throws BadRuleException {
         return UserRules.apply(named("script"), List.of(rights.split(" ", -1)));
     }
 
-    /** Returns the rules that lead to this user, for clients: passwords have only their labels. */
+    /** Returns the ACL rules that define this user, for clients: passwords appear only as labels. */
     public String rules() {
         return rules(StoredPassword::label);
     }
 
-    /** Returns the rules that lead to this user, for servers alone. */
+    /** Returns the ACL rules that define this user, with the password hashes. Only for servers. */
     String secretRules() {
         return rules(StoredPassword::text);
     }

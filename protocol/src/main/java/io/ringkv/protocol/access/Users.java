@@ -12,16 +12,16 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * All users of a cluster. Immutable. Each change has a higher version, by which servers notice that they lack one.
- * {@link User#DEFAULT} is always there.
+ * All users of a cluster. Immutable. Each change increments the version, by which a server notices that its copy is out
+ * of date. {@link User#DEFAULT} always exists.
  */
 public final class Users {
-    /** What operators are told while anybody may do everything. */
+    /** The warning for operators while any client may do everything. */
     public static final String NOTICE_OF_NONE =
             "there are no users, so whoever reaches a port of this cluster can read, change and remove"
                     + " everything; kv users --help shows how to make some";
 
-    /** What operators are told while users can be bypassed. */
+    /** The warning for operators while authentication can be bypassed. */
     public static final String NOTICE_OF_NO_SECRET =
             "there is no cluster secret, so any program on a server's machine can pose as a server and"
                     + " bypass the users; restart all servers with the same --secret-file";
@@ -30,11 +30,11 @@ public final class Users {
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
 
-    /** Anybody may do everything. */
+    /** The initial user list: only the default user, who may do everything. */
     public static final Users NONE =
             new Users(0, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.ANYBODY)));
 
-    /** What a server enforces until it has learnt the users of its cluster: nobody may do anything. */
+    /** What a server enforces until it has received its cluster's user list: all access is denied. */
     public static final Users UNKNOWN = new Users(
             -1, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.named(User.DEFAULT))));
 
@@ -54,12 +54,12 @@ public final class Users {
         return version >= 0;
     }
 
-    /** Whether whoever can connect may do everything. */
+    /** Whether any client may do everything without a password. */
     public boolean letAnybodyIn() {
         return first().mayDoAll() && first().nopass() && first().on();
     }
 
-    /** Returns the user that each connection begins as. */
+    /** Returns the user that each connection starts as. */
     public User first() {
         return Objects.requireNonNull(byName.get(User.DEFAULT));
     }
@@ -68,21 +68,21 @@ public final class Users {
         return byName.get(name);
     }
 
-    /** Whether anybody can log in who may change users. */
+    /** Whether at least one user can log in and run ACL SETUSER. */
     public boolean canBeChanged() {
         AclCommand change = new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
         return byName.values().stream().anyMatch(user -> user.canLogIn() && user.may(change));
     }
 
-    /** Returns the users in the order of their names. */
+    /** Returns the users, sorted by name. */
     public Collection<User> all() {
         return byName.values();
     }
 
     /**
-     * Returns the users after a change.
+     * Returns a copy in which the rules are applied to the named user.
      *
-     * @param rules as for {@link UserRules#apply}; a user that is new begins as one who may do nothing
+     * @param rules as for {@link UserRules#apply}; a new user starts without permissions
      */
     public Users with(String name, List<String> rules) throws BadRuleException {
         User before = find(name);
@@ -108,14 +108,14 @@ public final class Users {
         }
     }
 
-    /** Returns the users without these. {@link User#DEFAULT} stays. */
+    /** Returns a copy without the named users. {@link User#DEFAULT} is never removed. */
     public Users without(List<String> names) {
         Map<String, User> next = new TreeMap<>(byName);
         names.stream().filter(name -> !name.equals(User.DEFAULT)).forEach(next::remove);
         return next.size() == byName.size() ? this : new Users(version + 1, next);
     }
 
-    /** Returns the text that servers keep and exchange. It has what is needed to check passwords. */
+    /** Returns the text that servers store and exchange. It includes the password hashes. */
     public byte[] encode() {
         StringBuilder text = new StringBuilder(HEAD).append(version).append('\n');
         byName.values()
@@ -126,11 +126,11 @@ public final class Users {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Throws IllegalArgumentException if the bytes are no users. */
+    /** Throws IllegalArgumentException if the bytes are not an encoded user list. */
     public static Users decode(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         if (!lines[0].startsWith(HEAD) || !lines[lines.length - 1].isEmpty()) {
-            throw new IllegalArgumentException("this is no list of users");
+            throw new IllegalArgumentException("this is not a list of users");
         }
         Map<String, User> byName = new TreeMap<>();
         for (int i = 1; i < lines.length - 1; i++) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gathers the requests that follow a BATCH line into one request. If one of them is refused, all are. */
+/** Collects the requests that follow a BATCH line into one request. If one of them is rejected, the whole batch is. */
 final class BatchReader {
     private static final int REQUEST_BYTES = 256;
     private static final int ARGUMENT_BYTES = 24;
@@ -40,17 +40,19 @@ final class BatchReader {
         bytesMax = limits.operationBytesMax();
     }
 
-    /** Returns the memory of an incomplete batch. */
+    /** Returns the memory used by an incomplete batch. */
     long heldBytes() {
         return bytes;
     }
 
-    /** Whether more requests of a batch are to come. */
+    /** Whether a batch still needs more requests. */
     boolean isOpen() {
         return batch != null;
     }
 
-    /** Returns the complete batch, or what is no part of one; null if more requests are needed. */
+    /**
+     * Returns the completed batch, or the input itself if it is not part of a batch; null if more requests are needed.
+     */
     @Nullable
     Inbound take(Inbound found) {
         Request whole = batch;
@@ -74,7 +76,7 @@ final class BatchReader {
     private @Nullable Inbound begin(Request request) {
         expected = request.longOption(Option.COUNT, 0);
         if (expected < 1 || expected > Limits.OPERATION_KEYS_MAX) {
-            // The next lines would be taken for requests of their own.
+            // Close the connection, because the next lines would be executed as separate requests.
             Reply wrong = Reply.error(
                     expected < 1 ? ErrorCode.SYNTAX : ErrorCode.TOO_LARGE,
                     "BATCH needs --count= with the number of requests that follow, 1 to "
@@ -95,7 +97,7 @@ final class BatchReader {
         } else if (OF_THE_WHOLE.stream().anyMatch(part::has)) {
             refuse(Reply.error(
                     ErrorCode.SYNTAX,
-                    "a request of a BATCH has an option that belongs to the whole, such as --level"
+                    "a request of a BATCH has an option that applies to the whole batch, such as --level"
                             + " or --request-id; nothing was applied. Give it to BATCH"));
         } else if (bytes > bytesMax) {
             refuse(Reply.error(
@@ -111,8 +113,8 @@ final class BatchReader {
     private static Reply notInBatch(String what) {
         return Reply.error(
                 ErrorCode.SYNTAX,
-                "a BATCH has requests about keys, such as PUT and GET; " + what
-                        + " is none. Nothing was applied");
+                "a BATCH may contain only data requests, such as PUT and GET; " + what
+                        + " is not one. Nothing was applied");
     }
 
     private void refuse(Reply why) {

@@ -12,13 +12,13 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the well-formed parts of a line against each other: arguments against the verb's shape, blocks against the
- * typed words, keys and values against their limits. Every error names the next step.
+ * Validates a parsed request line: the arguments against the verb's shape, announced blocks against the inline
+ * arguments, and keys and values against their limits. Every error says how to fix the request.
  */
 final class RequestChecks {
     private RequestChecks() {}
 
-    /** @param typed the number of arguments on the line, without a key in a block */
+    /** @param typed the number of arguments on the line, not counting a key in a block */
     static @Nullable Reply check(
             Verb verb, BlockLengths blocks, Limits limits, int typed, boolean hasRest) {
         Shape shape = verb.shape();
@@ -54,7 +54,7 @@ final class RequestChecks {
         if (verb != Verb.CALL || typed > 0) {
             return checkSizes(blocks, limits);
         }
-        // The block is a whole command in RESP, which may have several values.
+        // The block is a whole command in RESP, which may contain several values.
         return blocks.hasValue()
                 ? checkValue(blocks.value(), limits.withValueBytesMax((int) Math.min(limits.operationBytesMax(), limits.blockBytesMax())))
                 : syntax(verb, "a command is missing");

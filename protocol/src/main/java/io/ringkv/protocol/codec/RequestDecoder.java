@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.LongPredicate;
 
 /**
- * Finds requests in the bytes of one connection, in any fragments. An incomplete line stays in the buffer, and a block
- * is taken as it arrives. The decoder never holds more than one line, one key and one value within the limits. It never
- * looks twice at a byte of an incomplete line. After an answer that closes the connection, it reads nothing.
+ * Decodes text protocol requests from the bytes of one connection, however they are fragmented. An incomplete line
+ * stays in the buffer, and a block is consumed as it arrives. The decoder never holds more than one line, one key and
+ * one value within the limits. It never scans a byte of an incomplete line twice. After an error that closes the
+ * connection, it reads nothing more.
  */
 public final class RequestDecoder {
     private enum State {
@@ -47,9 +48,10 @@ public final class RequestDecoder {
     /**
      * Creates a decoder that shares a memory limit with the other connections of its process.
      *
-     * @param mayHold whether {@link #heldBytes} may become so much; if not, the request is refused and the connection
-     *     closes
-     * @param isRedisCommand whether a line that starts with this word, which is no verb, is a {@code CALL} of it
+     * @param mayHold whether {@link #heldBytes} may grow to the given size; if not, the request is rejected and the
+     *     connection closes
+     * @param isRedisCommand whether a first word that is not a verb names a Redis command; the line is then a {@code
+     *     CALL} of that command
      */
     public RequestDecoder(Limits limits, LongPredicate mayHold, Predicate<String> isRedisCommand) {
         blocks = new BlockReader(size -> mayHold.test(heldBesideBlock() + size));
@@ -94,8 +96,8 @@ public final class RequestDecoder {
     }
 
     /**
-     * Returns the answer to a request that the end of the connection cut off, or null if there is none. The buffer
-     * still holds an unfinished line.
+     * Handles the end of the input. Returns the error for a truncated request, or null if there is none. The buffer
+     * still holds any incomplete line.
      */
     public @Nullable Refusal ended(ByteBuf in) {
         if (state == State.BLOCKS) {
@@ -119,7 +121,10 @@ public final class RequestDecoder {
                         .withTag(state == State.BLOCKS ? line.tag() : null);
     }
 
-    /** Returns the memory of a request whose blocks are incomplete. An incomplete line is still in the buffer. */
+    /**
+     * Returns the memory used by a request whose blocks are incomplete. An incomplete line is still in the buffer, and
+     * is not counted.
+     */
     public long heldBytes() {
         return state == State.BLOCKS ? heldBesideBlock() + blocks.heldBytes() : batch.heldBytes();
     }
@@ -129,7 +134,7 @@ public final class RequestDecoder {
         return batch.heldBytes() + line.heldBytes() + (keyBlock == null ? 0 : keyBlock.length);
     }
 
-    /** Stops reading, and frees everything held. */
+    /** Stops reading, and frees all buffered data. */
     public void close() {
         state = State.CLOSED;
         blocks.drop();
@@ -153,12 +158,12 @@ public final class RequestDecoder {
                 .withTag(state == State.BLOCKS ? line.tag() : null);
     }
 
-    /** Whether requests of a BATCH are still to come. */
+    /** Whether a BATCH still needs more requests. */
     public boolean gathersBatch() {
         return batch.isOpen();
     }
 
-    /** Whether an answer has closed the connection, so that no more requests are found. */
+    /** Whether the decoder is closed, so that it returns no more requests. */
     public boolean closed() {
         return state == State.CLOSED;
     }
@@ -193,7 +198,8 @@ public final class RequestDecoder {
             return null;
         }
         Refusal foreign = anyLine ? null : Greetings.firstLine(bytes, from, to);
-        // redis-benchmark sends the same bare line again and again.
+        // A rejected line does not count as the first line, because redis-benchmark repeats the
+        // same inline command.
         anyLine = foreign == null || foreign.closes();
         if (foreign != null) {
             return foreign.closes() ? close(foreign) : foreign;
@@ -213,7 +219,7 @@ public final class RequestDecoder {
 
     private void startBlock(int i) {
         block = i;
-        // The blocks of a refused request are only skipped, and take no memory.
+        // The blocks of a rejected request are only skipped, and use no memory.
         blocks.start(line.blocks().at(i), line.error() == null);
     }
 

@@ -9,9 +9,9 @@ import io.ringkv.protocol.Verb;
 import java.util.List;
 
 /**
- * Writes a request so that a decoder reads the same request back, as a person would type it where that is possible. A
- * key that cannot stand on a line goes into a block. A value also goes into a block unless it is short and plain,
- * because a block is cheaper to read and has no exceptions.
+ * Encodes a request in the text protocol, inline where possible, as a person would type it. A key that cannot be
+ * written inline goes into a block. A value also goes into a block unless it is short, plain ASCII, because a block is
+ * cheaper to parse and has no special cases.
  */
 public final class RequestEncoder {
     private static final int TYPED_VALUE_BYTES_MAX = 64;
@@ -27,7 +27,8 @@ public final class RequestEncoder {
         }
         WordWriter.ascii(out, request.verb().name());
         if (request.verb() == Verb.PING && tag == null) {
-            // Servers answer a bare PING at the start of a connection in the words of RESP.
+            // A server replies in RESP to a bare PING at the start of a connection; the dashes
+            // prevent that.
             WordWriter.ascii(out, " --");
         }
         options(request, out);
@@ -87,8 +88,8 @@ public final class RequestEncoder {
     }
 
     /**
-     * True for short, plain ASCII that does not look like an option. A slash is excluded, because the end of an HTTP
-     * request line has one.
+     * True for short, plain ASCII that does not look like an option. A slash is excluded, so that the line cannot be
+     * mistaken for an HTTP request line.
      */
     private static boolean isTypable(Request request, byte[] value) {
         boolean typable = request.hasKey()

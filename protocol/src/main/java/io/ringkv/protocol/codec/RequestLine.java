@@ -20,12 +20,12 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Reads one request line into a request that only lacks its blocks, or into the error to answer after skipping them.
- * Reading goes on after an error, because only all the options together say which blocks follow. The first error is
- * answered. Reused from line to line.
+ * Parses one request line into a request that lacks only its blocks, or into the error to send after skipping the
+ * blocks. Parsing continues after an error, because only all options together say which blocks follow. The first error
+ * is reported. An instance is reused for all lines.
  */
 final class RequestLine {
-    /** The memory that an empty argument takes. */
+    /** The memory that an empty argument uses. */
     private static final int ARGUMENT_BYTES = 64;
 
     private final Limits limits;
@@ -78,23 +78,23 @@ final class RequestLine {
         return blocks;
     }
 
-    /** Returns the approximate memory of the request, as far as the line says it. */
+    /** Returns the approximate memory used by the request, without the contents of its blocks. */
     long heldBytes() {
         return 2L * length + (long) ARGUMENT_BYTES * (1 + arguments + blocks.count());
     }
 
-    /** Returns the error to answer, with the request's tag, or null if the request is good. */
+    /** Returns the error reply, with the request's tag, or null if the request is valid. */
     @Nullable
     Reply error() {
         return error == null ? null : error.withTag(tag);
     }
 
-    /** Whether the error leaves no way to find the next line. */
+    /** Whether the connection must close, because the start of the next line cannot be found after the error. */
     boolean closes() {
         return closes;
     }
 
-    /** Whether the line announces requests, and is refused. These must not be carried out one by one. */
+    /** Whether the line is a rejected BATCH. The requests that follow it must not be executed one by one. */
     boolean refusesBatch() {
         return error != null && verb == Verb.BATCH;
     }
@@ -104,10 +104,10 @@ final class RequestLine {
         return tag;
     }
 
-    /** Returns the request as far as the line says it. Call this once, and only after a line without error. */
+    /** Returns the request without its blocks. Call this once, and only after a line without error. */
     Request.Builder takeRequest() {
         Request.Builder good = request;
-        // No part of a value is kept between two lines.
+        // Drop the references, so that no value stays in memory between two lines.
         request = null;
         options.forgetRequest();
         if (good == null) {
@@ -160,7 +160,7 @@ final class RequestLine {
             fail(
                     SYNTAX,
                     "a tag is 1 to " + Tags.CHARS_MAX
-                            + " of A-Z a-z 0-9 . _ : - after the @; this answer has none");
+                            + " of A-Z a-z 0-9 . _ : - after the @; this reply has no tag");
         }
     }
 
@@ -229,8 +229,7 @@ final class RequestLine {
         if (!words.next()) {
             fail(
                     SYNTAX,
-                    "a quoted word needs its closing quote and then a space or the end of the line, and knows"
-                            + " only \\n \\r \\t \\0 \\\" \\\\ \\xHH. A value is taken as typed, without quotes");
+                    "a quoted word needs its closing quote and then a space or the end of the line, and supports only the escapes \\n \\r \\t \\0 \\\" \\\\ \\xHH. A value is taken as typed, without quotes");
             leaveRest();
             return false;
         }
@@ -244,7 +243,10 @@ final class RequestLine {
         return true;
     }
 
-    /** Skips the rest of a refused line. An option there may announce a block, whose bytes are no requests. */
+    /**
+     * Skips the rest of a rejected line. An option there may announce a block, whose bytes must not be parsed as
+     * requests.
+     */
     private void leaveRest() {
         while (words.more() && !options.ended()) {
             int from = words.at() + 2;
@@ -278,8 +280,8 @@ final class RequestLine {
     }
 
     /**
-     * Refuses an option after the first argument, which would otherwise be taken for data. An option that announces a
-     * block also closes the connection, because its sender is about to send bytes that are no requests.
+     * Rejects an option after the first argument, which would otherwise be read as data. If the option announces a
+     * block, the connection also closes, because the block's bytes must not be parsed as requests.
      */
     private boolean refuseStrayOption() {
         if (arguments == 0 || options.ended() || !words.startsWithDashes()) {

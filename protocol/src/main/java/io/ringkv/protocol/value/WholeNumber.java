@@ -1,7 +1,7 @@
 package io.ringkv.protocol.value;
 
 import java.nio.charset.StandardCharsets;
-/** A whole number as a value has it: 64 bits, no plus sign, no leading zero, no spaces, and no {@code -0}. */
+/** Parses and formats integer values: 64 bits, with no plus sign, leading zero or spaces, and no {@code -0}. */
 public final class WholeNumber {
     private WholeNumber() {}
 
@@ -18,7 +18,7 @@ public final class WholeNumber {
         long value = 0;
         for (int i = first; i < to; i++) {
             int digit = text[i] - '0';
-            // Negative numbers reach one further, so the value is gathered below zero.
+            // Accumulate as a negative number, because the negative range of a long is one larger.
             if (digit < 0 || digit > 9 || value < (Long.MIN_VALUE + digit) / 10) {
                 return false;
             }
@@ -27,7 +27,7 @@ public final class WholeNumber {
         return first > from || value != Long.MIN_VALUE;
     }
 
-    /** Returns the number; only for a text that {@link #isNumber}. */
+    /** Parses a text for which {@link #isNumber} is true. */
     public static long parse(byte[] text) {
         return parse(text, 0, text.length);
     }

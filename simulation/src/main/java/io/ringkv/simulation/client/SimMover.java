@@ -20,12 +20,12 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A client that reads several accounts at once, and moves amounts between them. The history has all accounts as one
- * register, so that half an operation, or an answer from two moments, cannot be explained.
+ * A bank test client: reads several accounts atomically, and transfers amounts between them. The history models all
+ * accounts as one register, so that a partly applied transfer or a non-atomic read is not linearizable.
  */
 public final class SimMover implements Asker.Outcome {
     private static final int ACCOUNTS = 3;
-    /** Writes the second half of its arguments if the accounts hold the first. */
+    /** A compare-and-set: writes the second half of its arguments if the accounts hold the first half. */
     private static final String EXCHANGE = """
             for i, key in ipairs(KEYS) do
               if (redis.call('get', key) or '') ~= ARGV[i] then return 0 end
@@ -53,7 +53,7 @@ public final class SimMover implements Asker.Outcome {
     private final String register;
     private final int database;
     private final Consumer<Operation> history;
-    /** What the last read has found; null for an absent account. */
+    /** The result of the last read; null for an absent account. */
     private @Nullable String[] seen = new @Nullable String[ACCOUNTS];
 
     private @Nullable String[] next = new @Nullable String[ACCOUNTS];
@@ -65,8 +65,8 @@ public final class SimMover implements Asker.Outcome {
     private boolean open;
 
     /**
-     * @param tag in database 0, the accounts are in the slot of this key
-     * @param database in others, the accounts have the names of keys of database 0
+     * @param tag in database 0, the hash tag of the accounts
+     * @param database in databases 1–15, the accounts reuse the key names of database 0
      */
     public SimMover(
             int id,
@@ -88,7 +88,7 @@ public final class SimMover implements Asker.Outcome {
         }
     }
 
-    /** Reads and moves again and again up to this time. */
+    /** Runs reads and transfers repeatedly until this time. */
     public void moveUntil(long end) {
         if (world.now() >= end) {
             return;
@@ -150,8 +150,8 @@ public final class SimMover implements Asker.Outcome {
         parts.add(change(from, amount(seen[from]) - amount));
         parts.add(change(to, amount(seen[to]) + amount));
         if (random.nextInt(4) == 0) {
-            // The first account is written before the others are compared, which may end the
-            // operation.
+            // Write the first account before the others are checked, so that a failed check has a
+            // write to roll back.
             String account = accounts.get(from);
             parts.removeIf(part -> part.verb() == Verb.WATCH && part.argument(0).equals(account));
             parts.add(0, parts.remove(accounts.size() - 1));
@@ -191,7 +191,7 @@ public final class SimMover implements Asker.Outcome {
         asker.ask(eval.in(database), random.nextBoolean(), this);
     }
 
-    /** An empty account is sometimes deleted. All other values are written once. */
+    /** An empty account is sometimes deleted. Every value that is written is unique. */
     private Request change(int account, long amount) {
         String key = accounts.get(account);
         if (amount == 0 && random.nextBoolean()) {
@@ -206,7 +206,7 @@ public final class SimMover implements Asker.Outcome {
                 .build();
     }
 
-    /** Whether a mover has written the key. */
+    /** Whether the key is one of the accounts. */
     static boolean isAccount(String key, int database) {
         return database > 0 || key.contains("}account");
     }
@@ -257,7 +257,7 @@ public final class SimMover implements Asker.Outcome {
         end(Operation.Status.UNKNOWN);
     }
 
-    /** Ends an open operation with the run. */
+    /** Records the operation in flight as unknown, at the end of the run. */
     public void abandon() {
         if (open) {
             unknown();

@@ -13,8 +13,8 @@ import io.ringkv.protocol.actor.ClusterSecret;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the requests that arrive on one connection, where the server has its transport. Here users log in without
- * passwords.
+ * Authenticates and authorizes the requests of one simulated connection, as the transport does in a real server. Users
+ * log in without passwords.
  */
 final class SimDoor {
     private Login login;
@@ -30,7 +30,7 @@ final class SimDoor {
         }
     }
 
-    /** Returns the answer that keeps a request from the process; null if the process gets it. */
+    /** Returns the reply if the request is handled or rejected here; null if it is passed on to the process. */
     @Nullable
     Reply answer(Request request) {
         if (request.verb() == Verb.HELLO && ClusterSecret.isOfServer(request)) {

@@ -38,9 +38,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Connections between hosts, with the real codec on both ends. A connection delivers its bytes in order, late, and in
- * random fragments. If it breaks, the bytes under way are lost. A cut holds back everything in one direction between
- * two hosts until it is healed, and the waiting processes learn nothing.
+ * The simulated network: connections between hosts, with the real codec on both ends. A connection delivers its bytes
+ * in order, with delays, and in random fragments. If it breaks, the bytes in flight are lost. A cut is a one-way
+ * partition: it holds back all traffic from one host to another until it is healed, without notifying the processes.
  */
 public final class SimNetwork {
     private static final Limits LIMITS =
@@ -51,7 +51,7 @@ public final class SimNetwork {
     private final Invariants invariants;
     private final Map<String, SimHost> byAddress = new TreeMap<>();
     private final Map<Long, End> ends = new TreeMap<>();
-    /** The users by which each running process admits clients. */
+    /** The user list that each running process enforces, by host name. */
     private final Map<String, Users> users = new TreeMap<>();
 
     private final Cuts cuts;
@@ -78,7 +78,7 @@ public final class SimNetwork {
         return new HostNetwork(host);
     }
 
-    /** Opens a connection that speaks RESP. The receiver consumes as many of the arriving bytes as it can use. */
+    /** Opens a RESP connection. The receiver consumes as many of the arriving bytes as it can parse. */
     public long connectResp(SimHost from, SimHost to, Consumer<ByteBuf> receiver) {
         long connection = of(from).connect(to.name(), to.port());
         Objects.requireNonNull(ends.get(connection)).redisClient = receiver;
@@ -96,8 +96,7 @@ public final class SimNetwork {
     // ---- faults
 
     /**
-     * Breaks the connections of a process that is gone. The other ends learn it soon, or much later if the machine is
-     * off.
+     * Breaks the connections of a process that has died. The peers notice soon, or much later if the machine is off.
      */
     public void died(SimHost host, boolean silently) {
         users.remove(host.name());
@@ -149,7 +148,7 @@ public final class SimNetwork {
         return host.machine().equals("n" + settings.network().slowNode());
     }
 
-    /** Runs the action at the other side after a delay, or when the cut is healed. */
+    /** Runs the action at the destination after a network delay, or when the cut is healed. */
     private void route(SimHost from, SimHost to, Runnable action) {
         route(from, to, delay(from, to), action);
     }
@@ -180,7 +179,7 @@ public final class SimNetwork {
         final SimDoor door;
         long deliverNotBefore;
 
-        /** Takes the bytes that arrive at a Redis client's end; null for every other end. */
+        /** Receives the bytes that arrive at a Redis client's end; null for every other end. */
         @Nullable
         Consumer<ByteBuf> redisClient;
 
@@ -205,7 +204,7 @@ public final class SimNetwork {
             world.after(at - world.now(), () -> arrive(to, bytes));
         }
 
-        /** Keeps the order through a cut: bytes after held ones are held as well. */
+        /** Preserves the order across a cut: once some bytes are held back, later bytes are held back too. */
         private void arrive(End to, ByteBuf bytes) {
             if (cuts.isCut(owner, to.owner) || !to.heldHere.isEmpty()) {
                 Runnable later = () -> to.read(bytes);
@@ -246,7 +245,8 @@ public final class SimNetwork {
                 send(bytes);
             });
             if (resp != null) {
-                // The reply may let the codec read on, or send the rest of a transaction.
+                // The reply may allow the codec to resume decoding, or to send the rest of a
+                // transaction.
                 world.after(0, () -> owner.deliver(this::decode));
             }
         }
@@ -255,7 +255,7 @@ public final class SimNetwork {
             try {
                 return replies.next(received);
             } catch (ProtocolException e) {
-                throw new IllegalStateException("a simulated process sent what is no reply", e);
+                throw new IllegalStateException("a simulated process sent a malformed reply", e);
             }
         }
 
@@ -304,7 +304,7 @@ public final class SimNetwork {
                         actor.request(owner.clock(), id, sequence, request);
                     } else if (in instanceof Refusal refusal) {
                         throw new IllegalStateException(
-                                "a simulated process sent what is refused: " + refusal);
+                                "a simulated process sent a malformed request: " + refusal);
                     }
                 }
             }
@@ -409,7 +409,7 @@ public final class SimNetwork {
             }
         }
 
-        /** Bytes that were sent before still arrive. */
+        /** Bytes that were sent before the close still arrive. */
         @Override
         public void close(long connection) {
             End end = ends.remove(connection);

@@ -20,8 +20,9 @@ import io.ringkv.protocol.view.View;
 import java.util.List;
 
 /**
- * A storage node as a state machine without IO: hands each event to the part that it concerns, and decides nothing. The
- * server and the simulator both build a node with {@link #create}; only the ports differ.
+ * A storage node as a state machine without IO. This class only dispatches each event to the responsible component. The
+ * server and the simulator both build a node with {@link #create}; only the implementations of {@code NodePorts}
+ * differ.
  */
 public final class NodeCore implements Actor, DiskEvents {
     private final NodeParts parts;
@@ -125,12 +126,12 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.users.saved(users);
     }
 
-    /** Returns the version of the users that this node enforces. */
+    /** Returns the version of the user list that this node enforces. */
     public long usersVersion() {
         return parts.users.users().version();
     }
 
-    /** Enforces the users that the disk holds, before the start. */
+    /** Restores the user list that was saved on disk. Call this before the start. */
     public void remember(Users saved) {
         parts.users.remember(saved);
     }
@@ -142,7 +143,8 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     /**
-     * Takes the view that the disk holds, before the start: a coordinator that lost its metadata may need it (rule M4).
+     * Restores the view that was saved on disk. Call this before the start. A coordinator that lost its metadata may
+     * need the view (rule M4).
      */
     public void remember(View saved) {
         parts.views.remember(saved);
@@ -156,38 +158,41 @@ public final class NodeCore implements Actor, DiskEvents {
         }
     }
 
-    /** While the last space is needed to run at all, this node refuses the puts of other primaries as well. */
+    /**
+     * While the remaining disk space is needed just to keep running, this node also refuses replicated puts from other
+     * primaries.
+     */
     public void diskExhausted(boolean exhausted) {
         parts.stream.diskExhausted(exhausted);
         parts.catchUp.lookSoon();
     }
 
     /**
-     * Hands this node's roles to other nodes, and leaves the cluster until the next start.
+     * Starts a graceful shutdown: hands off this node's primary roles, and unregisters it until the next start.
      *
-     * @param gone runs once, within a turn, when the process may end
+     * @param gone runs once, within an event loop turn, when the process may exit
      */
     public void leave(long now, Runnable gone) {
         parts.data.leave();
         parts.departure.begin(now, gone);
     }
 
-    /** The epoch that this node acts on. */
+    /** The epoch of this node's current view. */
     public long epoch() {
         return parts.views.epoch();
     }
 
-    /** The number of slots whose take-over on this node has not ended yet. */
+    /** The number of slots whose term recovery on this node has not finished yet. */
     public int recovering() {
         return parts.takeOver.recoveringCount();
     }
 
-    /** The last term of the slot that this node was in sync with; 0 while a copy is half applied. */
+    /** The last term of the slot that this node was in sync with; 0 while a slot transfer is partly applied. */
     public long syncedTerm(int slot) {
         return parts.slots.get(slot).copying() ? 0 : parts.slots.get(slot).syncedTerm();
     }
 
-    /** The sequence that this node reached in the last term that it was in sync with. */
+    /** The log position that this node reached in the last term that it was in sync with. */
     public long position(int slot) {
         return parts.slots.get(slot).position();
     }
@@ -197,12 +202,12 @@ public final class NodeCore implements Actor, DiskEvents {
         return parts.slots.get(slot).digest();
     }
 
-    /** The number of replicas whose rows differed from this node's, in the checks since the process began. */
+    /** The number of replicas whose rows were found to differ from this node's, since the process started. */
     public long differing() {
         return parts.repair.differing();
     }
 
-    /** The number of request ids that the slot keeps in rows of their own. */
+    /** The number of request ids that the slot stores in separate rows. */
     public long requestIds(int slot) {
         return parts.slots.get(slot).sessions().ids();
     }
@@ -216,7 +221,7 @@ public final class NodeCore implements Actor, DiskEvents {
         return parts.info.describe(slot);
     }
 
-    /** The number of slots whose newest rows may be missing here; such a slot counts for no majority. */
+    /** The number of slots whose newest rows may be missing here. Such a replica does not count toward a majority. */
     public int doubtfulSlots() {
         return parts.doubtfulSlots.slots();
     }
@@ -259,7 +264,10 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.catchUp.unfinished();
     }
 
-    /** Sends what the turn gathered: to the disk, to the peers, and only then the answers that depend on both. */
+    /**
+     * Flushes the work of this event loop turn: to the disk, then to the peers, and only then the replies that depend
+     * on both.
+     */
     @Override
     public void endTurn(long now) {
         parts.data.routeArrivals(now);

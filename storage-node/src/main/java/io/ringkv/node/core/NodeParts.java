@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** The parts of a node, built in order and connected with each other. */
+/** Constructs the components of a node in dependency order, and wires them together. */
 final class NodeParts {
     final Network network;
     final Rows rows;
@@ -275,7 +275,8 @@ final class NodeParts {
                 .leases()
                 .noneWhile(() ->
                         handOver.yielding().givesAway() || promotion.yielding().givesAway());
-        // Before roles, which promise themselves what begins.
+        // The leases must see a new view before the role keeper, which makes this node's own
+        // promise for each new term.
         views.listen(leases);
         views.listen(doubtfulSlots);
         views.listen(peers);
@@ -294,7 +295,8 @@ final class NodeParts {
     }
 
     /**
-     * Reports the active terms again: a rebuilt coordinator knows of none, and would keep replicas that were replaced.
+     * Reports the active terms again after registering: a rebuilt coordinator knows no active terms, and would keep
+     * replicas that were replaced.
      */
     private void registered() {
         doubtfulSlots.settle();

@@ -10,7 +10,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.UserReplies;
 import io.ringkv.protocol.view.ViewReplies;
 
-/** Hands each request to the part of the node that answers it. */
+/** Dispatches each request to the component of the node that handles it. */
 final class RequestRouter {
     private final NodeParts parts;
 
@@ -98,7 +98,7 @@ final class RequestRouter {
         };
     }
 
-    /** True for the connection of a node or coordinator that has introduced itself. */
+    /** Whether the connection belongs to a node or coordinator that has completed its handshake. */
     private boolean isServer(long connection) {
         return parts.handshakes.inboundPeer(connection) != null
                 || parts.handshakes.isCoordinator(connection);

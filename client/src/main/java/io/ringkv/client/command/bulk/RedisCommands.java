@@ -26,11 +26,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Executes a file of Redis commands, as {@code redis-cli --pipe} does. The codec of the server translates them. */
+/**
+ * Loads a file of Redis commands in RESP, as {@code redis-cli --pipe} does. The server's own codec translates the
+ * commands into requests.
+ */
 final class RedisCommands implements RequestsUnderWay.Taker {
     private static final String ABORTED = "*-1\r\n";
     private static final String QUEUED = "+QUEUED\r\n";
-    /** How the codec refuses a transaction that it cannot execute atomically. */
+    /** The errors with which the codec rejects a transaction that cannot be executed atomically. */
     private static final Pattern NOT_ATOMIC =
             Pattern.compile("-CROSSSLOT |-EXECABORT Transaction discarded: FLUSH");
 
@@ -38,9 +41,9 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     private final RingKvClient client;
     private final LoadProgress progress;
     private final RequestsUnderWay inFlight;
-    /** For each request in flight, the number of its command. */
+    /** For each request in flight, the number of its command in the file. */
     private final Deque<Long> numbers = new ArrayDeque<>();
-    /** The commands since MULTI. The codec limits their number and size. */
+    /** The commands queued since MULTI. The codec limits their number and size. */
     private final List<byte[]> queued = new ArrayList<>();
 
     RedisCommands(RingKvClient client, Duration timeout, LoadProgress progress) {
@@ -104,7 +107,8 @@ final class RedisCommands implements RequestsUnderWay.Taker {
         List<byte[]> transaction = List.copyOf(queued);
         queued.clear();
         if (!transaction.isEmpty() && NOT_ATOMIC.matcher(reply).lookingAt()) {
-            // An append-only file has such transactions, and must give the same data as in Redis.
+            // An append-only file contains such transactions, and loading it must give the same
+            // data as in Redis.
             progress.warnOnce(
                     "transactions with keys of several slots, or with a flush, are executed"
                             + " command by command, not atomically");
@@ -122,7 +126,7 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     public void answered(Reply reply) {
         long number = numbers.remove();
         String translated = translate(reply);
-        // A command that became several requests has its reply after the last one.
+        // A command that was split into several requests has a reply only after the last of them.
         if (!translated.isEmpty()) {
             complete(number, translated, reply.isError() ? ExitCode.of(reply) : ExitCode.REJECTED);
         }
@@ -153,7 +157,7 @@ final class RedisCommands implements RequestsUnderWay.Taker {
         progress.done(number);
     }
 
-    /** Returns the reply in RESP, with a character for each byte. */
+    /** Returns the reply in RESP, with one character per byte. */
     private String translate(Reply reply) {
         ByteBuf out = Unpooled.buffer();
         codec.write(reply, out);

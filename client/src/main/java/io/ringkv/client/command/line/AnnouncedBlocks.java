@@ -10,12 +10,13 @@ import io.ringkv.protocol.codec.RequestDecoder;
 import java.util.Arrays;
 
 /**
- * The blocks that a line announced, and how many of their bytes have arrived. Only a decoder knows how long the blocks
- * are. A separate decoder therefore reads the line, and then as many line ends as the blocks need.
+ * Tracks the data blocks that a text protocol line announced (with {@code --length} or {@code --key-length}), and how
+ * many of their bytes have arrived. Only a decoder knows the block lengths, so a scratch decoder is fed the line, and
+ * then newline bytes until it completes the request.
  */
 final class AnnouncedBlocks {
     private static final int CHUNK_BYTES = 64 << 10;
-    /** Larger values are skipped, and so need no memory. */
+    /** With this limit, the decoder skips values instead of buffering them. */
     private static final Limits LIMITS = Limits.DEFAULT.withValueBytesMax(1);
 
     private final long bytes;
@@ -25,7 +26,7 @@ final class AnnouncedBlocks {
         this.bytes = bytes;
     }
 
-    /** @param line the whole line with its end; it announces at least one block */
+    /** @param line the whole line with its line ending; it must announce at least one block */
     static AnnouncedBlocks of(byte[] line) {
         RequestDecoder decoder = decoder(LIMITS);
         decoder.next(Unpooled.wrappedBuffer(line));
@@ -37,13 +38,13 @@ final class AnnouncedBlocks {
             taken += CHUNK_BYTES;
             rest = Unpooled.wrappedBuffer(lineEnds);
         }
-        // No length counts the line end after the last block, so it is left out.
+        // The line ending after the last block is not part of any block length.
         return new AnnouncedBlocks(taken + rest.readerIndex() - 1);
     }
 
     /**
-     * A decoder checks the first line of a connection for foreign protocols. Lines that a user gives need no such
-     * check.
+     * Returns a decoder that has already read one line. A decoder checks its first line for other protocols, such as
+     * HTTP, and lines from a user need no such check.
      */
     static RequestDecoder decoder(Limits limits) {
         RequestDecoder decoder = new RequestDecoder(limits, any -> true, RedisCommands::has);
@@ -55,7 +56,7 @@ final class AnnouncedBlocks {
         received += more;
     }
 
-    /** Returns how many bytes are missing, without the line end that follows. */
+    /** Returns the number of missing bytes, not counting the final line ending. */
     long missing() {
         return Math.max(0, bytes - received);
     }

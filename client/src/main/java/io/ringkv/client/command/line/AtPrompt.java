@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
 
-/** Asks the user of the shell through its line editor. No other code may read the terminal's input. */
+/** Prompts the user of the shell through the line editor, because no other code may read the terminal's input. */
 final class AtPrompt implements Person {
     private final Supplier<@Nullable Screen> screen;
 

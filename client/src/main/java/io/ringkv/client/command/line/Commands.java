@@ -7,17 +7,17 @@ import picocli.CommandLine;
 
 import java.util.Map;
 
-/** The commands of {@code kv}, for lines that run them. */
+/** Gives input lines access to the subcommands of {@code kv}. */
 public interface Commands {
     /** Returns the class of each command by name. */
     Map<String, Class<?>> byName();
 
-    /** Whether the command is about keys, so that it may name a database. */
+    /** Whether the command operates on keys, and so accepts a database option. */
     boolean isAboutKeys(String command);
 
     /** Parses and runs a command. Returns the exit code. */
     int run(Streams streams, Setting setting, String... args);
 
-    /** Returns a parser that runs one command after the other. */
+    /** Returns a parser that can be reused for several commands. */
     CommandLine commandLine(Streams streams, Setting setting, String... args);
 }

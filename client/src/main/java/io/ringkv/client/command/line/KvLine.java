@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The words of a line with a command of {@code kv}, as the command line of {@code kv} would have them. A line that
- * could mean something else there is refused.
+ * Splits an input line that holds a {@code kv} subcommand into command-line arguments. A line that would mean something
+ * else in a system shell is rejected.
  */
 final class KvLine {
     private static final String CAPITALS =
@@ -22,7 +22,7 @@ final class KvLine {
     private final QuotedWords words;
     private final CommandSpec command;
     private final List<String> arguments = new ArrayList<>();
-    /** Whether {@code --} has appeared as a word of its own. */
+    /** Whether {@code --}, which ends the options, has been read. */
     private boolean literal;
 
     private KvLine(QuotedWords words, CommandSpec command) {
@@ -46,10 +46,10 @@ final class KvLine {
     }
 
     private void readAll() {
-        // The last word of put and append is a value, which may have spaces.
+        // The last argument of put and append is a value, which may contain spaces.
         boolean valued = command.positionalParameters().stream()
                 .anyMatch(word -> word.paramLabel().endsWith("@FILE"));
-        // Rules for users have words such as >PASSWORD and +config|get.
+        // ACL rules contain words such as >PASSWORD and +config|get.
         boolean ruled = command.positionalParameters().stream()
                 .anyMatch(word -> word.paramLabel().contains("RULE"));
         while (words.more()) {
@@ -68,7 +68,7 @@ final class KvLine {
         }
     }
 
-    /** Refuses words that the system's shell would take as a redirection or a pipe. */
+    /** Rejects words that a system shell would interpret as a redirection or a pipe. */
     private void refuseRedirection(String word, int from) {
         if (word.startsWith(">") || word.startsWith("<")) {
             throw refused("'" + word + "' does not redirect output here. In the shell write "
@@ -91,7 +91,7 @@ final class KvLine {
         }
     }
 
-    /** Reads an option with its value. Returns false if the next word is no option. */
+    /** Reads an option with its value. Returns false if the next word is not an option. */
     private boolean readOption() {
         if (!isOption()) {
             return false;
@@ -127,7 +127,7 @@ final class KvLine {
         return option;
     }
 
-    /** Looks at the next word without checking its quotes, because it may be part of a text. */
+    /** Peeks at the next word without checking its quotes, because it may be part of an unquoted value. */
     private boolean nextIsDashed() {
         int at = words.at();
         boolean dashed = words.nextBare().dashed();
@@ -135,10 +135,7 @@ final class KvLine {
         return dashed;
     }
 
-    /**
-     * Returns a value of several words: the rest of the line as it was typed. A line that could mean anything else is
-     * refused.
-     */
+    /** Returns a value of several words: the rest of the line as it was typed. An ambiguous line is rejected. */
     private String text(TypedWord first, int from) {
         if (first.quoted() || first.text().startsWith("@")) {
             throw refused("'" + first.text() + "' begins a value of several words, and could be "

@@ -28,11 +28,12 @@ import java.io.PrintStream;
 import java.util.function.Supplier;
 
 /**
- * Sends the request of a line to a server that answers its verb, and writes the reply as the protocol does. A value is
- * written as its bytes and a line end. Errors go to stderr, and the first error decides the exit code.
+ * Executes the request of one text protocol line: sends it to a server that handles its verb, and prints the reply in
+ * the protocol's format. A value is printed as its bytes and a newline. Errors go to stderr, and the first error
+ * determines the exit code.
  */
 final class LineAnswers {
-    /** A no-break space in UTF-8, where each byte of the line is one character. */
+    /** A no-break space in UTF-8, as it appears when each byte of the line is read as one character. */
     private static final String NO_BREAK_SPACE = "\u00C2\u00A0";
 
     private final Cluster cluster;
@@ -48,18 +49,18 @@ final class LineAnswers {
     private int exitCode;
     private boolean cutOff;
     private boolean quit;
-    /** Whether a terminal shows the output. */
+    /** Whether the output goes to a terminal. */
     private boolean screen;
 
     private boolean typed;
 
     /**
      * Whether a program reads the output. A program must not mistake a message for a value; a user at the terminal sees
-     * both anyway.
+     * stdout and stderr anyway.
      */
     private boolean toProgram = true;
 
-    /** @param place returns a prefix for errors that names the line */
+    /** @param place returns the prefix for error messages, which identifies the line */
     LineAnswers(
             Cluster cluster,
             Streams streams,
@@ -79,7 +80,7 @@ final class LineAnswers {
         this.err = streams.err();
     }
 
-    /** Prepares for a line that a user typed. Earlier lines have no effect on its exit code. */
+    /** Resets the state for a line typed in the shell. Earlier lines do not affect its exit code. */
     void typedLine(PrintStream to, boolean program) {
         out = to;
         screen = !program;
@@ -112,7 +113,7 @@ final class LineAnswers {
         return exitCode;
     }
 
-    /** Returns the key of the last line, if the line had a key and was answered. */
+    /** Returns the key of the last line, if that line had a key and got a reply. */
     @Nullable
     String lastKey() {
         return lastKey;
@@ -126,20 +127,20 @@ final class LineAnswers {
         return quit;
     }
 
-    /** Whether the rest of a script is skipped. No server can be reached, so each line would only wait. */
+    /** Whether to skip the rest of a script because no server is reachable, so that each line would only time out. */
     boolean endsScript(boolean byPerson) {
         return cutOff && !byPerson;
     }
 
-    /** Records the exit code of a command. */
+    /** Records the exit code of a command, unless an earlier one has failed. */
     int note(int code) {
         exitCode = exitCode == 0 ? code : exitCode;
         return code;
     }
 
     /**
-     * Takes the exit code, or keeps that of the lines before. Returns false for a malformed code, which does not end
-     * the input.
+     * Handles {@code exit [CODE]}; without a code, the current exit code is kept. Returns false for a malformed code,
+     * in which case reading continues.
      */
     boolean exit(String status) {
         if (!status.matches("[0-9]{0,3}") || !status.isEmpty() && Integer.parseInt(status) > 255) {
@@ -153,7 +154,7 @@ final class LineAnswers {
         return true;
     }
 
-    /** Answers a request, and returns its exit code. */
+    /** Executes a request, prints the reply, and returns the exit code. */
     int answer(Request request) {
         try {
             return ask(request);
@@ -197,7 +198,7 @@ final class LineAnswers {
         return ExitCode.OK;
     }
 
-    /** Asks before a request that cannot be undone, if a user typed it. */
+    /** Asks for confirmation of an irreversible request that was typed in the shell. */
     private void confirm(Request request) {
         if (typed && request.verb() == Verb.ACCEPT_LOSS) {
             new Confirmation(person)
@@ -232,7 +233,7 @@ final class LineAnswers {
     }
 
     /**
-     * Reports an error in a line of the protocol.
+     * Reports a text protocol line that the decoder rejected.
      *
      * @param word the first word of the line
      */
@@ -241,13 +242,13 @@ final class LineAnswers {
             fail(ExitCode.USAGE, "this is not a line of the protocol");
             return;
         }
-        // A line that every server of this build refuses is still well written, so it is no usage
+        // A verb that this build does not support is still valid syntax, so it is not a usage
         // error.
         boolean later = refusal.isError(ErrorCode.UNSUPPORTED);
         fail(later ? ExitCode.REJECTED : ExitCode.USAGE, refusal.text() + insteadOf(word));
     }
 
-    /** Returns advice for a line whose first word is not a verb. */
+    /** Returns a hint for a line whose first word is not a verb. */
     private String insteadOf(String word) {
         if (word.contains(NO_BREAK_SPACE)) {
             return "; the line has no-break spaces, as in text copied from a web page: type "
@@ -263,7 +264,7 @@ final class LineAnswers {
         return code;
     }
 
-    /** Writes a message to the user, with the place of the line. */
+    /** Prints a message to stderr, with the prefix that identifies the line. */
     void say(String text) {
         out.flush();
         err.print("kv: " + place.get() + text + "\n");

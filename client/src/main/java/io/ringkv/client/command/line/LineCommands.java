@@ -25,12 +25,13 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * The lines that are commands of {@code kv}: those that begin with a command's name in lower case. They work like the
- * same words after {@code kv}, wherever the line comes from. Verbs in capitals belong to the protocol.
+ * Runs the lines that are subcommands of {@code kv}: those that start with a subcommand's name in lower case. They
+ * behave as on the command line of {@code kv}, wherever the line comes from. Upper-case verbs belong to the text
+ * protocol.
  */
 final class LineCommands {
     private static final String HELP = "help";
-    /** With one of these options, a command connects by itself, or writes in a format of its own. */
+    /** A command with one of these options opens its own connection, or uses its own output format. */
     private static final List<String> OWN =
             List.of("--server", "--timeout", "--output", CommonOptions.DATABASE);
 
@@ -59,13 +60,16 @@ final class LineCommands {
         this.shared = shared;
     }
 
-    /** Whether the command is about a key, so that its request can use the shared connection. */
+    /** Whether the command operates on a key, so that its request can use the shared connection. */
     private boolean isAboutKey(String name) {
         Class<?> command = commands.byName().get(name);
         return command != null && DataCommand.class.isAssignableFrom(command);
     }
 
-    /** Whether the line is a command. A line that announces a block belongs to the protocol, even in lower case. */
+    /**
+     * Whether the line is a subcommand. A line that announces a data block belongs to the text protocol, even in lower
+     * case.
+     */
     boolean claims(byte[] line, int length) {
         String first = ScriptLine.firstWord(line);
         return commands.byName().containsKey(first)
@@ -74,8 +78,8 @@ final class LineCommands {
     }
 
     /**
-     * Whether the line announces a block. Options stand before the key. After the key, the option still makes this a
-     * line of the protocol, which refuses it together with its block.
+     * Whether the line announces a data block with a length option. Options belong before the key. A length option
+     * after the key also counts, so that the decoder rejects the line together with its block.
      */
     private static boolean announces(byte[] line, int length) {
         try {
@@ -93,7 +97,7 @@ final class LineCommands {
                 }
             }
         } catch (IllegalArgumentException e) {
-            // These bytes are not text, so they are not the name of an option.
+            // The bytes are not valid text, so they cannot be an option name.
         }
         return false;
     }
@@ -106,7 +110,7 @@ final class LineCommands {
     /**
      * Runs the command, and returns the exit code.
      *
-     * @param screen whether a terminal shows the output
+     * @param screen whether the output goes to a terminal
      * @throws CommandException if the line is ambiguous
      */
     int run(byte[] line, int length, PrintStream out, boolean screen) {
@@ -141,7 +145,7 @@ final class LineCommands {
                 arguments.toArray(String[]::new));
     }
 
-    /** A line that names a server means that server alone. */
+    /** Returns the fallback servers; none if the line names a server with {@code --server}. */
     private Supplier<List<HostAndPort>> known(List<String> given) {
         boolean named = given.stream().anyMatch(word -> optionName(word).equals("--server"));
         return named ? List::of : source.known();
@@ -154,7 +158,10 @@ final class LineCommands {
         return Objects.requireNonNull(all.getSubcommands().get(name)).getCommandSpec();
     }
 
-    /** Whether the line has an option of a group. The parser does not reset such an option for the next command. */
+    /**
+     * Whether the line uses an option of a picocli argument group. The parser does not reset such an option for the
+     * next command.
+     */
     private boolean grouped(String name, List<String> given) {
         return command(name).argGroups().stream()
                 .flatMap(group -> group.allOptionsNested().stream())
@@ -163,8 +170,8 @@ final class LineCommands {
     }
 
     /**
-     * Returns a parser that serves many lines. To prepare one for each of thousands of lines would take longer than to
-     * run them.
+     * Returns a parser that is reused for many lines. Building one for each of thousands of lines would take longer
+     * than running them.
      */
     private CommandLine prepared(PrintStream out) {
         CommandLine last = prepared;

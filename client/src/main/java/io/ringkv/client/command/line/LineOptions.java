@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 
 import java.nio.charset.StandardCharsets;
 
-/** The options of {@code kv} without a command. It then runs one line, the lines of stdin, or the shell. */
+/**
+ * The options of {@code kv} without a subcommand. It then runs one line, the lines from stdin, or the interactive
+ * shell.
+ */
 public final class LineOptions {
     public static final String LINE = "--command";
     public static final String ON_ERROR = "--on-error";
@@ -61,7 +64,7 @@ public final class LineOptions {
         }
     }
 
-    /** Runs the shell on a terminal, else the lines of stdin. */
+    /** Runs the shell if stdin is a terminal, and otherwise the lines from stdin. */
     public int runInput(CommonOptions options, Commands commands) {
         if (options.streams().terminal()) {
             return ShellSession.run(options, commands);

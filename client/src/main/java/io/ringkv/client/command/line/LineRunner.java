@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import java.io.PrintStream;
 
 /**
- * Runs lines from any source: commands of {@code kv}, lines of the protocol with their blocks, and lines that only
- * scripts have. It ends with its input, or when the reader of its output has gone.
+ * Runs input lines from any source: subcommands of {@code kv}, text protocol lines with their data blocks, comments and
+ * {@code exit}. Stops at the end of the input, or when the output pipe is closed.
  */
 final class LineRunner {
     private final LineAnswers answers;
@@ -31,14 +31,14 @@ final class LineRunner {
     private final ScriptBytes bytes = new ScriptBytes();
     private RequestDecoder decoder = decoder();
     private @Nullable AnnouncedBlocks awaited;
-    /** The number of the line that is being answered. */
+    /** The number of the line that is being executed. */
     private long lineNumber;
 
     private boolean ended;
     private String whyNotOn = "";
 
     private boolean foreignLettersSaid;
-    /** Whether a user types the lines. A user may go on after an error that ends a script. */
+    /** Whether a user is typing the lines. The shell continues after an error that would abort a script. */
     private boolean typed;
 
     LineRunner(
@@ -75,7 +75,7 @@ final class LineRunner {
         return answers.exitCode();
     }
 
-    /** Reports input that has ended between {@code MULTI} and {@code EXEC}. */
+    /** Reports an error if the input ended between {@code MULTI} and {@code EXEC}. */
     void failIfInTransaction() {
         if (answers.isInTransaction()) {
             fail("the input ended before the EXEC of a MULTI, so nothing of that transaction was applied");
@@ -85,8 +85,8 @@ final class LineRunner {
     /**
      * Runs one line of the shell. Returns false if the line announced a block that has not arrived.
      *
-     * @param program whether a program reads the output; it gets the bytes of a value alone, and no message that it
-     *     could mistake for a value
+     * @param program whether the output is piped to a program, which gets only the bytes of a value, and no message
+     *     that it could mistake for a value
      */
     boolean runLine(byte[] line, PrintStream to, boolean program) {
         answers.typedLine(to, program);
@@ -100,13 +100,14 @@ final class LineRunner {
         return awaited != null && !ended;
     }
 
-    /** Whether requests of a BATCH have not arrived yet. */
+    /** Whether a BATCH still needs more requests. */
     boolean waitsForBatch() {
         return decoder.gathersBatch() && !ended;
     }
 
     /**
-     * Returns how many bytes of an announced block are missing; 0 if there is none, or only its line end is missing.
+     * Returns the number of missing bytes of an announced block; 0 if there is no block, or only its line ending is
+     * missing.
      */
     long missing() {
         AnnouncedBlocks blocks = awaited;
@@ -120,7 +121,7 @@ final class LineRunner {
         awaited = null;
     }
 
-    /** Returns the key of the last line, if the line had a key and was answered. */
+    /** Returns the key of the last line, if that line had a key and got a reply. */
     @Nullable
     String lastKey() {
         return answers.lastKey();
@@ -135,17 +136,17 @@ final class LineRunner {
         return ended;
     }
 
-    /** Returns why the lines after the last one cannot run; empty while they can. */
+    /** Returns why the remaining lines cannot run; empty if they can. */
     String whyNotOn() {
         return answers.endsScript(typed) ? "no server can be reached" : whyNotOn;
     }
 
-    /** Whether bytes are left after the last line that was answered. */
+    /** Whether unread input remains after the last executed line. */
     boolean hasMore() {
         return bytes.unread().isReadable();
     }
 
-    /** Reports an error in the line that is being answered, or in the input after it. */
+    /** Reports a usage error in the current line, or in the input after it. */
     void fail(String text) {
         answers.fail(ExitCode.USAGE, text);
     }
@@ -154,7 +155,7 @@ final class LineRunner {
         answers.say(text);
     }
 
-    /** Runs every line that these bytes complete. */
+    /** Appends the bytes to the input, and runs every complete line. */
     void feed(byte[] input, int count, boolean stopOnError) {
         bytes.add(input, count);
         while (!ended && advanceCounted()) {
@@ -190,7 +191,7 @@ final class LineRunner {
         return true;
     }
 
-    /** Whether the line does not belong to the protocol. */
+    /** Whether the client handles the line itself: a blank line, a comment, {@code exit} or a subcommand. */
     private boolean isOurs(byte[] line) {
         return ScriptLine.isIgnored(line)
                 || ScriptLine.isExit(line)
@@ -208,9 +209,9 @@ final class LineRunner {
         }
     }
 
-    /** @param line null after its blocks */
+    /** @param line null if the error was found in the line's blocks */
     private void endAtUnknownBlock(byte @Nullable [] line) {
-        // A user sees the effect on the next line.
+        // The shell continues, because its user sees the effect on the next line.
         if (!typed && (line == null || ScriptLine.announces(line))) {
             whyNotOn = "it announces a block of unknown length, so the start of the next line "
                     + "is unknown";
@@ -235,7 +236,7 @@ final class LineRunner {
         }
     }
 
-    /** @param line null while its blocks arrive */
+    /** @param line null while the line's blocks or the requests of a BATCH are being read */
     private boolean advanceProtocol(byte @Nullable [] line) {
         AnnouncedBlocks blocks = awaited;
         ByteBuf unread = bytes.unread();
@@ -267,8 +268,8 @@ final class LineRunner {
     }
 
     /**
-     * Warns once, because a whole file is usually written alike. The bytes may be meant as they are, so the line still
-     * runs.
+     * Warns about invalid UTF-8 only once, because a file usually has one encoding throughout. The bytes may be
+     * intended, so the line still runs.
      */
     private void noteForeignLetters(byte @Nullable [] line) {
         String foreign = line == null || !numbered || foreignLettersSaid
@@ -281,7 +282,7 @@ final class LineRunner {
         }
     }
 
-    /** @param line null after its blocks */
+    /** @param line null if the error was found in the line's blocks */
     private void refuse(Refusal refusal, byte @Nullable [] line) {
         String foreign = line == null ? null : ScriptLine.foreignLetters(line);
         if (foreign == null) {

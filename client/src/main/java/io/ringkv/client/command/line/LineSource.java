@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The source of lines, as far as the commands among them depend on it.
+ * Where lines come from, and the context that subcommands in those lines run with.
  *
  * @param in the input that a command may read
- * @param common the options for servers and output, unless the line has its own
- * @param person the user who may be asked
- * @param known returns servers besides the named ones
- * @param numbered whether errors name the line's number
+ * @param common the server and output options, which a line may override
+ * @param person prompts the user for confirmations
+ * @param known returns fallback servers, in addition to those named by options
+ * @param numbered whether error messages include the line number
  */
 record LineSource(
         InputStream in,
@@ -25,7 +25,7 @@ record LineSource(
         Person person,
         boolean numbered,
         Supplier<List<HostAndPort>> known) {
-    /** The one line of an option. Its command may read the input, because no other code does. */
+    /** The single line of {@code --command}. Its command may read stdin, because no other code does. */
     static LineSource option(CommonOptions options) {
         Streams streams = options.streams();
         return new LineSource(streams.in(), options.words(), Person.at(streams), false, List::of);

@@ -9,7 +9,7 @@ import io.ringkv.transport.text.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Runs all lines of an input up to its end, and reports lines that were not run. */
+/** Runs all lines of an input stream, and reports it if some lines were not run. */
 final class PipedLines {
     private static final int CHUNK_BYTES = 64 << 10;
 
@@ -55,7 +55,7 @@ final class PipedLines {
                     + " before the end of the block that a line announced, so nothing was "
                     + "written for that line; --length counts bytes, including line ends");
         } else if (!runner.ended()) {
-            // The last line needs no line end.
+            // The last line may lack a line ending.
             runner.feed(new byte[] {'\n'}, 1, stopOnError);
             if (runner.waitsForBatch()) {
                 runner.fail("the input ended before the last request of a BATCH, so nothing was"

@@ -8,8 +8,8 @@ import io.ringkv.protocol.Limits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of lines, from the start of the next one. White space before a line is skipped, and so is the name of this
- * program. If the input begins with lone CRs and no LF, it has such line ends throughout.
+ * Buffers input and splits it into lines. Leading white space is skipped, and so is a leading {@code kv}. If the input
+ * starts with a CR line ending and no LF, CR is treated as a line ending throughout.
  */
 final class ScriptBytes {
     private static final int LINE_BYTES_MAX = Limits.DEFAULT.lineBytesMax();
@@ -17,7 +17,7 @@ final class ScriptBytes {
     private static final byte LF = '\n';
     private static final byte CR = '\r';
 
-    /** A byte order mark. It also appears within a text that was joined from several. */
+    /** The UTF-8 byte order mark. It also appears in the middle of concatenated files. */
     private static final byte[] MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
     private static final byte[] NO_BREAK_SPACE = {(byte) 0xC2, (byte) 0xA0};
@@ -25,7 +25,7 @@ final class ScriptBytes {
     private final ByteBuf bytes = Unpooled.buffer();
     private boolean endsKnown;
     private boolean endsWithCr;
-    /** Whether the rest of a line above the limit is being skipped. */
+    /** Whether the rest of an overlong line is being skipped. */
     private boolean skips;
 
     private long lineEnds;
@@ -34,12 +34,12 @@ final class ScriptBytes {
         bytes.discardReadBytes().writeBytes(input, 0, count);
     }
 
-    /** Returns the unread bytes. Callers may read from them between two calls here. */
+    /** Returns the unread bytes. Callers may consume them between calls to this class. */
     ByteBuf unread() {
         return bytes;
     }
 
-    /** Returns the next line with its end, without reading it off; null if the line is incomplete. */
+    /** Returns the next line with its line ending, without consuming it; null if the line is incomplete. */
     byte @Nullable [] line() {
         if (skips) {
             skipLine();
@@ -67,7 +67,7 @@ final class ScriptBytes {
         if (cr < 0 || lf >= 0 && lf < cr) {
             return lf;
         }
-        // Every reader of the line knows this line end.
+        // Convert the CR to LF, the line ending that all consumers of the line understand.
         bytes.setByte(bytes.readerIndex() + cr, LF);
         return cr;
     }
@@ -93,9 +93,9 @@ final class ScriptBytes {
     }
 
     /**
-     * Whether the next line is above the limit.
+     * Whether the next line exceeds the length limit.
      *
-     * @param line null if the line has no end yet
+     * @param line null if the line is still incomplete
      */
     boolean tooLong(byte @Nullable [] line) {
         return line == null
@@ -115,7 +115,7 @@ final class ScriptBytes {
         skips = false;
     }
 
-    /** Counts the line ends from this position to the next unread byte. */
+    /** Adds the line endings between this index and the next unread byte to the line count. */
     void countFrom(int readerIndex) {
         int to = bytes.readerIndex();
         for (int at = bytes.indexOf(readerIndex, to, LF); at >= 0; ) {
@@ -124,7 +124,7 @@ final class ScriptBytes {
         }
     }
 
-    /** Returns the number of the next line, from 1. */
+    /** Returns the number of the next line, starting at 1. */
     long lineNumber() {
         return lineEnds + 1;
     }

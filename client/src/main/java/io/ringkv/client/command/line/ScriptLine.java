@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Lines that are neither commands nor part of the protocol: {@code exit}, comments, and empty lines. */
+/** Helpers that inspect a raw input line, for example for {@code exit}, comments and blank lines. */
 final class ScriptLine {
     private ScriptLine() {}
 
@@ -17,8 +17,8 @@ final class ScriptLine {
     }
 
     /**
-     * Returns the length of the program's own name at the beginning of the line; mostly 0. Lines that were copied from
-     * a command line have it, as in {@code kv get k} and {@code bin/kv get k}.
+     * Returns the length of a leading program name with its space; usually 0. Lines copied from a command line have
+     * one, as in {@code kv get k} and {@code bin/kv get k}.
      */
     static int programLength(byte[] line) {
         int end = 0;
@@ -33,7 +33,7 @@ final class ScriptLine {
         return program ? end + 1 : 0;
     }
 
-    /** Removes the program's own name from a line that was typed. */
+    /** Removes a leading {@code kv} from a typed line. */
     static String withoutProgram(String line) {
         byte[] bytes = line.stripLeading().getBytes(StandardCharsets.UTF_8);
         int program = programLength(bytes);
@@ -42,13 +42,16 @@ final class ScriptLine {
                 : new String(bytes, program, bytes.length - program, StandardCharsets.UTF_8);
     }
 
-    /** Returns what is wrong with the line's characters, as in a text of another encoding; null if they are valid. */
+    /** Describes why the line is not valid UTF-8, as in a file with another encoding; null if it is valid. */
     static @Nullable String foreignLetters(byte[] line) {
         String wrong = Utf8.problem(line);
         return wrong == null ? null : "the line " + wrong;
     }
 
-    /** Whether the line seems to announce a block. Without the block's length, the next line cannot be found. */
+    /**
+     * Whether the line seems to announce a data block. Without the block's length, the start of the next line cannot be
+     * found.
+     */
     static boolean announces(byte[] line) {
         return new String(line, StandardCharsets.ISO_8859_1)
                 .toLowerCase(Locale.ROOT)
@@ -61,7 +64,6 @@ final class ScriptLine {
         return end < 0 ? text : text.substring(0, end);
     }
 
-    /** Returns the length of the line without its end. */
     static int lengthWithoutEnd(byte[] line) {
         int length = line.length;
         length -= length > 0 && line[length - 1] == '\n' ? 1 : 0;

@@ -38,14 +38,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** One run of the shell, with its lines, its prompt, and one connection to the cluster. */
+/** One session of the interactive shell: its line runner, its prompt, and one connection to the cluster. */
 final class ShellSession implements Shell.Handler, AutoCloseable {
     /** A longer wait would make the shell slow to start. */
     private static final Duration LEARNING_MOST = Duration.ofMillis(500);
 
     /**
-     * Commands that report on the cluster or change it. Next to their output, an outdated health in the prompt would be
-     * wrong.
+     * Commands that report on the cluster or change it. The health shown in the prompt is refreshed after them, so that
+     * it does not contradict their output.
      */
     private static final List<String> TELLING = List.of(
             "status",
@@ -62,7 +62,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
             "list-nodes",
             "remove-node");
 
-    /** Commands that show what happens now, so no pager may hold it back. */
+    /** Commands with live output, which must not go through a pager. */
     private static final Set<String> LIVE = Set.of("top", "follow");
 
     private static final String HISTORY = ".ringkv_history";
@@ -73,9 +73,9 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     private final LineRunner runner;
     private final Vocabulary vocabulary;
     private final HealthPrompt prompt;
-    /** Further servers to ask. Without them, the whole cluster would seem gone when the one named server fails. */
+    /** Fallback servers. Without them, the whole cluster would seem down when the one named server fails. */
     private volatile List<HostAndPort> members = List.of();
-    /** The screen of the line that runs. */
+    /** The terminal of the line that is running. */
     private @Nullable Screen screen;
 
     private ShellSession(CommonOptions options, Cluster cluster, Commands commands) {
@@ -93,9 +93,10 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         this.prompt = new HealthPrompt(this::health);
     }
 
-    /** Runs the shell until the user leaves it. Returns the exit code. */
+    /** Runs the shell until the user exits. Returns the exit code. */
     static int run(CommonOptions options, Commands commands) {
-        // Other programs take the home directory from $HOME, while Java asks the user database.
+        // Other programs take the home directory from $HOME, while Java reads it from the user
+        // database.
         String home = options.streams().env().getOrDefault("HOME", "");
         Path history =
                 Path.of(home.isEmpty() ? System.getProperty("user.home", ".") : home, HISTORY);
@@ -111,7 +112,8 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     }
 
     /**
-     * Returns the words that may follow each command. A command in lower case has the same options as after {@code kv}.
+     * Returns the completions for each command. A lower-case command has the same options as on the command line of
+     * {@code kv}.
      */
     private static Map<String, List<String>> words(CommandSpec all) {
         Map<String, List<String>> words =
@@ -122,7 +124,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         return words;
     }
 
-    /** Asks for the cluster's health, on a thread and a connection of its own. Also learns the nodes of the cluster. */
+    /** Queries the cluster's health, on a separate thread and connection. Also updates the list of nodes. */
     private @Nullable Health health() {
         try (Cluster own = Cluster.of(options, members)) {
             Health health = Health.of(CoordinatorStatus.ask(own).status());
@@ -166,7 +168,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         }
     }
 
-    /** Asks before pasted lines run one by one, because they may be one value of several lines. */
+    /** Asks for confirmation before running pasted lines one by one, because they may be one multi-line value. */
     private Shell.State pasted(String text, Screen terminal) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
         String answer = terminal.ask(lines.size()

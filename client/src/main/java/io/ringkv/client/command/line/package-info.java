@@ -1,4 +1,4 @@
-/** Runs commands as lines, from the shell, a pipe or an option. */
+/** Runs input lines from the interactive shell, a pipe or {@code --command}. */
 @NullMarked
 package io.ringkv.client.command.line;
 

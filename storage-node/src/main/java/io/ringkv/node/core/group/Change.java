@@ -19,22 +19,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What a write makes of a key, computed from the value that the key has.
+ * The outcome of a single-key write, computed from the key's current value.
  *
- * @param effect whether the key gets a row, loses its value, or stays as it is
- * @param value the new value; empty unless the key gets a row
+ * @param effect whether the key is written, deleted, or left unchanged
+ * @param value the new value; empty unless the key is written
  * @param expiryMs when the key expires, or {@link Row#NEVER}
- * @param reply the reply; a write adds its version
+ * @param reply the reply, to which a write later adds its version
  */
 public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     public enum Effect {
         WRITES,
         DELETES,
-        /** The reply alone says what was found. */
+        /** The key is unchanged; the reply says why. */
         NOTHING
     }
 
-    /** The reply of a write; its version follows once it has one. */
+    /** The reply to a write, with a placeholder for the version. */
     private static final Reply WRITTEN = Reply.ok().with("v", "");
 
     private static final Reply DELETED = WRITTEN.with("existed", "1");
@@ -51,7 +51,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     /**
      * @param live the key's row if it has a value that has not expired
      * @param nowMs the time in milliseconds since 1970
-     * @param valueBytesMax the limit for values
+     * @param valueBytesMax the maximum size of a value
      */
     public static Change of(Request request, @Nullable Row live, long nowMs, int valueBytesMax) {
         Change change = switch (request.verb()) {
@@ -107,7 +107,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                 : expiry(request, nowMs);
     }
 
-    /** A time of 0 means that the key does not expire, so one that was asked for is moved by a millisecond. */
+    /** An expiry of 0 means that the key does not expire, so {@code --until=0} becomes 1 ms. */
     private static long expiry(Request request, long nowMs) {
         if (request.has(Option.UNTIL)) {
             return Math.max(1, request.longOption(Option.UNTIL, 0));

@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What one operation reads and writes, over the newest rows of its slot (rule G2). Nothing is written before the whole
- * is decided. Each written key gets one row, and the rows get the next places of the slot's order.
+ * The read set and write buffer of one multi-key operation, on top of the newest rows of its slot (rule G2). Nothing
+ * reaches the store until the whole operation is decided. Each written key gets one row, and the rows get the next
+ * positions in the slot's log.
  */
 public final class GroupRows {
-    /** Rows that were only read are forgotten at this size. Whoever needs them again finds the same ones. */
+    /** Cached rows that were only read are dropped at this size. Reading them again returns the same rows. */
     private static final long READ_BYTES_MAX = 8 << 20;
 
     private static final int ENTRY_BYTES = 200;
@@ -58,7 +59,7 @@ public final class GroupRows {
     private final int valueBytesMax;
     private final Map<Key, Entry> entries = new LinkedHashMap<>();
     private final List<Entry> written = new ArrayList<>();
-    /** Written keys whose old row nothing has asked for yet. */
+    /** Keys that were written without being read, so that their old rows have not been loaded yet. */
     private final List<Entry> unseen = new ArrayList<>();
 
     private long highest;
@@ -66,7 +67,7 @@ public final class GroupRows {
     private long bytesMade;
     private long bytesRead;
 
-    /** @param nowMs the one time at which the operation happens (rule G6) */
+    /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
     public GroupRows(NewestRows rows, SlotPlace place, long nowMs, int valueBytesMax) {
         this.rows = rows;
         this.place = place;
@@ -74,22 +75,25 @@ public final class GroupRows {
         this.valueBytesMax = valueBytesMax;
     }
 
-    /** Returns the place behind which the operation is decided. */
+    /** Returns the position in the slot's log after which the operation takes effect. */
     public SlotPlace place() {
         return place;
     }
 
-    /** Returns the time at which the operation happens, in milliseconds since 1970. */
+    /** Returns the time at which the operation takes effect, in milliseconds since 1970. */
     public long nowMs() {
         return nowMs;
     }
 
-    /** Returns the limit for one value. */
+    /** Returns the maximum size of one value. */
     public int valueBytesMax() {
         return valueBytesMax;
     }
 
-    /** Returns the highest place of this term among the rows that were read. An answer waits for it (rule G4). */
+    /**
+     * Returns the highest sequence of this term among the rows that were read. The reply waits until it is committed
+     * (rule G4).
+     */
     public long highest() {
         return highest;
     }
@@ -99,7 +103,7 @@ public final class GroupRows {
         return bytes;
     }
 
-    /** Returns the size of all rows that were made, also of those that the operation itself has replaced. */
+    /** Returns the size of all rows that the operation produced, including those that it later overwrote. */
     public long bytesMade() {
         return bytesMade;
     }
@@ -117,12 +121,14 @@ public final class GroupRows {
         return rows;
     }
 
-    /** Returns the keys that were read or written, without some of those that were only read if there were many. */
+    /** Returns the keys that were read or written. After many reads, some keys that were only read may be missing. */
     public Collection<Key> keys() {
         return entries.keySet();
     }
 
-    /** Returns the values that had expired when they were read. They are gone even if nothing else is written. */
+    /**
+     * Returns the values that had expired when they were read. They must be deleted even if nothing else is written.
+     */
     public Map<Key, Row> expired() {
         Map<Key, Row> expired = new LinkedHashMap<>();
         for (Entry entry : entries.values()) {
@@ -153,7 +159,10 @@ public final class GroupRows {
         return entry;
     }
 
-    /** Deletes the value with the operation, so that every later primary agrees that it was gone (rule G6). */
+    /**
+     * Deletes the expired value as part of the operation, so that every later primary agrees that it was gone (rule
+     * G6).
+     */
     private void expire(Entry entry) {
         if (place.rules().keep(Rule.G6)) {
             delete(entry);
@@ -167,7 +176,10 @@ public final class GroupRows {
         entries.values().removeIf(entry -> entry.place == null);
     }
 
-    /** Returns the key to be written whatever it has. Its old row is read at the end, with all others. */
+    /**
+     * Returns the entry for a write that does not depend on the old value. The old row is loaded at the end, in one
+     * batch with the others.
+     */
     private Entry unseen(byte[] bytes) {
         Key key = new Key(place.slot(), bytes);
         Entry known = entries.get(key);
@@ -180,7 +192,7 @@ public final class GroupRows {
         return entry;
     }
 
-    /** Reads the old rows that nothing has asked for. Call it once everything is decided. */
+    /** Loads the old rows of the keys that were written without being read. Call this once the operation is decided. */
     public void readReplaced() {
         if (unseen.isEmpty()) {
             return;
@@ -211,7 +223,8 @@ public final class GroupRows {
         Row row = Row.put(place.slot(), entry.key.bytes(), place(entry), null, expiryMs, value);
         replace(entry, row);
         if (row.hasExpiredAt(nowMs)) {
-            // Its time was over before the operation, whose other parts must not find it.
+            // The expiry is already in the past, so the rest of the operation must not see the
+            // value.
             delete(entry);
         }
     }
@@ -226,7 +239,7 @@ public final class GroupRows {
         bytesMade += row.bytes().length;
         entry.now = row;
         if (isFirst && entry.before != null) {
-            // A few keys with large values would fill the memory.
+            // Drop the old value, because a few keys with large values would exhaust the memory.
             entry.before = entry.before.withoutValue();
         }
     }
@@ -235,7 +248,7 @@ public final class GroupRows {
         return row == null ? 0 : row.bytes().length;
     }
 
-    /** Whether the key is as it was at a place of the slot's order. */
+    /** Whether the key has not changed since the given position in the slot's log. */
     public boolean isUnchanged(byte[] key, Version since) {
         return !place.rules().keep(Rule.G7)
                 || WatchedPlace.isUnchanged(place.purged(), entry(key).now, since);

@@ -9,8 +9,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 
 /**
- * Ends operations. Every answer passes through this class, so that each operation is answered exactly once and counted.
- * A client with an old epoch also learns the newer one.
+ * Completes operations. Every reply passes through this class, so that each operation gets exactly one reply and is
+ * counted. The reply to a client with an old epoch also carries the current epoch.
  */
 public final class Answers {
     private final Network network;
@@ -42,17 +42,17 @@ public final class Answers {
         traces.received(operation);
     }
 
-    /** Returns the number of admitted operations without an answer. */
+    /** Returns the number of admitted operations that have no reply yet. */
     public long open() {
         return open;
     }
 
-    /** Returns the bytes of the values in unanswered operations. */
+    /** Returns the total size of the values of the operations in flight. */
     public long openBytes() {
         return openBytes;
     }
 
-    /** Counts the values in the answer to a write that waits for its replicas. */
+    /** Accounts for the memory of the values in a write's reply, while the write waits for its replicas. */
     public void hold(Reply success) {
         heldBytes += success.blockBytes();
     }
@@ -91,7 +91,7 @@ public final class Answers {
         }
     }
 
-    /** @param retryAfter when the client may try again */
+    /** @param retryAfter how long the client should wait before retrying */
     public void overloaded(Operation operation, String why, String retryAfter) {
         answer(operation, Reply.error(ErrorCode.OVERLOADED, why).with("retry-after", retryAfter));
     }

@@ -27,12 +27,12 @@ public final class Condition {
         };
     }
 
-    /** Returns the version of the present value; null if there is none. */
+    /** Returns the version of the current value; null if there is none. */
     public static @Nullable Version present(@Nullable Row newest) {
         return newest == null || newest.isTombstone() ? null : newest.version();
     }
 
-    /** Returns the answer to a write whose condition does not hold. It names the present version, if there is one. */
+    /** Returns the reply to a write whose condition failed. It includes the current version, if there is one. */
     public static Reply conflict(@Nullable Version present) {
         return present == null ? Reply.conflict() : Reply.conflict().with("v", present);
     }

@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The request ids for which a slot got rows of their own in the present term. Once a request is settled, the next record
- * of its key drops the row. Without that, a key that several requests write at the same time would gather ids until
- * their session ends.
+ * Tracks the request ids that a slot stored in separate rows during the current term. Once the client has acknowledged
+ * a request, the next record for the same key deletes its row. Otherwise, a key with concurrent writers would
+ * accumulate ids until their sessions expire.
  */
 public final class KeptIds {
-    /** Ids beyond this number stay until their session ends. */
+    /** Ids beyond this number are not tracked, and stay until their session expires. */
     private static final int IDS_MAX = 10_000;
 
     private final Map<Key, Deque<RememberedId>> ofKeys = new LinkedHashMap<>(0);
@@ -34,7 +34,7 @@ public final class KeptIds {
         }
     }
 
-    /** Takes some ids of the key whose rows are of no use any more. */
+    /** Removes and returns some of the key's acknowledged ids, whose rows are no longer needed. */
     public List<RememberedId> take(Key key, Predicate<RememberedId> isSettled) {
         Deque<RememberedId> kept = ids == 0 ? null : ofKeys.get(key);
         if (kept == null) {
@@ -56,7 +56,10 @@ public final class KeptIds {
         return settled;
     }
 
-    /** Returns the key that has waited longest if its oldest id is settled. Otherwise that key goes to the end of the queue. */
+    /**
+     * Returns the key that has waited longest, if its oldest id is acknowledged. Otherwise moves that key to the end of
+     * the queue, and returns null.
+     */
     public @Nullable Key nextSettled(Predicate<RememberedId> isSettled) {
         if (ids == 0) {
             return null;
@@ -71,7 +74,10 @@ public final class KeptIds {
         return null;
     }
 
-    /** Forgets ids whose rows are gone, since their sessions began before the slot's floor. */
+    /**
+     * Forgets the ids of sessions that were created before the slot's session floor, because their rows have been
+     * deleted.
+     */
     public void dropBelow(long floorMs) {
         ofKeys.values().removeIf(kept -> {
             int before = kept.size();

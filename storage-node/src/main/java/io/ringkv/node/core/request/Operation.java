@@ -7,13 +7,13 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 /**
- * One data request from its arrival to its one answer.
+ * One data request, from its arrival to its reply.
  *
- * @param connection the connection for the answer
+ * @param connection the connection for the reply
  * @param sequence the request's number on that connection
  * @param arrivedAt monotonic nanoseconds
- * @param deadline monotonic nanoseconds; an operation that is undecided then gets an error
- * @param forwarded another node has forwarded the request, and it must not be forwarded again
+ * @param deadline monotonic nanoseconds; an operation that is still undecided at this time fails
+ * @param forwarded whether another node has forwarded the request, so that it must not be forwarded again
  */
 public record Operation(
         long connection,
@@ -26,7 +26,7 @@ public record Operation(
         long deadline,
         boolean forwarded) {
 
-    /** The number of replicas behind an answer. */
+    /** The consistency level: how many replicas must take part before the reply. */
     public enum Level {
         ONE,
         QUORUM,
@@ -37,7 +37,9 @@ public record Operation(
         return request.verb();
     }
 
-    /** Whether its client goes to the primary itself. Such a request has the mark of a forwarded one, but no epoch. */
+    /**
+     * Whether the client follows redirects to the primary itself. Such a request has {@code --forwarded}, but no epoch.
+     */
     public boolean followsRedirection() {
         return !forwarded && request.has(Option.FORWARDED);
     }

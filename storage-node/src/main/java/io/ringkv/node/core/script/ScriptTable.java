@@ -27,8 +27,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The scripts that clients run by their digests. Each node tells the others what it is given, and all that it has when a
- * node starts. They are gone once no node is left that has them, and clients then send them again.
+ * The script cache for EVALSHA: script sources by SHA1 digest. A node broadcasts each new script to the other nodes,
+ * and sends all its scripts to a node that connects. Scripts are kept only in memory; once no node has a script,
+ * clients must send it again.
  */
 public final class ScriptTable implements Peers.Listener {
     private static final String FROM_NODE = "KEEP";
@@ -37,7 +38,7 @@ public final class ScriptTable implements Peers.Listener {
     private final Peers peers;
     private final Scripts scripts;
     private final BackgroundCompiler compiler;
-    /** The sources by their digests, the oldest first. */
+    /** The sources by digest, oldest first. */
     private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
     private long bytes;
@@ -49,9 +50,9 @@ public final class ScriptTable implements Peers.Listener {
     }
 
     /**
-     * Returns the request with the sources of its scripts instead of their digests, as far as these are known.
+     * Returns the request with script digests replaced by their sources, where the digests are known.
      *
-     * @throws IllegalArgumentException if a block is no call of a script
+     * @throws IllegalArgumentException if a block is not a valid script call
      */
     public Request withSources(Request request) {
         if (request.verb() == Verb.EVAL) {
@@ -76,7 +77,7 @@ public final class ScriptTable implements Peers.Listener {
                 : eval.toBuilder().value(call.with(source).encode()).build();
     }
 
-    /** @param answer receives the reply, in a later turn if a long script has to be compiled */
+    /** @param answer receives the reply, in a later event loop turn if a long script has to be compiled */
     public void request(Request request, Consumer<Reply> answer) {
         String what =
                 request.arguments().isEmpty() ? "" : request.argument(0).toUpperCase(Locale.ROOT);
@@ -112,9 +113,8 @@ public final class ScriptTable implements Peers.Listener {
         } catch (ScriptException e) {
             answer.accept(refused(e));
         } catch (StoppedException e) {
-            // A client may run it before it has the answer. Others are told once it is known to be
-            // a
-            // script.
+            // Cache the source now, because a pipelining client may run it before it has the reply.
+            // Broadcast it only once it has compiled.
             boolean isNew = !sources.containsKey(Script.digest(source));
             keep(source, false);
             compiler.compile(source, new BackgroundCompiler.Receiver() {
@@ -144,7 +144,7 @@ public final class ScriptTable implements Peers.Listener {
         return Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(why.getMessage()));
     }
 
-    /** @param tells whether the other nodes do not know of it yet */
+    /** @param tells whether to send a new script to the other nodes */
     private void keep(byte[] source, boolean tells) {
         if (source.length > BYTES_MAX
                 || sources.putIfAbsent(Script.digest(source), source) != null) {
@@ -187,7 +187,7 @@ public final class ScriptTable implements Peers.Listener {
         return Reply.ok().withItems(items);
     }
 
-    /** The node may have started just now, and then has none. */
+    /** The peer may have just started, with an empty cache. */
     @Override
     public void opened(long now, Peer peer) {
         sources.values().forEach(source -> peer.tell(toNode(source)));
@@ -195,6 +195,6 @@ public final class ScriptTable implements Peers.Listener {
 
     @Override
     public void lost(long now, Peer peer) {
-        // It is told again when it is back.
+        // The peer receives all scripts again when it reconnects.
     }
 }

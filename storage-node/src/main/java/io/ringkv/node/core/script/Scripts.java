@@ -31,11 +31,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs scripts, each as a part of one operation on the rows of its slot (rule G2). An engine belongs to what it has
- * compiled, and runs one script at a time. So each thread has its own object of this class.
+ * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
+ * bound to its engine, which runs one script at a time, so each thread has its own instance of this class.
  */
 public final class Scripts {
-    /** A compiled script takes about ten times its source. */
+    /** A compiled script uses about ten times the memory of its source. */
     private static final long SOURCES_BYTES_MAX = 1 << 20;
 
     private static final Reply NO_SCRIPT =
@@ -43,7 +43,7 @@ public final class Scripts {
 
     private final CommandExecutor executor;
     private final long bytesMax;
-    /** The compiled scripts by their sources, the one that was used longest ago first. */
+    /** The compiled scripts by source, least recently used first. */
     private final Map<ByteBuffer, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
     private long sourceBytes;
@@ -54,7 +54,10 @@ public final class Scripts {
         bytesMax = bounds.scriptBytes();
     }
 
-    /** Throws {@link ScriptException} if the source is no script, and {@link StoppedException} if it is too long. */
+    /**
+     * Throws {@link ScriptException} if the source does not compile, and {@link StoppedException} if compiling exhausts
+     * the budget.
+     */
     Script compile(byte[] source, Effort effort) {
         Script known = compiled.get(ByteBuffer.wrap(source));
         if (known == null) {
@@ -64,7 +67,7 @@ public final class Scripts {
         return known;
     }
 
-    /** Keeps a script that others have compiled and do not use any more. */
+    /** Caches a script that another engine has compiled and no longer uses. */
     void adopt(Script script) {
         byte[] source = script.source();
         if (!compiled.containsKey(ByteBuffer.wrap(source))) {
@@ -98,8 +101,8 @@ public final class Scripts {
     }
 
     /**
-     * Returns the script's reply. It is an error only if nothing may be written. Throws {@link StoppedException} if the
-     * effort was over before the script ended. The rows may then have a part of what it was about to write.
+     * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
+     * if the budget ran out before the script finished; {@code rows} may then hold some of the script's writes.
      */
     public Reply run(Request request, GroupRows rows, Effort effort) {
         ScriptCall call = ScriptCall.decode(request.requiredValue());
@@ -125,11 +128,11 @@ public final class Scripts {
         } catch (BadRuleException e) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
-                    "the rights of the script cannot be read: " + e.getMessage());
+                    "the permissions of the script cannot be parsed: " + e.getMessage());
         }
     }
 
-    /** Returns whose rights the script has; null if it may do everything. */
+    /** Returns a user with the script's permissions; null if the script is unrestricted. */
     private static @Nullable User userOf(Request request) throws BadRuleException {
         String rights = request.option(Option.RIGHTS);
         return rights == null ? null : User.ofScript(rights);
@@ -155,7 +158,8 @@ public final class Scripts {
 
         @Override
         public void log(int level, String text) {
-            // A repeated request may run the script again, so its words would mislead.
+            // Ignored: a retried request may run the script again, so its log lines would be
+            // misleading.
         }
     }
 }

@@ -45,16 +45,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Routes data requests. Requests to this node's own slots are executed, and others are forwarded. If a slot has no
- * serving primary yet, its requests wait in order, up to their deadlines.
+ * Routes data requests. Requests for slots of which this node is the primary are executed, and others are forwarded. If
+ * a slot has no serving primary yet, its requests wait in order, until their deadlines.
  */
 public final class DataRequests implements Counted {
-    /** A slot changes its primary only when its requests have finished, so no request may last longer. */
+    /**
+     * The maximum request timeout. A handoff of a slot waits for its requests to finish, so their duration must be
+     * bounded.
+     */
     private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
 
     private static final Reply CROSS_SLOT = Reply.error(
             ErrorCode.CROSS_SLOT,
-            "the keys of one operation belong to one slot; nothing was applied. Give them a common {tag}, such as"
+            "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
                     + " {user:1}name and {user:1}mail");
 
     private static final Reply TOO_NEW = Reply.error(
@@ -85,13 +88,13 @@ public final class DataRequests implements Counted {
     private final VainWaits vainWaits;
     private final ScriptTable scriptTable;
     private long readCount;
-    /** The last attempt. Operations that return between two attempts have waited since then. */
+    /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
     private long latest;
 
     private boolean admitting = true;
     private boolean writesWait;
 
-    /** @param asked collects the slots of reads at level {@code all} */
+    /** @param asked collects the slots of reads at level {@code all}, for read repair */
     public DataRequests(
             NodeConfig config,
             Background background,
@@ -148,7 +151,7 @@ public final class DataRequests implements Counted {
         }
     }
 
-    /** Returns what ends the scripts that run in the background. */
+    /** Returns the handler of SCRIPT KILL, which stops the scripts that run in the background. */
     public ScriptKill scriptKill(Network network) {
         return new ScriptKill(network, peers, longOnes);
     }
@@ -165,7 +168,7 @@ public final class DataRequests implements Counted {
         return reads;
     }
 
-    /** Returns the number of requests that this node executed as a primary since the process began. */
+    /** Returns the number of requests that this node has executed as a primary since the process started. */
     public long served() {
         return readCount + writes.count();
     }
@@ -220,15 +223,15 @@ public final class DataRequests implements Counted {
             return;
         }
         if (answers.open() > config.bounds().openOperationsMax()) {
-            overloaded(operation, "too many requests are open on this node");
+            overloaded(operation, "too many requests are in flight on this node");
             return;
         }
         if (request.writes() && request.valueBytes() > 0 && answers.openBytes() > config.bounds().openValuesBytes()) {
-            overloaded(operation, "too many values wait to be written on this node");
+            overloaded(operation, "too many values are waiting to be written on this node");
             return;
         }
-        // Others may take long or be answered at once, which their connection must learn before it
-        // reads on.
+        // Only simple requests are batched. Others may take long or get an immediate reply, which
+        // their connection must know before it reads more requests.
         boolean canWait =
                 level == null && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
         if (!arrivals.add(operation) || !canWait) {
@@ -236,7 +239,10 @@ public final class DataRequests implements Counted {
         }
     }
 
-    /** Routes the requests that have arrived. This comes before any other request, and before the end of the turn. */
+    /**
+     * Routes the batched requests. Must be called before any other request is handled, and before the end of the event
+     * loop turn.
+     */
     public void routeArrivals(long now) {
         if (!arrivals.isEmpty()) {
             arrivals.release(operation -> {
@@ -249,25 +255,28 @@ public final class DataRequests implements Counted {
         }
     }
 
-    /** Returns the refusal of a request that not every member knows; null if all do. */
+    /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
     public @Nullable Reply refusalOfFormat(Request request) {
         return Formats.neededBy(request) > views.view().format() && views.accepting()
                 ? TOO_NEW
                 : null;
     }
 
-    /** Ends the scripts that run in the background, because this node hands its slots over. */
+    /** Cancels the scripts that run in the background, because this node is handing off its slots. */
     public void leave() {
         longOnes.leave();
     }
 
-    /** Refuses every request from now on, before anything is done, because this node is about to stop. */
+    /** Rejects every request from now on, without executing it, because this node is about to stop. */
     public void admitNothing() {
         admitting = false;
         longOnes.giveUp().forEach(redirects::refuseAtTheEnd);
     }
 
-    /** Lets the writes of clients wait that arrive from now on (rule B3). Reads go on, unless they would overtake such a write. */
+    /**
+     * Holds back client writes that arrive from now on (rule B3). Reads continue, unless they would overtake a held
+     * write.
+     */
     public void holdWrites() {
         writesWait = true;
     }
@@ -326,8 +335,9 @@ public final class DataRequests implements Counted {
     }
 
     /**
-     * Answers a request that another node forwarded here although this node is not the primary (rule E7). It is
-     * answered at once, even if other requests wait here, because the other node holds requests back for it.
+     * Handles a request that another node forwarded here although this node is not the primary (rule E7). It does not
+     * queue behind other waiting requests, because the forwarding node holds back later requests until it has the
+     * reply.
      */
     private void answerMisdirected(long now, Operation operation, Assignment assignment) {
         if (views.wants(operation.request().longOption(Option.EPOCH, 0))) {
@@ -337,7 +347,10 @@ public final class DataRequests implements Counted {
         }
     }
 
-    /** Whether this node has a copy that still gets every write. The copy of a slot that moved away does not. */
+    /**
+     * Whether this node has a replica that still receives every write. The replica of a slot that has moved away does
+     * not.
+     */
     private boolean holdsCopy(Slot slot, Assignment assignment) {
         return assignment.voter(config.id()) != null
                 && slot.syncedTerm() > 0
@@ -369,7 +382,7 @@ public final class DataRequests implements Counted {
         }
     }
 
-    /** Tells the newest place of the slot once it is committed (rule G7). */
+    /** Replies with the slot's last log position, once that position is committed (rule G7). */
     private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
         Version place = new Version(role.term(), role.lastSequence());
         Version since = WatchedPlace.of(operation.request());
@@ -386,8 +399,8 @@ public final class DataRequests implements Counted {
     }
 
     /**
-     * Forwards a request to the primary, or sends its client there. A request is forwarded only once (rule E7). While
-     * the primary cannot be reached the request waits for the next one.
+     * Forwards a request to the primary, or redirects its client there. A request is forwarded only once (rule E7).
+     * While the primary is unreachable, the request waits for the next primary.
      */
     private void passOn(long now, Operation operation, Assignment assignment) {
         Peer primary = peers.get(assignment.primary());
@@ -402,7 +415,7 @@ public final class DataRequests implements Counted {
         }
     }
 
-    /** Serves slots from now on, together with the open writes of the previous term. */
+    /** Starts serving these slots, including the writes in flight that they inherited from the previous term. */
     public void serve(long now, List<PrimaryRole> serving) {
         for (PrimaryRole role : serving) {
             if (role.underWaySince() != Long.MAX_VALUE) {
@@ -412,7 +425,7 @@ public final class DataRequests implements Counted {
         retryWaiting(now);
     }
 
-    /** Restarts reads whose term has ended, before all later requests. */
+    /** Restarts the reads whose term has ended, ahead of all later requests. */
     public void viewAdopted(long now) {
         settled.adopted(now, views.epoch());
         reads.viewAdopted();
@@ -421,12 +434,15 @@ public final class DataRequests implements Counted {
         retryWaiting(now);
     }
 
-    /** Drops the requests that wait for their slot. Their client may repeat them elsewhere, and they must not count twice. */
+    /**
+     * Drops this connection's requests that are waiting for their slot. The client may retry them elsewhere, and they
+     * must not be applied twice.
+     */
     public void abandon(long connection) {
         held.remove(connection).forEach(vainWaits::answer);
     }
 
-    /** Tries all waiting requests again. */
+    /** Retries all waiting requests. */
     void retryWaiting(long now) {
         latest = now;
         held.retry(now, operation -> {
@@ -438,14 +454,14 @@ public final class DataRequests implements Counted {
         });
     }
 
-    /** Ends the reads and waiting requests whose time is over. */
+    /** Fails the reads and waiting requests that have timed out. */
     public void expire(long now) {
         reads.expire(now);
         longOnes.look(now);
         retryWaiting(now);
     }
 
-    /** Ends the turn. Reads that could not be confirmed wait for the next attempt. */
+    /** Ends the turn. Reads that could not be confirmed wait for the next retry. */
     public void endTurn(long now) {
         reads.endTurn(now);
         held.addFirst(now, again);

@@ -24,20 +24,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Forwards requests to the slot's primary, once and with the remaining time, and returns the answers. Clients can
- * therefore talk to any node. If the connection breaks after sending, a write is UNKNOWN. Refused requests are tried
- * again in their original order, after all open requests of their slot have ended. Until then no more requests of that
- * slot are sent, so that each connection's order holds.
+ * Forwards requests to the slot's primary, once and with their remaining timeout, and relays the replies. Clients can
+ * therefore talk to any node. If the connection breaks after sending, a write's outcome is UNKNOWN. Refused requests
+ * are retried in their original order, after all forwarded requests of their slot have finished. Until then, no more
+ * requests of that slot are sent, which preserves the order of each connection.
  */
 final class Forwarding {
-    /** The forwarded requests of one slot to one node, and the refused ones among them. */
+    /** The requests of one slot that were forwarded to one node, including those that it refused. */
     private static final class Flight {
         final Peer to;
         int open;
         /** The refused operations, in the order in which they were sent. */
         final SortedMap<Long, Operation> refused = new TreeMap<>();
 
-        /** The clients with open requests, by connection. */
+        /** The clients with requests in flight, by connection. */
         final Map<Long, Client> clients = new LinkedHashMap<>(2);
 
         Flight(Peer to) {
@@ -48,7 +48,7 @@ final class Forwarding {
     /** The forwarded requests of one client. */
     private static final class Client {
         int open;
-        /** The newest request that took effect or may have. */
+        /** The send index of the newest request that took effect or may have. */
         long newestDone = -1;
     }
 
@@ -59,7 +59,9 @@ final class Forwarding {
     private int flightCount;
     private long count;
 
-    /** @param again takes the operations that the other node refused before doing anything, in their order */
+    /**
+     * @param again receives the operations that the other node refused without executing them, in their original order
+     */
     Forwarding(Answers answers, FrameSender frames, Consumer<Deque<Operation>> again) {
         this.answers = answers;
         this.frames = frames;
@@ -160,8 +162,8 @@ final class Forwarding {
         }
 
         /**
-         * Gives up the earlier requests of this connection. They must not take effect after a later request that did,
-         * or may have.
+         * Fails the earlier refused requests of this connection. They must not take effect after a later request that
+         * did, or may have.
          */
         private void giveUpOvertaken() {
             client.newestDone = Math.max(client.newestDone, order);

@@ -36,8 +36,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Executes operations on several keys. Each is decided first, here or in the background, and then written as one entry
- * of the slot's order (rules G1 and G2).
+ * Executes multi-key operations. Each is first evaluated, on the event loop or in the background, and then written as
+ * one entry of the slot's log (rules G1 and G2).
  */
 final class GroupWrites {
     private static final Reply REPLY_TOO_LONG = Reply.error(
@@ -85,7 +85,7 @@ final class GroupWrites {
         this.uses = uses;
     }
 
-    /** Decides the operation now, or takes the slot for it if it needs longer. */
+    /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     void execute(long now, Operation operation, PrimaryRole role) {
         GroupRows group = rowsAt(now, SlotPlace.of(role));
         Groups.Decision decision;
@@ -116,14 +116,14 @@ final class GroupWrites {
         reads.add(operation, role, deleteExpired(role, group), reply);
     }
 
-    /** Executes a read-only Redis command on this node's replica, at level one. */
+    /** Executes a read-only Redis command on this node's replica, for consistency level one. */
     Reply readReplica(long now, Operation operation, Rules rules) {
         return scripts.call(operation.request(), rowsAt(now, new SlotPlace(operation.slot(), 0, 0, Version.NONE, rules)));
     }
 
     /**
-     * Deletes the expired values that an operation has found, although the operation itself writes nothing (rule G6). Returns
-     * the sequence that its reply has to wait for.
+     * Deletes the expired values that an operation has read, even though the operation itself writes nothing (rule G6).
+     * Returns the sequence that must be committed before its reply is sent.
      */
     private long deleteExpired(PrimaryRole role, GroupRows group) {
         Map<Key, Row> expired = group.expired();
@@ -131,7 +131,10 @@ final class GroupWrites {
         return expired.isEmpty() ? group.highest() : role.lastSequence();
     }
 
-    /** Writes what was decided in the background, unless the slot has become unable to take it. */
+    /**
+     * Writes the result of an operation that was evaluated in the background, unless the slot can no longer accept the
+     * write.
+     */
     void writeIfPossible(
             long now, Operation operation, PrimaryRole role, Groups.Decision decision) {
         if (!refusals.refuseIfImpossible(now, operation, role)) {
@@ -139,7 +142,7 @@ final class GroupWrites {
         }
     }
 
-    /** Writes the rows of the operation, and the row of its request id, as one. */
+    /** Writes the rows of the operation and the row of its request id atomically. */
     private void write(long now, Operation operation, PrimaryRole role, Groups.Decision decided) {
         decided.rows().keys().forEach(key -> uses.use(now, key));
         RequestId id = role.rules().keep(Rule.G5) ? RequestIds.of(operation.request()) : null;
@@ -194,8 +197,8 @@ final class GroupWrites {
     }
 
     /**
-     * A settled request id is dropped by the next record of its key. Keys that are written only once would keep theirs for the
-     * life of the session, so each new id brings an empty record for one such key.
+     * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
+     * its id for the life of the session, so each new id adds an empty record for one such key.
      */
     private void releaseSettledIds(PrimaryRole role, List<ReplicatedRecord> records) {
         Key key = role.hasKeptIds() ? role.keptIds().nextSettled(requestIds::isSettled) : null;

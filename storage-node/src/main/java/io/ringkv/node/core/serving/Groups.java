@@ -21,11 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides operations on several keys of a slot, each at one moment and whole or not at all. A decision needs only the
- * operation's own rows and engine, so it can also be made outside of the core's turns.
+ * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME) on one slot, each atomically and
+ * at one timestamp. An evaluation needs only the operation's own rows and script engine, so it can also run outside the
+ * event loop.
  */
 final class Groups {
-    /** How often the bytes of an operation may be written anew within it. */
+    /** An operation may produce this multiple of its size limit, counting values that it overwrites again. */
     private static final int MADE_MAX = 4;
 
     private static final Reply REPLY_TOO_LONG = Reply.error(
@@ -39,9 +40,9 @@ final class Groups {
                     + " MiB; nothing was written. Split it");
 
     /**
-     * A decided operation.
+     * The result of evaluating an operation.
      *
-     * @param rows what it writes; nothing if the reply refuses it
+     * @param rows the operation's writes; they are discarded if the reply is not OK
      */
     record Decision(GroupRows rows, Reply reply) {
         boolean isRefused() {
@@ -66,7 +67,7 @@ final class Groups {
         };
     }
 
-    /** Throws {@link StoppedException} if the effort was over before everything was decided. */
+    /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
     static Decision decide(Request request, GroupRows group, Scripts scripts, Effort effort) {
         Groups decides = new Groups(group, scripts, new WithinBounds(group, effort));
         try {
@@ -82,7 +83,7 @@ final class Groups {
         }
     }
 
-    /** Ends a script as soon as it has written too much, so that it cannot fill the memory. */
+    /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
     private record WithinBounds(GroupRows group, Effort effort) implements Effort {
         @Override
         public boolean isOver() {
@@ -92,7 +93,8 @@ final class Groups {
         @Override
         public void gave(long bytes) {
             effort.gave(bytes);
-            // The engine asks only after thousands of steps, in which a script can write gigabytes.
+            // Check here, because the engine polls the budget only every few thousand steps, in
+            // which a script can write gigabytes.
             if (isTooLarge(group)) {
                 throw new StoppedException();
             }
@@ -142,7 +144,7 @@ final class Groups {
         return Reply.ok().withItems(items);
     }
 
-    /** Names the request that was refused, counted from 1. */
+    /** Adds the position of the failed request to the reply, starting at 1. */
     private static Reply refused(Reply reply, List<Item> before) {
         return reply.with("at", before.size() + 1L);
     }

@@ -17,8 +17,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 /**
- * Refuses writes for which there is no room, or too few replicas. A refusal always comes before a version is assigned
- * (rules W3 and W4).
+ * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
+ * version is assigned (rules W3 and W4).
  */
 public final class Refusals {
     private final Rows rows;
@@ -46,7 +46,7 @@ public final class Refusals {
         return diskFull;
     }
 
-    /** Whether the disk or the limit for rows leaves no room for puts. */
+    /** Whether puts are refused because the disk is full or the store's size limit is reached. */
     public boolean full() {
         return diskFull || room.full();
     }
@@ -58,7 +58,7 @@ public final class Refusals {
         if (!role.followersKeepUp(bounds.peerBacklogBytes() / 2)) {
             answers.overloaded(
                     operation,
-                    "the key's replicas do not keep up; nothing was written. Slow down and try again",
+                    "the key's replicas are lagging; nothing was written. Slow down and try again",
                     "50ms");
             return true;
         }
@@ -78,7 +78,7 @@ public final class Refusals {
         return false;
     }
 
-    /** Refuses the operation if a node of its slot has no space for more values. */
+    /** Refuses the operation if a replica of its slot has no space for more values. */
     boolean refuseIfFull(Operation operation, PrimaryRole role) {
         return diskFull || isOverLimit(role) ? refuseAsFull(operation) : refuseIfNoRoom(operation, bounds.storeReserveBytes());
     }
@@ -87,7 +87,7 @@ public final class Refusals {
         return request.has(Option.GET) || Groups.isGroup(request);
     }
 
-    /** Whether the request may need room, as everything does but reads and deletes. */
+    /** Whether the request may need more space. All requests may, except reads and deletes. */
     private static boolean adds(Request request) {
         return switch (request.verb()) {
             case BATCH -> request.parts().stream().anyMatch(Refusals::adds);
@@ -96,7 +96,7 @@ public final class Refusals {
         };
     }
 
-    /** Whether a node that stores the slot is over its limit, in spite of eviction if there is any. */
+    /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
     private boolean isOverLimit(PrimaryRole role) {
         boolean over = room.isTooMuch(room.excess());
         for (Follower follower : role.followers()) {
@@ -105,13 +105,13 @@ public final class Refusals {
         return over;
     }
 
-    /** Returns false if the operation has been refused. Its request id may then not be kept. */
+    /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
     boolean admitsId(Operation operation, PrimaryRole role) {
         return !refuseIfNoRoom(operation, bounds.storeReserveBytes() / 2)
                 && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
     }
 
-    /** Refuses the operation if the slot already keeps too many unsettled request ids. */
+    /** Refuses the operation if the slot already stores too many unacknowledged request ids. */
     boolean refuseIfTooManyIds(Operation operation, PrimaryRole role, int idsMax) {
         if (role.slot().sessions().ids() < idsMax) {
             return false;
@@ -125,8 +125,8 @@ public final class Refusals {
     }
 
     /**
-     * Refuses the operation if a store in memory has less room than the reserve. Deletes and the writes of other
-     * primaries need that room.
+     * Refuses the operation if an in-memory store has less free space than the reserve. Deletes and the writes of other
+     * primaries need the reserve.
      */
     private boolean refuseIfNoRoom(Operation operation, long reserveBytes) {
         return rows.bytesLeft() < reserveBytes && refuseAsFull(operation);

@@ -35,8 +35,9 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes writes on the primary in the slot's order: condition, version, own store, replicas. A refusal always comes
- * before a version is assigned (rules W3 and W4). A negative answer is a read of the state behind it (rule I4).
+ * Executes writes on the primary in the order of the slot's log: checks the condition, assigns a version, writes to the
+ * local store, and replicates. A rejection always comes before a version is assigned (rules W3 and W4). A reply that
+ * changes nothing, such as a conflict, is treated as a read of the state it is based on (rule I4).
  */
 public final class Writes {
     private static final Key NO_KEY = new Key(0, new byte[0]);
@@ -88,12 +89,15 @@ public final class Writes {
                 uses);
     }
 
-    /** Ends the turn. This node's own copy of the turn's writes counts once it is durable (rule W2). */
+    /**
+     * Ends the event loop turn. This node's own replica counts toward the quorum once the turn's writes are durable
+     * (rule W2).
+     */
     public void endTurn(DurableEffects durableEffects) {
         order.endTurn(durableEffects);
     }
 
-    /** Tells somebody of each record from now on; null ends that. */
+    /** Sets the listener that is notified of each appended record; null removes it. */
     public void tell(@Nullable AppendListener listener) {
         order.tell(listener);
     }
@@ -103,8 +107,8 @@ public final class Writes {
     }
 
     /**
-     * Whether an operation has the slot for itself until it is decided. Nothing else is written there meanwhile,
-     * because the operation would have to begin anew.
+     * Whether a long-running operation has locked the slot. Nothing else is written to the slot meanwhile, because the
+     * operation would have to restart.
      */
     boolean isTaken(PrimaryRole role) {
         return longOnes.have(role.slotNumber());
@@ -114,7 +118,7 @@ public final class Writes {
         return refusals;
     }
 
-    /** Returns the number of writes that this process gave a version. */
+    /** Returns the number of writes to which this process has assigned a version. */
     public long count() {
         return count;
     }
@@ -155,7 +159,7 @@ public final class Writes {
         return delete(role, key, expired);
     }
 
-    /** Deletes a value without a request. No client waits for this alone. */
+    /** Deletes a value on the node's own initiative. No client waits for this write. */
     public Row delete(PrimaryRole role, Key key, Row value) {
         int slot = role.slot().number();
         Version version = new Version(role.term(), role.nextSequence());
@@ -210,8 +214,8 @@ public final class Writes {
     }
 
     /**
-     * Refuses a write because of its condition. With a request id, the slot also keeps the version that refused it, for
-     * repetitions.
+     * Rejects a write whose condition failed. With a request id, the slot also stores the conflicting version, for
+     * retries.
      */
     private void refuse(
             Operation operation, PrimaryRole role, @Nullable Row previous, @Nullable RequestId id) {
@@ -225,8 +229,9 @@ public final class Writes {
     }
 
     /**
-     * Gives a negative answer. Without a request id it is a read of the state behind it (rule I4). With one it is
-     * remembered, so that a delayed repetition cannot take effect after the answer.
+     * Replies to a write that changes nothing. Without a request id, the reply is treated as a read of the state it is
+     * based on (rule I4). With a request id, the result is stored, so that a delayed retry cannot take effect after the
+     * reply.
      */
     private void changeNothing(
             Operation operation,
@@ -262,8 +267,8 @@ public final class Writes {
     }
 
     /**
-     * Keeps the version that refuses a request, at a place of the slot's order before the refusal itself. If the
-     * primary is lost between the two, a repetition finds that version and gets the same answer.
+     * Stores the version that a request conflicted with, earlier in the slot's log than the request's result. If the
+     * primary fails between the two records, a retry finds that version and gets the same reply.
      */
     private Version refusedFirstBy(
             Operation operation, PrimaryRole role, RequestId id, Version refusedBy) {
@@ -300,7 +305,7 @@ public final class Writes {
         return true;
     }
 
-    /** Returns the sequence that must be committed before an answer based on this row may leave. */
+    /** Returns the sequence that must be committed before a reply based on this row may be sent. */
     static long sequenceIn(PrimaryRole role, @Nullable Row row) {
         return row != null && row.term() == role.term() ? row.sequence() : 0;
     }
@@ -314,12 +319,12 @@ public final class Writes {
         RememberedId displaced = previous == null
                 ? null
                 : requestIds.displaced(previous, role.slot().marks().floorMs());
-        // An expired value leaves its request id without a request that could be refused. The write
-        // that sets the expiry is refused instead.
+        // When a value expires, its request id gets a separate row, and at that time there is no
+        // request to refuse. The limit is therefore checked on the write that sets the expiry.
         boolean leavesId = id != null && change.expiryMs() != Row.NEVER;
         if (displaced != null || leavesId) {
-            // A session that overwrites another one's unsettled ids did not cause the problem and
-            // adds at most one id. It gets the higher limit.
+            // A session that overwrites another session's unacknowledged ids did not cause the
+            // problem, and adds at most one id. It gets the higher limit.
             boolean isItsOwn = id != null && displaced != null && displaced.id().isOfSession(id);
             int idsMax = bounds.slotRequestIdsMax() * (isItsOwn ? 1 : 2);
             if (refusals.refuseIfTooManyIds(operation, role, idsMax)) {
@@ -355,14 +360,17 @@ public final class Writes {
         await(role, new PendingWrite(operation, version, version.sequence(), success));
     }
 
-    /** Answers the write once its replicas have it. */
+    /** Registers the write, so that its reply is sent once enough replicas have it. */
     void await(PrimaryRole role, PendingWrite write) {
         count++;
         answers.traces().assigned(write.operation(), write.version());
         role.add(write);
     }
 
-    /** Raises one of the slot's marks, at a place of the slot's order. No client waits for this. */
+    /**
+     * Raises one of the slot's watermarks (session floor or purged version) with a record in the slot's log. No client
+     * waits for this write.
+     */
     void raise(PrimaryRole role, SlotMarks marks) {
         int slot = role.slot().number();
         boolean isFloor = marks.floorMs() != role.slot().marks().floorMs();
