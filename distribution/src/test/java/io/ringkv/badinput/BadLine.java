@@ -3,11 +3,11 @@ package io.ringkv.badinput;
 import java.util.List;
 
 /**
- * One command line that must be refused.
+ * One command line that must be rejected.
  *
- * @param subject the command, followed by the wrong option or word if it has one: {@code get --level}
- * @param words the words after {@code kv}
- * @param says the parts of the message: what is wrong, why, and what to do next
+ * @param subject the command, followed by the wrong option or argument if there is one: {@code get --level}
+ * @param words the arguments after {@code kv}
+ * @param says the expected parts of the error message: what is wrong, why, and what to do next
  */
 record BadLine(String subject, Kind kind, int exitCode, List<String> words, List<String> says) {
     static final int USAGE = 2;
@@ -19,7 +19,9 @@ record BadLine(String subject, Kind kind, int exitCode, List<String> words, List
         CONTRADICTORY,
         MALFORMED,
         RANGE,
-        /** There is no such line, because the option goes with every other one. */
+        /**
+         * A placeholder row: no contradictory line exists, because the option can be combined with every other option.
+         */
         ALONE
     }
 
@@ -27,7 +29,7 @@ record BadLine(String subject, Kind kind, int exitCode, List<String> words, List
         return new BadLine(subject, kind, USAGE, List.copyOf(words), List.of(says));
     }
 
-    /** Returns the wrong option, or the label of the word; empty if the whole command is wrong. */
+    /** Returns the wrong option, or the label of the wrong argument; empty if the whole command is wrong. */
     String argument() {
         int space = subject.indexOf(' ');
         return space < 0 ? "" : subject.substring(space + 1);

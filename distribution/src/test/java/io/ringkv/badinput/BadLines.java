@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Reads a table of lines that must be refused. Two spaces or more separate the columns. */
+/** Reads a table of command lines that must be rejected. Two or more spaces separate the columns. */
 final class BadLines {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|([^ ']+)");
 
@@ -47,7 +47,7 @@ final class BadLines {
                 Arrays.asList(columns).subList(4, 7));
     }
 
-    /** Divides a line as a shell does, including single quotes. */
+    /** Splits a line into arguments as a shell does, honoring single quotes. */
     private static List<String> words(String line) {
         List<String> words = new ArrayList<>();
         for (String part : line.split(" (?=(?:[^']*'[^']*')*[^']*$)", -1)) {

@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds options and words that a command declares, but a table of lines leaves out. */
+/** Finds the options and arguments that a command declares, but that have no row in a table of bad command lines. */
 final class Completeness {
     private Completeness() {}
 
@@ -33,7 +33,7 @@ final class Completeness {
         return missing;
     }
 
-    /** Returns subjects of the table whose option or word no longer exists. */
+    /** Returns the subjects in the table whose option or argument no longer exists. */
     static List<String> unknown(CommandSpec command, String name, Collection<BadLine> table) {
         return table.stream()
                 .filter(line -> line.command().equals(name))

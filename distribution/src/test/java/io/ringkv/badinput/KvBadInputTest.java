@@ -29,11 +29,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Every command of {@code kv} with missing, extra, contradictory and malformed words. */
+/** Runs every command of {@code kv} with missing, extra, contradictory and malformed arguments. */
 @Tag("process")
 class KvBadInputTest {
     private static final String ROOT = "kv";
-    /** Stands in a row of the table that applies to every command. */
+    /** The wildcard for a row of the table that applies to every command. */
     private static final String EVERY = "*";
 
     @TempDir
@@ -57,7 +57,7 @@ class KvBadInputTest {
         return commands;
     }
 
-    /** Adds the commands below others as well, by their whole names. */
+    /** Adds the command and, recursively, its subcommands, by their full names. */
     private static void collect(String above, CommandSpec command, Map<String, CommandSpec> into) {
         String name = above + command.name();
         into.put(name, command);
@@ -67,7 +67,7 @@ class KvBadInputTest {
                         collect(name.equals(ROOT) ? "" : name + "/", below.getCommandSpec(), into));
     }
 
-    /** Returns the shortest valid words of a command. An action among them would start nothing if it ran. */
+    /** Returns the shortest valid arguments of a command. Any action among them is one that starts no process. */
     private static List<String> good(String name, CommandSpec command) {
         List<String> words = new ArrayList<>();
         if (!name.equals(ROOT)) {

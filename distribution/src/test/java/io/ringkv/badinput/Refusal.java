@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Checks what a user may expect of every message about wrong words. */
+/** Checks the properties that every error message about a bad command line must have. */
 final class Refusal {
-    /** Words of Java and of the parser. They describe the program instead of the mistake. */
+    /** Text from Java and from the parser, which describes the program's internals instead of the user's mistake. */
     private static final List<Pattern> FOREIGN = List.of(
             Pattern.compile("Exception|Error:|\tat "),
             Pattern.compile("\\b(java|javax|picocli|io\\.ringkv)\\.[a-z]+\\.[A-Z]"),

@@ -29,18 +29,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Every option of the servers with every kind of mistake, as a word, as a variable and as a line of a file. */
+/**
+ * Tests every server option with every kind of mistake: on the command line, in an environment variable and in a config
+ * file.
+ */
 @Tag("process")
 class ServerBadInputTest {
     private static final String COORDINATOR = "coordinator";
     private static final String NODE = "node";
     private static final String SERVER = "server";
     private static final String GRPC = "grpc";
-    /** The servers of the cluster itself. */
+    /** The servers that are members of the cluster. */
     private static final List<String> OF_CLUSTER = List.of(COORDINATOR, NODE, SERVER);
 
     private static final List<String> ALL = List.of(COORDINATOR, NODE, SERVER, GRPC);
-    /** Stands in a row of the table that applies to every server of the cluster. */
+    /** The wildcard for a row of the table that applies to every cluster server. */
     private static final String EVERY = "*";
 
     @TempDir
@@ -118,7 +121,7 @@ class ServerBadInputTest {
                         .all().stream());
     }
 
-    /** Returns the lines with a single option, which can also stand elsewhere than on the command line. */
+    /** Returns the rows about a single option's value, which can also come from a variable or a config file. */
     static Stream<BadLine> ofOneOption() {
         return table().stream()
                 .filter(line ->
@@ -139,7 +142,7 @@ class ServerBadInputTest {
         return problems;
     }
 
-    /** Checks the problem with the line that names the help, which the process always adds. */
+    /** Checks the error together with the line that points to --help, which the process always adds. */
     private static void check(BadLine line, String problem) {
         Refusal.check(line, problem + "\nSee kv " + line.command() + " --help");
     }
@@ -157,7 +160,7 @@ class ServerBadInputTest {
         refused(line, Map.of(), line.words());
     }
 
-    /** The values themselves may cause further problems, each in a line of its own. */
+    /** The sample values may cause further errors, each on its own line. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("derived")
     void whatTheOptionsRuleOutIsRefusedInWords(BadLine line) throws IOException {

@@ -20,7 +20,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Every option of the programs beside servers and clients, with every kind of mistake. */
+/** Tests every option of sim, migrate-store and check-history with every kind of mistake. */
 class SimBadInputTest {
     private static final List<BadLine> TABLE = BadLines.read("sim.txt");
 

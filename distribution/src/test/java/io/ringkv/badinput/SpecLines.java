@@ -9,15 +9,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
-/** The lines that follow from the declaration of a command. A new option thereby has them without being listed. */
+/**
+ * Derives bad command lines from a command's picocli declaration, so that a new option is covered without rows in a
+ * table.
+ */
 final class SpecLines {
     private final CommandSpec command;
     private final String name;
     private final Function<String, List<String>> good;
 
     /**
-     * @param name the name of the command, as the subjects have it
-     * @param good returns valid words of the command, without the given option
+     * @param name the name of the command, as it appears in {@code BadLine.subject}
+     * @param good returns valid arguments of the command, without the given option
      */
     SpecLines(CommandSpec command, String name, Function<String, List<String>> good) {
         this.command = command;

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A directory with a few files, and an address. A command that is refused leaves both alone. */
+/**
+ * A directory with a few files, and a listening socket, to check that a rejected command neither creates files nor
+ * connects.
+ */
 final class Untouched implements AutoCloseable {
     private final Path dir;
     private final ServerSocketChannel server;
@@ -34,7 +37,7 @@ final class Untouched implements AutoCloseable {
         return "127.0.0.1:" + ((InetSocketAddress) server.getLocalAddress()).getPort();
     }
 
-    /** Returns the words with this directory in the place of {@code DIR}. */
+    /** Returns the arguments with {@code DIR} replaced by this directory. */
     List<String> placed(List<String> words) {
         return words.stream().map(word -> word.replace("DIR", dir.toString())).toList();
     }

@@ -1,2 +1,5 @@
-/** The answers of every command and every server to wrong words. They run in this process, and start nothing. */
+/**
+ * Tests how every command and server reports a bad command line. The commands run in the test's JVM, and start no
+ * server.
+ */
 package io.ringkv.badinput;

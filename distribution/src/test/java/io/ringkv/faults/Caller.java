@@ -3,9 +3,12 @@ package io.ringkv.faults;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.simulation.history.Operation.Status;
 
-/** One client as a history sees it: it asks for one operation at a time, and says what is known of it. */
+/**
+ * A client whose operations are recorded in a history. It runs one operation at a time, and reports the outcome as far
+ * as it is known.
+ */
 interface Caller extends AutoCloseable {
-    /** @param value what a get saw, null for absent */
+    /** @param value the value that a get returned; null if the key was absent */
     record Answer(Status status, String value, Version version) {
         static Answer of(Status status) {
             return new Answer(status, null, Version.NONE);

@@ -17,8 +17,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * What CockroachDB does in its roachtest {@code failover/chaos}, with its numbers: twenty times one or two of nine nodes
- * fail, each in a way of its own, and come back. There each fault goes on for 60 s.
+ * Mirrors CockroachDB's roachtest {@code failover/chaos}, with the same numbers: twenty times, one or two of nine nodes
+ * fail, each in a random way, and come back. In the roachtest, each fault lasts 60 s.
  */
 class ChaosTest extends UnderFault {
     private static final int NODES = 9;
@@ -70,7 +70,7 @@ class ChaosTest extends UnderFault {
         });
     }
 
-    /** So that two may fail at once. */
+    /** With five replicas, two nodes may fail at once. */
     private void keepFiveCopies() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
             wire.ask("SET_REPLICAS " + COPIES);
@@ -78,7 +78,7 @@ class ChaosTest extends UnderFault {
         Await.until("each slot has its copies", Duration.ofSeconds(60), cluster::isBalanced);
     }
 
-    /** Each node has a part of the slots only, so the nodes compare them. */
+    /** Each node stores only some of the slots, so the nodes compare their replicas with {@code kv verify}. */
     @Override
     protected void compareCopies() throws IOException {
         Copies.verify(cluster);

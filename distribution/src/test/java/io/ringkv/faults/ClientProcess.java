@@ -12,7 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A client in a process of its own. It says how far it is in lines {@code WORD NUMBER}, and ends with its input. */
+/**
+ * A client in its own process. It reports its progress in lines of the form {@code WORD NUMBER}, and exits when its
+ * stdin closes.
+ */
 final class ClientProcess implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
@@ -37,7 +40,7 @@ final class ClientProcess implements AutoCloseable {
                 .start();
     }
 
-    /** The number of the last line with the word, 0 before the first. */
+    /** Returns the number in the last line with this word; 0 if there is no such line yet. */
     long last(String word) throws IOException {
         return Files.readAllLines(said).stream()
                 .filter(line -> line.matches(word + " \\d+"))
@@ -63,7 +66,7 @@ final class ClientProcess implements AutoCloseable {
         Tool.signal(dir, "-CONT", process);
     }
 
-    /** It is told that there is no more, and finishes what it has begun. */
+    /** Closes the client's stdin, and waits until the client has finished its requests and exited. */
     void awaitEnd() throws IOException, InterruptedException {
         process.getOutputStream().close();
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {

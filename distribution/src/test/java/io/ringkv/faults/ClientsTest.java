@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Clients that harm themselves, and must harm nobody else. */
+/** Misbehaving clients, which must not affect other clients. */
 class ClientsTest extends UnderFault {
     private static final int CLIENT_PROCESSES = 2;
     private static final int CONNECTIONS_EACH = 5_000;
@@ -22,7 +22,7 @@ class ClientsTest extends UnderFault {
     private static final int STOPPED_SECONDS = 5;
     private static final String LARGE = "large";
 
-    /** The heap of a node, as much for buffers, what its store may take, and the JVM itself. */
+    /** A node's heap, the same amount for direct buffers, the memory of its store, and the JVM itself. */
     private static final long MEGABYTES_MAX = 1_024;
 
     private void assertNobodyEnded(List<Long> before) {
@@ -78,7 +78,7 @@ class ClientsTest extends UnderFault {
         }
     }
 
-    /** They asked each node for 2 GB at once. */
+    /** The clients requested 2 GB from each node at once. */
     private void assertMemoryIsBounded() throws IOException {
         for (RealServer node : cluster.nodes()) {
             long peak = PeakMemory.megabytesOf(node);
@@ -161,7 +161,7 @@ class ClientsTest extends UnderFault {
         });
     }
 
-    /** It listens on its own machine's loopback alone. */
+    /** The port of the metadata log listens only on its machine's loopback interface. */
     private void logPortGets(Garbage garbage) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         "ip",
@@ -181,7 +181,7 @@ class ClientsTest extends UnderFault {
         try (var in = process.getOutputStream()) {
             in.write(garbage.next());
         } catch (IOException e) {
-            // It was closed before it had read all.
+            // The server closed the connection before it had read all bytes.
         }
         process.waitFor();
     }

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Clocks on the wall that are wrong, or run away, or back. What measures time between events stays right. */
+/** Wall clocks that are wrong, drift, or jump backwards. The monotonic clocks stay correct. */
 class ClockTest extends UnderFault {
     private static final Path LIBRARIES = Path.of("/usr/lib");
-    /** No process of the cluster could have issued a session that begins then. */
+    /** So far ahead that no process of the cluster could have issued a session with such a start time. */
     private static final Duration AHEAD = Duration.ofHours(25);
 
     private Path offset;
@@ -31,8 +31,8 @@ class ClockTest extends UnderFault {
         Tools.demand("faketime");
         offset = Files.createTempFile("ringkv-clock", "");
         set("+" + AHEAD.toHours() + "h");
-        // Without the fix of monotonic clocks that it does not need, timed waits of the JVM end at
-        // once.
+        // Disable libfaketime's monotonic fix, which the JVM does not need: with it, timed waits
+        // return at once.
         List<String> variables = new ArrayList<>(List.of(
                 "LD_PRELOAD=" + library(),
                 "FAKETIME_TIMESTAMP_FILE=" + offset,
@@ -56,7 +56,7 @@ class ClockTest extends UnderFault {
         }
     }
 
-    /** As one step: a reader sees the old or the new. */
+    /** Replaces the file atomically, so that a reader sees either the old or the new offset. */
     private void set(String newOffset) throws IOException {
         Path next = offset.resolveSibling(offset.getFileName() + ".next");
         Files.writeString(next, newOffset + "\n");

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Three coordinators that die, all of them too, and are cut off, while clients read and write. */
+/** Three coordinators are killed, singly or all together, and partitioned, while clients read and write. */
 class CoordinatorsTest extends UnderFault {
     private static final double EVERY_SECONDS = 5;
     private static final double CUT_SECONDS = 8;
@@ -81,7 +81,7 @@ class CoordinatorsTest extends UnderFault {
         });
     }
 
-    /** Who joins is not let in, and what the dead node was the primary of stands still, until they are back. */
+    /** Until the coordinators are back, the new node is not admitted, and the dead node's slots have no primary. */
     @Test
     void aNodeJoinsAndOneDiesWhileAllAreAway() throws Exception {
         run(

@@ -27,21 +27,21 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What each node has on its disk, read there once no process is left. Every node of these clusters is a replica of
- * every slot, so that all have the same rows, to the byte; but for tombstones, which one may have purged a moment before
- * another was ended.
+ * Compares the stores of all nodes on disk, after all processes have been killed. Every node of these clusters is a
+ * replica of every slot, so all must have the same rows, byte for byte. Tombstones are ignored, because one node may
+ * have purged them just before another was killed.
  */
 final class Copies {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** What all replicas hold; the marks of a slot are each replica's own. */
+    /** The row spaces that are equal on all replicas. A slot's watermarks are local to each replica. */
     private static final List<RowSpace> SHARED = List.of(RowSpace.DATA, RowSpace.REQUEST);
 
     private record Place(RowSpace space, int slot, String key) {}
 
     private Copies() {}
 
-    /** As the nodes themselves compare what they have, while they run. */
+    /** Lets the running nodes compare their replicas, with {@code kv verify}. */
     static void verify(RealCluster cluster) {
         RealServer asked = cluster.coordinator();
         String server = "--server=" + asked.host() + ":" + asked.port();
@@ -49,7 +49,7 @@ final class Copies {
         assertThat(verified.exitCode()).as(verified.toString()).isZero();
     }
 
-    /** Ends all processes. The number of rows that each has. */
+    /** Kills all processes and compares the stores. Returns the number of rows in each. */
     static int assertEqual(RealCluster cluster) throws IOException {
         for (RealServer primary : cluster.nodes()) {
             awaitReplicas(cluster, primary);
@@ -64,7 +64,7 @@ final class Copies {
         return expected.size();
     }
 
-    /** A record that all have is stored behind everything that they were sent before it. */
+    /** Writes one record at level all. A replica that has this record also has everything that was sent before it. */
     private static void awaitReplicas(RealCluster cluster, RealServer primary) throws IOException {
         String key = cluster.keysOf(primary, 1).get(0);
         Await.until("all replicas have what " + primary.name() + " sent", PATIENCE, () -> {
@@ -80,7 +80,8 @@ final class Copies {
                 Objects.requireNonNull(DataDirectory.kindIn(new StoreFiles(cluster, node).data()));
         Path copy = Files.createTempDirectory("ringkv-copy");
         Path store = copy.resolve("store");
-        // Opening one changes it, and leaves RocksDB's library beside it, in use.
+        // Work on a copy: opening a store modifies it, and leaves RocksDB's native library next to
+        // it, in use.
         Tool.demand(
                 copy,
                 "cp",

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.List;
 
-/** Networks that are cut or lose packets. Clients reach every process all the time, on whichever side it is. */
+/** Network partitions and packet loss. Clients can always reach every process, on either side of a partition. */
 class CutTest extends UnderFault {
     private static final int CUT_SECONDS = 8;
     private static final double LESS_THAN_NODE_TIMEOUT_SECONDS = 1.5;
@@ -49,7 +49,7 @@ class CutTest extends UnderFault {
         });
     }
 
-    /** The others connect to it, and it to nobody but the coordinator. */
+    /** The other nodes can connect to this node, but it can connect only to the coordinator. */
     @Test
     void oneNodeCanOpenNoConnectionToTheOtherNodes() throws Exception {
         run("a node that can open no connection to the other nodes", () -> {
@@ -75,7 +75,10 @@ class CutTest extends UnderFault {
         healed();
     }
 
-    /** For a while it cannot come back, but the coordinator reaches it, and so does every other node but one. */
+    /**
+     * For a while the node cannot reconnect to the coordinator, but the coordinator can reach it, and so can all other
+     * nodes but one.
+     */
     @Test
     void oneBadLinkTakesNobodyDown() throws Exception {
         run("two nodes cut apart, the coordinator's connection to one of them broken", () -> {
@@ -126,7 +129,8 @@ class CutTest extends UnderFault {
             for (int i = 0; goesOn(); i++) {
                 RealServer victim = node(i);
                 victim.kill9();
-                // About when silence becomes DOWN, and a little before and after it.
+                // Partition at about the time when the killed node is declared DOWN, and a little
+                // before and after.
                 hold(2.6 + i % 4 * 0.3);
                 network.cut(node(i + 1), List.of(node(i + 2)));
                 hold(3);

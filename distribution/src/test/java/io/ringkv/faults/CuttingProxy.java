@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands between clients and a node; now and then it swallows a reply and closes the connection. */
+/** A proxy between clients and a node that sometimes drops a reply and closes the connection. */
 final class CuttingProxy implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 << 10;
 
@@ -51,7 +51,7 @@ final class CuttingProxy implements AutoCloseable {
                 daemon(() -> pass(server, client, () -> random.nextInt(100) < percent));
             }
         } catch (IOException e) {
-            // Closed.
+            // The listener was closed.
         }
     }
 
@@ -73,7 +73,7 @@ final class CuttingProxy implements AutoCloseable {
                 to.getOutputStream().write(chunk, 0, count);
             }
         } catch (IOException e) {
-            // One side has gone: so does the other.
+            // One side has closed, so both sockets are closed.
         }
     }
 

@@ -2,7 +2,7 @@ package io.ringkv.faults;
 
 import java.io.IOException;
 
-/** Tells a client process that whoever started it wants no more of it, or has ended. */
+/** Detects that stdin has closed, which tells a client process to finish. */
 final class EndOfInput {
     private volatile boolean reached;
 
@@ -15,10 +15,10 @@ final class EndOfInput {
     private void await() {
         try {
             while (System.in.read() >= 0) {
-                // Nothing is ever said.
+                // The input is never used.
             }
         } catch (IOException e) {
-            // As good as its end.
+            // An error counts as the end of the input.
         }
         reached = true;
     }

@@ -9,15 +9,18 @@ import io.ringkv.protocol.Reply;
 import java.io.IOException;
 import java.time.Duration;
 
-/** One node more than there are copies: it is filled, emptied, and gone before the copies of the others are compared. */
+/**
+ * A node beyond the replica count. It receives slots, is drained, and is removed before the other nodes' replicas are
+ * compared.
+ */
 final class ExtraNode {
-    /** Moves give way to clients, who never pause. */
+    /** Slot moves yield to client load, which never pauses in these tests. */
     private static final Duration PATIENCE = Duration.ofSeconds(240);
 
     private final RealCluster cluster;
     private final RealServer server;
 
-    /** @param server any one, while there are enough without it */
+    /** @param server any node, provided that enough nodes remain without it */
     ExtraNode(RealCluster cluster, RealServer server) {
         this.cluster = cluster;
         this.server = server;
@@ -51,7 +54,7 @@ final class ExtraNode {
         demand("DRAIN --cancel " + server.name());
     }
 
-    /** For good, with nothing of the cluster's left on it. */
+    /** Removes the node permanently, and waits until it has dropped all its slots. */
     void leave() {
         drain();
         awaitEmpty();
@@ -64,7 +67,7 @@ final class ExtraNode {
         return cluster.shareOf(server).longField("slots", -1);
     }
 
-    /** A change whose answer was lost is asked for again. */
+    /** Retries the request, because its reply may be lost. */
     private void demand(String line) {
         Await.until(line, PATIENCE, () -> ask(line).isOk());
     }

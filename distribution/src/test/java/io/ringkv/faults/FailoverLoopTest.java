@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * What Valkey asks of itself in {@code tests/unit/cluster/failover-loop.tcl}, with its numbers: of ten nodes a random one
- * is killed in each round, between two halves of the keys that are written, and all of them are read again. It allows the
+ * Mirrors Valkey's {@code tests/unit/cluster/failover-loop.tcl}, with the same numbers: in each round, a random one of
+ * ten nodes is killed halfway through writing the keys, and then all keys are read back. Valkey's test allows the
  * cluster to be down meanwhile, and waits; here no put may fail.
  */
 @Tag("faults")

@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /**
- * What Jepsen did to NATS 2.12.1, with its numbers: while clients write, one bit flips in what one of five nodes has on its
- * disk. There 679,153 of 1,367,069 acknowledged messages were lost.
+ * Mirrors Jepsen's test of NATS 2.12.1, with the same numbers: while clients write, one bit flips on the disk of one of
+ * five nodes. NATS lost 679,153 of 1,367,069 acknowledged messages.
  */
 @Tag("faults")
 class FlippedBitTest {
@@ -49,8 +49,8 @@ class FlippedBitTest {
             StoreFiles.flipABitInTheMiddle(files.largest(StoreFiles.TABLE));
             assertThat(failures(WRITES / 2, WRITES, write)).as("failed puts").isZero();
 
-            // Each node reads all its rows. The damaged one ends, and puts its store aside at the
-            // next start.
+            // The scrub makes each node read all its rows. The damaged node exits, and quarantines
+            // its store at the next start.
             Tool.run(cluster.dir(), "", Tool.KV, "repair", "start", "--wait", server(cluster));
             damaged.awaitEnd(PATIENCE);
             damaged.start();
@@ -71,7 +71,7 @@ class FlippedBitTest {
         return "--server=" + asked.host() + ":" + asked.port();
     }
 
-    /** How many of these requests failed, or were answered false. */
+    /** Returns how many of these requests failed or returned false. */
     private static int failures(int from, int to, IntFunction<CompletableFuture<Boolean>> request)
             throws InterruptedException {
         Semaphore room = new Semaphore(OPEN_MAX);

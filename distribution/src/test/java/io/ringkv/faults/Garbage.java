@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 
-/** Bytes that are no requests, or nearly are. */
+/** Generates malformed input: random bytes, and requests that are almost valid. */
 final class Garbage {
     private static final int PATIENCE_MS = 2_000;
     private static final int BYTES_MAX = 20_000;
 
-    /** Each breaks off, lies about a length, or says what only a node may. */
+    /** Each is truncated, announces a wrong length, or uses a verb that only nodes may send. */
     private static final List<String> NEARLY = List.of(
             "PUT --length=1000000 k\nshort",
             "PUT --length=99999999999999999999 k\n",
@@ -57,7 +57,7 @@ final class Garbage {
         return bytes.toByteArray();
     }
 
-    /** On a connection of its own, which ends at once or waits for a byte. */
+    /** Sends garbage on a new connection, which then closes at once or waits for one byte. */
     void send(String host, int port) {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(random.nextInt(20) + 1);
@@ -67,7 +67,7 @@ final class Garbage {
                 socket.getInputStream().read();
             }
         } catch (IOException e) {
-            // Refused, closed or silent: all are right.
+            // The server may refuse, close or stay silent; all are acceptable.
         }
     }
 

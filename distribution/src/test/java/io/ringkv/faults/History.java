@@ -17,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the clients of one test saw, its verdict, and the line that tells of it. */
+/**
+ * The operations that the clients of one test recorded, the result of the linearizability check, and a summary line.
+ */
 final class History {
     private final List<Operation> operations;
     private final List<Violation> violations;
@@ -37,7 +39,7 @@ final class History {
         return (last - first) / 1e9;
     }
 
-    /** The longest time in which no operation on some key succeeded, of whichever key it was longest. */
+    /** Returns the longest time, over all keys, during which no operation on one key succeeded. */
     Duration longestGap() {
         Map<String, Long> last = new HashMap<>();
         long longest = 0;

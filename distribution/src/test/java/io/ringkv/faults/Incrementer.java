@@ -11,8 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Raises a counter by reading it and writing one more if it is still what was read; the same line again until there is a
- * certain answer. Ends between increments.
+ * Increments a counter with a read and a compare-and-set, and retries the same request until its outcome is definite.
+ * Stops only between increments.
  */
 final class Incrementer {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ final class Incrementer {
         return repeated;
     }
 
-    /** Increments that were not done, by the last answer to them: the counter had changed. */
+    /** Returns the number of increments whose final reply was a conflict, because the counter had changed. */
     long refused() {
         return refused;
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
-/** Processes that end without a word, or are told to, one after the other. */
+/** Processes are killed with SIGKILL, or stopped gracefully, one after the other. */
 class KillTest extends UnderFault {
     private static final int EVERY_SECONDS = 5;
 

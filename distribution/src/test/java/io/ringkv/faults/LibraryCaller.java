@@ -19,7 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** The client library, which finds primaries itself and, with request ids, repeats what was lost. */
+/**
+ * Uses the client library, which routes to the primaries itself and, with request ids, retries requests whose replies
+ * were lost.
+ */
 final class LibraryCaller implements Caller {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 

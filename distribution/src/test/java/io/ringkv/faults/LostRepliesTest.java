@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Counters raised by compare-and-set through connections that swallow replies. */
+/** Counters are incremented by compare-and-set through connections that drop replies. */
 class LostRepliesTest extends UnderFault {
     private static final int COUNTERS = 4;
     private static final int CUT_PERCENT = 20;
@@ -23,7 +23,7 @@ class LostRepliesTest extends UnderFault {
     @Tag("faults-short")
     void withRequestIdsEveryIncrementIsAppliedOnce() throws Exception {
         run("replies cut, increments repeated with request ids", () -> {
-            List<Incrementer> done = count(2 * COUNTERS, /* identified */ true);
+            List<Incrementer> done = count(2 * COUNTERS, /* withRequestIds */ true);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
             long repeated = done.stream().mapToLong(Incrementer::repeated).sum();
             System.out.println("with request ids: " + applied + " increments acknowledged, "
@@ -33,11 +33,11 @@ class LostRepliesTest extends UnderFault {
         });
     }
 
-    /** Each client has a counter of its own: if that has changed, it was by a try whose answer was lost. */
+    /** Each client has its own counter, so a conflict can only come from an earlier attempt whose reply was lost. */
     @Test
     void withoutThemARepetitionIsRefusedAlthoughTheFirstTryTookEffect() throws Exception {
         run("replies cut, increments repeated without request ids", () -> {
-            List<Incrementer> done = count(COUNTERS, /* identified */ false);
+            List<Incrementer> done = count(COUNTERS, /* withRequestIds */ false);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
             long refused = done.stream().mapToLong(Incrementer::refused).sum();
             System.out.println("without request ids: " + applied + " increments acknowledged, "

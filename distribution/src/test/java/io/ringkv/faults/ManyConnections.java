@@ -7,9 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The process that holds many connections to one server, each of which asks in turn until there is no more input. */
+/**
+ * A client process that holds many connections to one server, and sends a request on each in turn until its stdin
+ * closes.
+ */
 final class ManyConnections {
-    /** How many are opened; how many questions were answered. */
+    /** The labels of the progress lines: connections opened, and replies received. */
     static final String CONNECTED = "connected";
 
     static final String ANSWERED = "answered";
@@ -23,7 +26,7 @@ final class ManyConnections {
 
     private ManyConnections() {}
 
-    /** @param arguments host, port, how many */
+    /** @param arguments host, port, number of connections */
     public static void main(String[] arguments) throws IOException {
         EndOfInput end = new EndOfInput();
         ManyConnections many = new ManyConnections();
@@ -45,7 +48,7 @@ final class ManyConnections {
         }
     }
 
-    /** All of a share at once, so that their answers are waited for together. */
+    /** Sends on a whole batch of connections at once, and then waits for their replies. */
     private void askAll() throws IOException {
         int share = Math.max(1, sockets.size() / SHARES);
         for (int from = 0; from < sockets.size(); from += share) {

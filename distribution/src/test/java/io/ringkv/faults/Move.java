@@ -8,7 +8,8 @@ import io.ringkv.protocol.Item;
 import java.time.Duration;
 
 /**
- * The steps that each slot takes from one node to another. Many are on their way at once, a part of them at each step.
+ * Waits for the phases of a slot migration from one node to another. Many slots move at once, so some are in each
+ * phase.
  */
 record Move(RealCluster cluster, RealServer source, RealServer target) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -18,7 +19,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
         long now() throws Exception;
     }
 
-    /** Some slots need the target that do not count it yet, and the source sends. */
+    /** Waits until the target is a learner of some slots, and the source is sending data. */
     void awaitCopies() {
         Await.until("learners on " + target.name(), PATIENCE, () -> {
             Item share = cluster.shareOf(target);
@@ -27,13 +28,13 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
         awaitGrowth("bytes of copies from " + source.name(), () -> source.stat("copy-bytes-sent"));
     }
 
-    /** For some slots the term has begun whose list has the target. */
+    /** Waits until some slots have started a term whose replica set includes the target. */
     void awaitNewList() {
         awaitGrowth(
                 "slots of " + target.name(), () -> cluster.shareOf(target).longField("slots", 0));
     }
 
-    /** The source still has some of what moved away. */
+    /** Waits until the source still stores slots that have moved away. */
     void awaitLeftovers() {
         Await.until(
                 "leftovers on " + source.name(),
@@ -41,7 +42,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
                 () -> source.stat("slots-held") > cluster.shareOf(source).longField("needed", 0));
     }
 
-    /** Above the least that was told meanwhile: whoever has just started counts anew. */
+    /** Waits until the count exceeds the lowest value seen so far, because a restarted node counts from zero again. */
     private static void awaitGrowth(String what, Count count) {
         long[] least = {Long.MAX_VALUE};
         Await.until("more " + what, PATIENCE, () -> {

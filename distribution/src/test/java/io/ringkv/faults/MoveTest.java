@@ -7,7 +7,10 @@ import io.ringkv.process.RealServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A node is filled and emptied, and whoever takes part dies, sleeps or is cut off at each step of the moves. */
+/**
+ * A node receives slots and is drained, while each participant is killed, paused or partitioned in each phase of the
+ * migration.
+ */
 class MoveTest extends UnderFault {
     private static final double AWAY_SECONDS = 1;
     private static final double LONGER_THAN_NODE_TIMEOUT_SECONDS = 6;
@@ -28,7 +31,7 @@ class MoveTest extends UnderFault {
         kill(whileDropped);
     }
 
-    /** It is emptied before it is full: that is done sooner, and moves that have begun are given up. */
+    /** The node is drained before it has all its slots, which is faster and also cancels moves in progress. */
     @Test
     @Tag("faults-short")
     void oneDiesAtEachStepWhileANodeIsFilled() throws Exception {

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A network namespace for each process, and for nodes that may join, all on a bridge in the tests' own
- * namespace, where the clients are. Packets are dropped where they arrive, so that a cut has a direction.
+ * Gives each process, and each node that may join, its own network namespace. All are attached to a bridge in the
+ * test's namespace, where the clients run. Packets are dropped at the receiver, so that a partition can be one-way.
  */
 final class Network implements RealCluster.Machines {
     private static final String PREFIX = "10.213.0.";
@@ -33,7 +33,7 @@ final class Network implements RealCluster.Machines {
     private final Map<String, Integer> addresses = new LinkedHashMap<>();
     private Path dir = Path.of("");
 
-    /** @param variables of the environment, by process: {@code NAME=value} */
+    /** @param variables extra environment variables by process, as {@code NAME=value} */
     Network(Map<String, List<String>> variables) {
         this.variables = variables;
         for (String process : List.of("coordinator", "c1", "c2", "c3")) {
@@ -45,9 +45,9 @@ final class Network implements RealCluster.Machines {
     }
 
     /**
-     * What every process needs to work with others that are not on its own machine.
+     * Returns the options that processes need to form a cluster across machines.
      *
-     * @param ofNodes more words for the nodes
+     * @param ofNodes additional options for the nodes
      */
     static RealCluster.Options options(String... ofNodes) {
         try {
@@ -80,7 +80,10 @@ final class Network implements RealCluster.Machines {
         addresses.keySet().forEach(this::connect);
     }
 
-    /** What a run left that was ended from outside: the number in a name is of its process. */
+    /**
+     * Deletes the namespaces that a killed test run left behind. The number in a namespace's name is that run's process
+     * id.
+     */
     private void sweep() {
         for (String line :
                 Tool.run(dir, "", "ip", "netns", "list").out().lines().toList()) {
@@ -121,7 +124,7 @@ final class Network implements RealCluster.Machines {
         return PREFIX + addresses.get(process);
     }
 
-    /** What one sends no longer arrives at the other. */
+    /** Drops all packets from one server to the other. */
     void cutOneWay(RealServer from, RealServer to) {
         drop(to, "ip saddr " + from.host());
     }
@@ -133,7 +136,7 @@ final class Network implements RealCluster.Machines {
         }
     }
 
-    /** Of the packets between any two of them, in each direction. */
+    /** Drops this share of the packets between any two of the servers, in each direction. */
     void lose(int percent, List<RealServer> servers) {
         for (RealServer to : servers) {
             for (RealServer from : servers) {
@@ -153,7 +156,7 @@ final class Network implements RealCluster.Machines {
                 + "'");
     }
 
-    /** New ones only, and only those that this one opens; it is told at once. */
+    /** Resets new connections that {@code from} opens to {@code to}. Existing connections are not affected. */
     void refuseConnections(RealServer from, RealServer to) {
         rule(
                 to,
@@ -161,7 +164,7 @@ final class Network implements RealCluster.Machines {
                         + " tcp flags & (syn | ack) == syn counter reject with tcp reset");
     }
 
-    /** The connections there are; new ones can be made. */
+    /** Breaks the existing connections between the two servers; new ones can be opened. */
     void breakConnections(RealServer one, RealServer other) {
         String broken = Tool.run(
                         dir,
@@ -184,7 +187,7 @@ final class Network implements RealCluster.Machines {
         }
     }
 
-    /** How many packets the rules have dropped since they were made. */
+    /** Returns how many packets the current rules have dropped. */
     long dropped() {
         long all = 0;
         for (String process : addresses.keySet()) {

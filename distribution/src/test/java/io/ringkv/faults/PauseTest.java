@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 
-/** Processes that sleep, and wake with what they believed before. */
+/** Processes are paused with SIGSTOP, and resume with stale state. */
 class PauseTest extends UnderFault {
     private static final int[] SECONDS = {1, 4, 10, 2, 20};
     private static final int LONGEST_SECONDS = 60;
@@ -34,7 +34,7 @@ class PauseTest extends UnderFault {
         run("SIGSTOP of a node for 1 to 20 s", this::nodesSleepInTurn);
     }
 
-    /** It wakes with leases that were not over when it fell asleep. */
+    /** The node resumes with leases that had not expired when it was paused. */
     @Test
     void aNodeThatReadsByLeasesSleepsAndWakes() throws Exception {
         List<String> byLeases = List.of("KV_READS=lease");
@@ -64,7 +64,7 @@ class PauseTest extends UnderFault {
                 () -> sleep(cluster.coordinator(), LONGEST_SECONDS));
     }
 
-    /** For too short a time to be judged DOWN: whatever needs it waits for it, again and again. */
+    /** Each pause is too short for the node to be declared DOWN, so requests that need it wait repeatedly. */
     @Test
     void aNodeIsSlow() throws Exception {
         run("a node that runs for 0.1 s of every 0.5 s", () -> {

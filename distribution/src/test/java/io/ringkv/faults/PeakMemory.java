@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The most memory that a process has had at once. */
+/** Reads the peak resident memory of a process. */
 final class PeakMemory {
     private static final String LINE = "VmHWM:";
 

@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * The process that writes in a pipeline until there is no more input, and then reads what it wrote. Each answer must be
- * the one of its request: the versions of a key rise, and its last value is the one that was written last.
+ * A client process that pipelines writes until its stdin closes, and then reads back what it wrote. It checks that each
+ * reply belongs to its request: the versions of a key increase, and its final value is the one that was written last.
  */
 final class Pipeline {
-    /** How many writes were acknowledged; how many keys were read in the end. */
+    /** The labels of the progress lines: writes acknowledged, and keys read at the end. */
     static final String ACKNOWLEDGED = "acknowledged";
 
     static final String READ = "read";
@@ -79,7 +79,7 @@ final class Pipeline {
 
     private void readAll() throws IOException {
         for (int key = 0; key < KEYS; key++) {
-            // Of the keys in turn the last KEYS writes.
+            // The keys are written round-robin, so this is the last write of this key.
             long last = acknowledged - 1 - Math.floorMod(acknowledged - 1 - key, KEYS);
             Reply reply = wire.ask("GET pipe:" + key);
             byte[] value = reply.block();

@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that read, write, delete and compare-and-set few keys at once, and write down what they asked and saw. A
- * third of them use the library with request ids, a third without, a third are raw sockets to any node.
+ * Concurrent clients that read, write, delete and compare-and-set a few keys, and record their requests and results. A
+ * third of them use the library with request ids, a third use it without, and a third use raw sockets to any node.
  */
 final class RecordedLoad implements AutoCloseable {
     private static final int CLIENTS = 9;
@@ -29,7 +29,7 @@ final class RecordedLoad implements AutoCloseable {
     private static final long PAUSE_NANOS = 4_000_000L;
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(60);
 
-    /** Each value is written once, so that a version and its value are known by each other. */
+    /** Every written value is unique, so that a value identifies its version. */
     private final class Client implements Runnable {
         private final int number;
         private final Caller caller;
@@ -87,7 +87,7 @@ final class RecordedLoad implements AutoCloseable {
                 case CAS -> caller.compareAndSet(key, last.version(), input);
             };
             long returned = System.nanoTime();
-            // A read whose answer was lost changed nothing.
+            // A read whose reply was lost changed nothing.
             Status status = kind == Kind.GET && answer.status() == Status.UNKNOWN
                     ? Status.FAIL
                     : answer.status();
@@ -116,12 +116,12 @@ final class RecordedLoad implements AutoCloseable {
     private volatile boolean stopped;
     private volatile boolean abandoned;
 
-    /** @param servers any of the cluster; raw sockets go to the nodes */
+    /** @param servers any servers of the cluster, for the library; raw sockets connect to the nodes */
     RecordedLoad(List<RealServer> servers, List<RealServer> nodes) {
         for (int i = 0; i < CLIENTS; i++) {
             Caller caller = i % 3 == 2
                     ? new WireCaller(nodes, i)
-                    : new LibraryCaller(servers, /* identified */ i % 3 == 0);
+                    : new LibraryCaller(servers, /* withRequestIds */ i % 3 == 0);
             clients.add(new Client(i, caller));
         }
         for (Client client : clients) {
@@ -151,7 +151,7 @@ final class RecordedLoad implements AutoCloseable {
                 count + " more operations", ANSWERED_WITHIN, () -> succeeded() >= before + count);
     }
 
-    /** Each client reads every key until it is answered; then everything that any of them asked. */
+    /** Stops the load after each client has read every key successfully. Returns the history of all clients. */
     History finish() {
         close();
         List<Operation> all = new ArrayList<>();
@@ -165,7 +165,7 @@ final class RecordedLoad implements AutoCloseable {
         return new History(all);
     }
 
-    /** Nobody will ask what they saw. */
+    /** Stops the load without the final reads, because the history will not be checked. */
     void abandon() {
         abandoned = true;
         close();

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Connections that ask for much more than they read: a little of each in turn, or nothing at all. */
+/** Connections that request much more data than they read. They read a little in turn, or nothing at all. */
 final class SlowReaders implements AutoCloseable {
     private static final int QUESTIONS = 200;
     private static final int CONNECT_WITHIN_MS = 5_000;
@@ -18,7 +18,7 @@ final class SlowReaders implements AutoCloseable {
     private final byte[] little = new byte[16 << 10];
     private long bytesRead;
 
-    /** @param key of a large value */
+    /** @param key a key with a large value */
     SlowReaders(List<RealServer> nodes, int each, String key) throws IOException {
         byte[] questions = ("GET " + key + "\n").repeat(QUESTIONS).getBytes(StandardCharsets.UTF_8);
         for (RealServer node : nodes) {
@@ -31,7 +31,7 @@ final class SlowReaders implements AutoCloseable {
         }
     }
 
-    /** Whoever was closed, as being too slow, reads no more. */
+    /** Reads a little from each connection that the server has not closed for being too slow. */
     void readALittleOfEach() {
         for (Socket socket : sockets) {
             try {
@@ -39,7 +39,7 @@ final class SlowReaders implements AutoCloseable {
                     bytesRead += Math.max(0, socket.getInputStream().read(little));
                 }
             } catch (IOException e) {
-                // It was closed.
+                // The server closed this connection.
             }
         }
     }

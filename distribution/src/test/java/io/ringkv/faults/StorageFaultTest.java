@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The disk of one node after the other fills up, fails, loses its power, is wiped or rots, and is mended. */
+/**
+ * The disk of one node after the other fills up, fails, loses power, is wiped or is corrupted, and is then repaired.
+ */
 class StorageFaultTest extends UnderFault {
     private static final int WRITERS = 2;
     private static final int KEYS = 400;
@@ -25,18 +27,18 @@ class StorageFaultTest extends UnderFault {
     private static final long LAST_BYTES = 12L << 20;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Of 16384 slots: about its share of three. */
+    /** About a third of the 16384 slots. */
     private static final int MOST_OF_ITS_SLOTS = 4_000;
 
     private final PowerStrip power = new PowerStrip();
 
-    /** What happens to the disk of one node, and how that is mended. */
+    /** A fault on one node's disk, including its repair. */
     @FunctionalInterface
     private interface DiskFault {
         void happenTo(RealServer node, DiskImage disk) throws Exception;
     }
 
-    /** Beside the recorded load, writers whose keys nobody else writes read the last of each in the end. */
+    /** In addition to the recorded load, writers with private keys check the last value of each key at the end. */
     private void runOnDisks(String name, String durability, DiskFault fault) throws Exception {
         Network alone = new Network(Map.of());
         start(
@@ -126,7 +128,10 @@ class StorageFaultTest extends UnderFault {
         });
     }
 
-    /** In the log of a running node; at its next start it is in a table, where that of the one after it is. */
+    /**
+     * Corrupts the log of a running node, or in every second round a table file, which a restart first creates from the
+     * log.
+     */
     @Test
     void aBitFlips() throws Exception {
         int[] round = {0};
@@ -153,7 +158,7 @@ class StorageFaultTest extends UnderFault {
         });
     }
 
-    /** Opening moves what the log held into a table. */
+    /** Opening the store flushes its log into a table file. */
     private void restartWithATable(RealServer node) throws IOException {
         node.kill9();
         node.start();

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The programs that the faults are made with. */
+/** Checks for the external programs that inject the faults. */
 final class Tools {
     private Tools() {}
 
-    /** Fails with the name of the first that is not there. */
+    /** Fails with the name of the first program that is not installed. */
     static void demand(String... tools) {
         for (String tool : tools) {
             boolean there = Stream.of((System.getenv("PATH") + ":/usr/sbin:/sbin").split(":"))

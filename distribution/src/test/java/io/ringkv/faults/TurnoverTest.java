@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Map;
 
-/** Many writes while one node joins, another leaves, and so on, until none of the first ones is left. */
+/** Many writes while nodes are replaced one by one, until none of the original nodes is left. */
 @Tag("faults")
 class TurnoverTest {
     private static final int WRITERS = 4;

@@ -17,15 +17,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The frame of each test: a cluster in a network of its own, load, the fault, and then everything whole again. */
+/**
+ * The base class of the fault tests: starts a cluster in its own network, applies load, injects the fault, heals it,
+ * and checks the result.
+ */
 @Tag("faults")
 abstract class UnderFault {
-    /** How long a fault goes on. */
+    /** How long a fault lasts. */
     protected static final int SECONDS = Integer.getInteger("ringkv.faults.seconds", 30);
 
     private static final int WARM = 300;
 
-    /** What is done while clients work. */
+    /** The fault that is injected while clients work. */
     @FunctionalInterface
     interface Fault {
         void happen() throws Exception;
@@ -36,19 +39,18 @@ abstract class UnderFault {
     protected RecordedLoad load;
     private long ends;
 
-    /** With these variables in the environment of some. */
+    /** Starts the cluster with these environment variables, by process name. */
     protected void start(Map<String, List<String>> variables) throws IOException {
         Network alone = new Network(variables);
         start(alone, alone, Network.options());
     }
 
-    /** With three coordinators. */
     protected void startWithThreeCoordinators() throws IOException {
         network = new Network(Map.of());
         cluster = RealCluster.start(3, 3, Network.options(), network);
     }
 
-    /** @param machines the network, or more than it */
+    /** @param machines the network, or machines that wrap it */
     protected void start(
             Network itsNetwork, RealCluster.Machines machines, RealCluster.Options options)
             throws IOException {
@@ -56,7 +58,9 @@ abstract class UnderFault {
         cluster = RealCluster.start(3, options, machines);
     }
 
-    /** Clients work from before the fault until everything is whole again; the verdict must be good. */
+    /**
+     * Runs the load from before the fault until the cluster is healthy again, then checks the history and the replicas.
+     */
     protected History run(String name, Fault fault) throws Exception {
         if (cluster == null) {
             start(Map.of());
@@ -112,12 +116,12 @@ abstract class UnderFault {
         System.out.println("kept in " + kept);
     }
 
-    /** Whether there is time for another fault; there is for the first. */
+    /** Whether there is time for another round of the fault; always true for the first round. */
     protected boolean goesOn() {
         return ends - System.nanoTime() > 0;
     }
 
-    /** The clients work for so long. */
+    /** Sleeps for this long, while the clients keep working. */
     protected static void hold(double seconds) {
         long until = System.nanoTime() + (long) (seconds * 1e9);
         for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine for each process, with a network and a disk of its own: either may fail while the other works. */
+/** Gives each process its own network namespace and its own disk, which can fail independently. */
 record WholeMachines(Network network, PowerStrip power) implements RealCluster.Machines {
     @Override
     public void prepare(Path dir, List<String> processes) throws IOException {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** A raw socket to any of the nodes, to another after each error. Nothing is ever sent a second time. */
+/** Uses a raw socket to a random node, and reconnects to a random node after each error. It never retries a request. */
 final class WireCaller implements Caller {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int MOVES_AFTER = 200;
@@ -93,7 +93,7 @@ final class WireCaller implements Caller {
             try {
                 wire.close();
             } catch (IOException e) {
-                // It is given up anyway.
+                // The connection is being discarded anyway.
             }
             wire = null;
         }

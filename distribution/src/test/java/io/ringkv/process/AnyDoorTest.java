@@ -24,7 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The address of any one member is enough, to join and to ask; that of another cluster's member is none. */
+/**
+ * The address of any one member is enough for a node to join and for a client to connect. A member of another cluster
+ * is refused.
+ */
 @Tag("process")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AnyDoorTest {
@@ -59,7 +62,7 @@ class AnyDoorTest {
         return server.host() + ":" + server.port();
     }
 
-    /** A node of this directory that is given that address alone. */
+    /** Starts a node in the directory of the cluster {@code of}, with this server as its only seed address. */
     private RealServer node(String id, int port, RealCluster of, RealServer door) {
         RealServer node = new RealServer(
                 id,
@@ -87,7 +90,7 @@ class AnyDoorTest {
         });
     }
 
-    /** The last test, because the cluster keeps the node. */
+    /** Runs last, because the node stays a member of the cluster. */
     @Test
     @Order(Integer.MAX_VALUE)
     void aNodeJoinsThroughAnotherAndComesBackWithoutIt() {

@@ -14,12 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Tests that speak to one node of a cluster over real sockets. All such classes of a JVM share the cluster: each finds it
- * healthy and without keys, and may kill its nodes, but must leave its members and users as they were.
+ * The base class of tests that talk to one node of a cluster over real sockets. All subclasses in a JVM share the
+ * cluster: each finds it healthy and empty, and may kill its nodes, but must leave its members and users unchanged.
  */
 @Tag("shared")
 abstract class AtOneNode {
-    /** So much higher than its usual port is a node's port for Redis clients in cluster mode. */
+    /** The offset from a node's main port to its port for Redis Cluster clients. */
     protected static final int SECOND_PORT = 10_000;
 
     protected static RealCluster cluster;
@@ -49,7 +49,7 @@ abstract class AtOneNode {
         }
     }
 
-    /** The usual ports of all nodes. */
+    /** Returns the main ports of all nodes. */
     protected static List<Integer> ports() {
         return cluster.nodes().stream().map(RealServer::port).toList();
     }
@@ -59,7 +59,7 @@ abstract class AtOneNode {
         return new String(reply.block(), StandardCharsets.UTF_8);
     }
 
-    /** Another connection is served as if nothing were. */
+    /** Asserts that a new connection is served normally. */
     protected static void assertOthersAreServed() throws IOException {
         try (Wire wire = node.wire()) {
             assertThat(wire.ask("PUT others served").isOk()).isTrue();
@@ -67,7 +67,7 @@ abstract class AtOneNode {
         }
     }
 
-    /** False when the connection is gone. */
+    /** Sends the bytes. Returns false if the connection is closed. */
     protected static boolean sent(Wire wire, byte[] bytes) {
         try {
             wire.send(bytes);

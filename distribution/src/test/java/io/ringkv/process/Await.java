@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Waits for what another process will do, with a deadline. */
+/** Polls for a condition, with a timeout. */
 public final class Await {
     private static final long PAUSE_NANOS = 50_000_000L;
 
-    /** Something that may not be answerable yet: an exception counts as false. */
+    /** A condition that may not be checkable yet: an exception counts as false. */
     @FunctionalInterface
     public interface Condition {
         boolean holds() throws Exception;
@@ -29,7 +29,7 @@ public final class Await {
         }
     }
 
-    /** Asks again while it gets exceptions. */
+    /** Retries the action until it returns without an exception, and returns its result. */
     static <T> T answer(String what, Duration atMost, Callable<T> question) {
         List<T> answers = new ArrayList<>();
         until(what, atMost, () -> answers.add(question.call()));

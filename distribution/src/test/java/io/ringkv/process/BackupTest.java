@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
-/** Backups of a cluster that is written to, and what another cluster makes of them. */
+/** Backs up a cluster under write load, and restores the backup into another cluster. */
 @Tag("process")
 class BackupTest {
     private static final int KEYS = 2_000;
@@ -48,7 +48,7 @@ class BackupTest {
         client.put(new byte[] {0, -1, '\n'}, new byte[] {-1, 0}).join();
     }
 
-    /** Writes a number under one key, and only then under another, which lies on another node. */
+    /** Repeatedly writes a number to one key, and only then to a second key on another node. */
     private static CompletableFuture<Void> count(RingKvClient client, AtomicBoolean stop) {
         return CompletableFuture.runAsync(() -> {
             for (int i = 1; !stop.get(); i++) {
@@ -128,7 +128,7 @@ class BackupTest {
         }
     }
 
-    /** Through the launcher, whose heap limit must be enough. Bytes that are not text take the most memory. */
+    /** Runs through the launcher, to check that its heap limit is enough. Binary values need the most memory. */
     private void assertThatTheLargestValueIsSaved(RingKvClient client, String server)
             throws IOException {
         byte[] value = new byte[Limits.VALUE_BYTES_CEILING];

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A server that cannot start says in one line what, why and what to do, and ends with the documented code. */
+/**
+ * A server that cannot start prints one line that says what is wrong, why, and what to do, and exits with the
+ * documented code.
+ */
 @Tag("process")
 class BadStartTest {
     private static final int CANNOT_START = 1;
@@ -100,7 +103,7 @@ class BadStartTest {
                 () -> server.logged().contains("ready "));
     }
 
-    /** As where containers start in turn. */
+    /** As happens when containers start one after the other. */
     @Test
     void aCoordinatorWaitsForOneWhoseNameIsNotKnownYet() {
         int port = Tool.freePort();
@@ -137,7 +140,7 @@ class BadStartTest {
         assertThat(result.exitCode()).as(result.err()).isZero();
     }
 
-    /** 1 would say that the key is not found. */
+    /** The exit code must not be 1, which means that the key was not found. */
     @Test
     void aCommandWhoseJvmDoesNotStart() {
         Tool.Result result = Tool.run(dir, "", "env", "KV_JAVA_OPTS=-Xbogus", Tool.KV, "get", "k");

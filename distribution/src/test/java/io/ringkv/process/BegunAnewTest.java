@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A path that was mistyped, or whose disk is not mounted, looks like a new one: the server begins there, and names it. */
+/**
+ * A mistyped path, or one whose disk is not mounted, looks like a new data directory. The server starts there, and
+ * reports that the directory is new.
+ */
 @Tag("process")
 class BegunAnewTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -31,7 +34,7 @@ class BegunAnewTest {
         }
     }
 
-    /** Its log and what it prints, up to the line that says ready. */
+    /** Starts a server, stops it once it is ready, and returns its output. */
     private String start(String name, String... words) throws IOException {
         running = new RealServer(name, port, dir, List.of(words));
         Files.deleteIfExists(running.log());

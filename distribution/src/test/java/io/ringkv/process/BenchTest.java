@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** {@code kv bench} against a cluster that only users may enter, with few requests. */
+/** Runs short {@code kv bench} loads against a cluster that requires a login. */
 @Tag("process")
 class BenchTest extends AtOneNode {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

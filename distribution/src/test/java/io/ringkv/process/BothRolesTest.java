@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Processes that are coordinator and node at once: one alone, and three of which none is special. */
+/**
+ * Tests {@code kv server}, which runs a coordinator and a node in one process: standalone, and as a cluster of three
+ * equal servers.
+ */
 @Tag("process")
 @Tag("machine")
 class BothRolesTest {

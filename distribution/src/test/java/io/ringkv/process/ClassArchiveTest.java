@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The archive of classes that halves the start of a single command, and shortens that of servers. */
+/**
+ * Tests the class data sharing (CDS) archive, which halves the startup time of a single command, and shortens that of
+ * servers.
+ */
 @Tag("process")
 class ClassArchiveTest {
     @TempDir
@@ -31,7 +34,7 @@ class ClassArchiveTest {
         }
     }
 
-    /** Each would take a second of a processor, in the background of whoever runs the first commands. */
+    /** Each dump would use a second of CPU time in the background, while the user runs the first commands. */
     @Test
     void ofManyFirstCommandsOneMakesIt() throws IOException {
         Path kv = Path.of(Tool.KV).toAbsolutePath();
@@ -42,7 +45,8 @@ class ClassArchiveTest {
                 home.resolve("lib"),
                 kv.resolveSibling("../distribution/target/lib").normalize());
         String command = "sh bin/kv exists k --server 127.0.0.1:1 --timeout 100ms";
-        // Stands before the system's own, and sees what is there when it is called.
+        // A stub that precedes the system's sync in PATH, and records which files exist when it is
+        // called.
         Path sync = Files.createDirectory(home.resolve("tools")).resolve("sync");
         Files.writeString(sync, "#!/bin/sh\nls '" + home + "/cds' >'" + home + "/synced'\n");
         assertThat(sync.toFile().setExecutable(true)).isTrue();

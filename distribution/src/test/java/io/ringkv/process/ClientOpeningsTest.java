@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/** What clients of other languages send first, to the byte, and what they check in the answers. */
+/** Replays the exact handshakes of Redis clients in other languages, and checks the replies as those clients do. */
 @Tag("process")
 class ClientOpeningsTest extends AtOneNode {
     private static final int SLOTS = 16_384;
@@ -29,7 +29,7 @@ class ClientOpeningsTest extends AtOneNode {
         for (int port : List.of(node.port(), node.port() + SECOND_PORT)) {
             try (RespWire wire = new RespWire(port)) {
                 assertThat(protocolOf(ask(wire, "HELLO 3"))).isEqualTo(3L);
-                // Any error is a no, as long as it is no broken connection.
+                // The client accepts any error reply here, as long as the connection stays open.
                 assertThat(wire.ask(words(
                                 "CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type internal-ip")))
                         .startsWith("-ERR ");
@@ -82,7 +82,7 @@ class ClientOpeningsTest extends AtOneNode {
         return Arrays.asList(command.split(" "));
     }
 
-    /** Numbers, texts as bytes, and lists, also of what a set or a map has. */
+    /** Returns the decoded reply: numbers, strings as bytes, and lists, which also represent sets and maps. */
     @SuppressWarnings("deprecation") // The other method is for connections with pushes.
     private static List<?> ask(RespWire wire, String command) throws IOException {
         byte[] answer = wire.ask(words(command)).getBytes(StandardCharsets.ISO_8859_1);

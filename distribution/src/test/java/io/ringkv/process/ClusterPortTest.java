@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which port a node takes for clients in cluster mode, and what it says there. */
+/** Tests which port a node opens for Redis Cluster clients, and its replies there. */
 @Tag("process")
 class ClusterPortTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -35,7 +35,7 @@ class ClusterPortTest {
 
     private static String ping(int port) throws IOException {
         try (RespWire wire = new RespWire(port)) {
-            // Typed, as on the port of a Redis.
+            // An inline command, as on a Redis port.
             return wire.send("PING\r\n").answer();
         }
     }

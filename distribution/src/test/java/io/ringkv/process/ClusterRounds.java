@@ -24,23 +24,24 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that know the nodes of a cluster. One client does all rounds, whatever happens to the nodes, and it knows a
- * single address at first. It may repeat a command whose connection broke, so every command can be repeated.
+ * Runs rounds of commands with Redis Cluster clients. Each client starts with a single seed address, and runs all its
+ * rounds whatever happens to the nodes. A client may retry a command whose connection broke, so every command is
+ * idempotent.
  */
 final class ClusterRounds implements AutoCloseable {
     private static final int ENOUGH = 10;
-    /** Moves give way to clients, so these leave them some time. */
+    /** Slot moves yield to client load, so the clients pause between rounds. */
     private static final long PAUSE_NANOS = 50_000_000;
 
     private final List<RespRounds> all = new ArrayList<>();
     private final List<AutoCloseable> clients = new ArrayList<>();
 
-    /** Waits until every client has done more. */
+    /** Waits until every client has completed more rounds. */
     void awaitMore() {
         all.forEach(rounds -> rounds.awaitMore(ENOUGH));
     }
 
-    /** Ends the rounds, and finds everything that was acknowledged at this port. */
+    /** Stops the rounds, and checks through this port that every acknowledged write is present. */
     void check(int port) throws Exception {
         for (RespRounds rounds : all) {
             rounds.close();
@@ -68,11 +69,11 @@ final class ClusterRounds implements AutoCloseable {
         }));
     }
 
-    /** One client for all rounds. */
+    /** A client that is reused for all rounds. */
     private abstract static class Lasting implements RespRounds.Client {
         @Override
         public void close() {
-            // It goes on with the next round.
+            // The client stays open for the next round.
         }
     }
 
@@ -130,7 +131,7 @@ final class ClusterRounds implements AutoCloseable {
         });
     }
 
-    /** Each command is a process of its own, which asks the given node first. */
+    /** Uses redis-cli: each command is a new process, which contacts the seed node first. */
     void commandLine(Path dir, int seed) {
         add("cli", seed, new Lasting() {
             @Override

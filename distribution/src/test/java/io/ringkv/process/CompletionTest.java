@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The completion scripts, in the shells that they are for. */
+/** Tests the completion scripts in the real shells. */
 @Tag("process")
 class CompletionTest {
     @TempDir
@@ -34,7 +34,7 @@ class CompletionTest {
         }
     }
 
-    /** As bash does it: the words as it cuts them, the last one begun. */
+    /** Returns bash's completions for these words, split as bash splits them; the last word is incomplete. */
     private static List<String> bash(String... words) {
         String quoted = "'" + String.join("' '", words) + "'";
         String run = "set -eu; source '" + script("bash") + "'; COMP_WORDS=(" + quoted
@@ -65,7 +65,7 @@ class CompletionTest {
         assertThat(bash("kv", "help", "GET_N")).containsExactly("GET_NODES_FOR_KEY");
     }
 
-    /** Their options are in a table of the client's, which does not know them otherwise. */
+    /** The client has their options in a hand-written table, because it cannot see the server classes. */
     @Test
     void bashCompletesEveryOptionOfTheServersAndNoOther() {
         for (String name :

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Three coordinators and three nodes: none of the three is needed, whichever it is. */
+/** Three coordinators and three nodes: any one coordinator can fail. */
 @Tag("process")
 @Tag("load")
 class CoordinatorGroupTest {
@@ -38,7 +38,7 @@ class CoordinatorGroupTest {
         }
     }
 
-    /** Its next start is that of a process. */
+    /** Stops a follower. Its next start is in a separate process. */
     private RealServer stoppedFollower() {
         RealServer follower = follower();
         assertThat(follower.stop(PATIENCE)).isZero();
@@ -72,7 +72,7 @@ class CoordinatorGroupTest {
                     return one;
                 }
             } catch (IOException e) {
-                // It does not answer now.
+                // This coordinator is not responding.
             }
         }
         return null;
@@ -86,7 +86,7 @@ class CoordinatorGroupTest {
                 .orElseThrow();
     }
 
-    /** How long it took is printed: a machine that is busy takes longer than the two seconds that are meant. */
+    /** Only prints the election time, because a busy machine takes longer than the intended two seconds. */
     private void awaitNewLeader(String what) {
         long began = System.nanoTime();
         Await.until(what, PATIENCE, () -> findLeader() != null);
@@ -99,7 +99,7 @@ class CoordinatorGroupTest {
         }
     }
 
-    /** A second process of that id, as somebody starts it who copies a command. */
+    /** Returns a second process with the same id on other ports, as if an operator had copied the command. */
     private RealServer elsewhere(RealServer one, Path dir) {
         int port = Tool.freePort();
         String peers = cluster.coordinators().stream()
@@ -245,7 +245,10 @@ class CoordinatorGroupTest {
                 "a change", PATIENCE, () -> ask(follower(), "SET_REPLICAS 2").isOk());
     }
 
-    /** As if it had been killed between the two steps: the old one is out, and the new one not in. */
+    /**
+     * Simulates a kill between the two steps of a rejoin: the old identity is removed, and the new one is not added
+     * yet.
+     */
     @Test
     void oneThatEndedWhileItWasTakenInIsTakenInByTheNextStart() throws IOException {
         start();
@@ -268,7 +271,9 @@ class CoordinatorGroupTest {
         assertThat(ask(leader(), "LIST_COORDINATORS").items()).hasSize(3);
     }
 
-    /** Together with one that missed the last change it would be a majority, and that change be lost. */
+    /**
+     * Together with a coordinator that missed the last change, it would form a majority, and that change would be lost.
+     */
     @Test
     void aDirectoryThatAnotherOneTookThePlaceOfHasNoVote() throws IOException {
         start("c1", "c2", "c3");
@@ -339,7 +344,8 @@ class CoordinatorGroupTest {
     void whoseDirectoryVanishesEnds() throws IOException {
         start("c1", "n1");
         for (RealServer server : List.of(cluster.coordinator(), cluster.nodes().get(0))) {
-            // At once: what is deleted file by file gets new ones meanwhile.
+            // Move the directory atomically, because the server would create new files while it is
+            // deleted file by file.
             Path dir = cluster.dir().resolve(server.name());
             Files.move(dir, cluster.dir().resolve(server.name() + "-elsewhere"));
             server.awaitEnd(PATIENCE);

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.time.Duration;
 
-/** The disk of the coordinator is lost. Nodes serve on, refuse an empty one, and carry enough for a new one. */
+/**
+ * The coordinator's disk is lost. The nodes keep serving, refuse an empty coordinator, and hold enough metadata to
+ * rebuild it.
+ */
 @Tag("process")
 @Tag("load")
 class CoordinatorLossTest {
@@ -58,7 +61,7 @@ class CoordinatorLossTest {
             assertThat(after.longField("epoch", 0)).isGreaterThan(before.longField("epoch", 0));
             writers.awaitMore(300);
 
-            // It is a coordinator like any other: it restarts, and it sees nodes die.
+            // The rebuilt coordinator works like any other: it restarts, and it detects dead nodes.
             cluster.coordinator().kill9();
             cluster.coordinator().start();
             cluster.awaitHealthy();
@@ -108,7 +111,7 @@ class CoordinatorLossTest {
                 return wire.ask("PUT after loss").isOk();
             }
         });
-        // It was not lost after all.
+        // The node was not lost after all.
         gone.start();
         cluster.awaitHealthy();
         assertThat(writers.check()).isEqualTo(KEYS);

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A cluster that began with one coordinator grows to three while it is written to, and shrinks again. */
+/** A cluster grows from one coordinator to three under write load, and shrinks again. */
 @Tag("process")
 @Tag("load")
 class CoordinatorsTest {
@@ -77,7 +77,7 @@ class CoordinatorsTest {
         return result.out();
     }
 
-    /** The lead may change on the way, which leaves it unknown whether it was done. */
+    /** Retries, because a leader change during the request leaves its outcome unknown. */
     private void remove(String id) {
         Await.until(id + " is removed", REMOVED_WITHIN, () -> {
             Tool.Result result = coordinators("remove", id);

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The directories of a coordinator and a node are copied while they run, and started beside them on other ports. */
+/** The directories of a running coordinator and node are copied, and the copies are started on other ports. */
 @Tag("process")
 class CopiedClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Files of a node are damaged or lost while it is down: what cannot be trusted is put aside and never deleted, the others
- * bring the node in sync, and no acknowledged write is lost.
+ * Files of a node are damaged or lost while it is down. A store that cannot be trusted is quarantined and never
+ * deleted, the other nodes bring the node in sync, and no acknowledged write is lost.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class DamagedStores {
@@ -38,7 +38,7 @@ abstract class DamagedStores {
         return new StoreFiles(cluster, node);
     }
 
-    /** Every key has a new value, on all nodes. */
+    /** Writes a new value for every key, to all replicas. */
     void write() throws IOException {
         round++;
         try (Wire wire = cluster.nodes().get(0).wire()) {
@@ -67,7 +67,7 @@ abstract class DamagedStores {
         cluster.awaitHealthy();
     }
 
-    /** What the node says of its disk to other nodes. */
+    /** Returns the data id that the node reports to other servers. */
     private static String toldDataId(RealServer node) throws IOException {
         try (Wire wire = node.wire()) {
             return String.valueOf(wire.ask("HELLO --role=coordinator 1").field("data-id"));

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The page of a cluster, in a real browser. */
+/** Tests the cluster's web dashboard in a real browser. */
 @Tag("process")
 @Tag("machine")
 class DashboardTest {
@@ -32,7 +32,7 @@ class DashboardTest {
         cluster.close();
     }
 
-    /** Returns the page as it is after some seconds, and leaves a picture of it in {@code target}. */
+    /** Returns the page's DOM after a few seconds, and saves a screenshot in {@code target}. */
     private static String page(RealServer server, String picture, String... looks) {
         List<String> command = new ArrayList<>(List.of(
                 "chromium",

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Databases beside the first: each sees all its keys at once, and keeps them when its primary dies. */
+/** Databases 1–15: each supports atomic operations on any of its keys, and keeps its keys when its primary dies. */
 @Tag("process")
 class DatabasesTest extends AtOneNode {
     private static final int KEYS = 200;

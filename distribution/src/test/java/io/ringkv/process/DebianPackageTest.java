@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The package is installed on this machine, used as its service would, and removed again. */
+/** Installs the Debian package on this machine, runs the server as its service would, and removes the package. */
 @Tag("machine")
 class DebianPackageTest {
     private static final Path DATA = Path.of("/var/lib/ringkv");
@@ -32,7 +32,7 @@ class DebianPackageTest {
             Path file = files.filter(one -> one.toString().endsWith("_" + architecture + ".deb"))
                     .findFirst()
                     .orElseThrow();
-            // The Java of this machine need not come from a package.
+            // This machine's Java may not come from a package.
             dpkg("--force-depends", "--install", file.toString());
         }
     }
@@ -75,8 +75,8 @@ class DebianPackageTest {
                         "--config",
                         "/etc/ringkv/server.properties",
                         "--port=" + port,
-                        // Those that follow from the port may belong to tests that run beside this
-                        // one.
+                        // The default ports derived from --port may be in use by tests that run in
+                        // parallel.
                         "--coordinator-port=" + Tool.freePort(),
                         "--log-port=" + Tool.freePort(),
                         "--cluster-port=" + Tool.freePort()));

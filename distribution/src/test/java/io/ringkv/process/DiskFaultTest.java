@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Disks that fill up, fail under a running node, or take no writes. */
+/** Disks that fill up, fail under a running node, or are read-only. */
 @Tag("process")
 @Tag("load")
 class DiskFaultTest {
@@ -37,7 +37,7 @@ class DiskFaultTest {
         cluster.close();
     }
 
-    /** They yield to clients, the more so on a busy machine. */
+    /** Primary handoffs yield to client load, especially on a busy machine. */
     private void awaitPrimariesBack(RealServer node) {
         assertThat(Await.holdsWithin(
                         Duration.ofMinutes(4), () -> node.stat("slots-primary") > 4_000))
@@ -116,7 +116,7 @@ class DiskFaultTest {
                 assertThat(reply.block() == null).as("%s", reply).isEqualTo(i % 2 == 0);
             }
             assertAllRun();
-            // A full disk is no reason not to start again.
+            // A node must be able to restart on a full disk.
             RealServer node = cluster.nodes().get(1);
             node.kill9();
             node.start();

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A file system of its own, in a file beside the directory where it is mounted: small enough to be filled, and with a
- * power that can be cut, after which what was not synced is gone. Needs root and xfsprogs.
+ * A loop-mounted XFS image, stored next to its mount point. It is small enough to fill, and can simulate a power cut,
+ * which loses all data that was not synced. Needs root and xfsprogs.
  */
 public final class DiskImage implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final String FILLER = "filler";
 
-    /** Above the 95 % from which a node takes no values, and with more left than what tests write. */
+    /** Above the 95 % at which a node refuses puts, but with more space left than the tests write. */
     private static final double NEARLY_ALL = 0.965;
 
     private final Path directory;
@@ -27,7 +27,7 @@ public final class DiskImage implements AutoCloseable {
         this.image = directory.resolveSibling(directory.getFileName() + ".img");
     }
 
-    /** A new one, mounted. */
+    /** Creates and mounts a new image. */
     static DiskImage at(Path directory, int megabytes) {
         DiskImage disk = new DiskImage(directory);
         try {
@@ -58,12 +58,12 @@ public final class DiskImage implements AutoCloseable {
         mounted = true;
     }
 
-    /** Nothing reaches the disk any more, and what had not reached it is lost; every call to it fails. */
+    /** Shuts the file system down: data that was not synced is lost, and every further call fails. */
     public void cutPower() {
         run("xfs_io", "-x", "-c", "shutdown", directory.toString());
     }
 
-    /** After its last process has ended; the system may still be about to notice that. */
+    /** Call this after the last process has exited. Retries, because the kernel may still hold the mount briefly. */
     public void unmount() {
         if (mounted) {
             Await.until(
@@ -80,14 +80,14 @@ public final class DiskImage implements AutoCloseable {
         }
     }
 
-    /** Takes space until only so many bytes are left. */
+    /** Grows a filler file until only this many bytes are free. */
     public void fillUpTo(long bytesLeft) {
         try {
             FileStore store = Files.getFileStore(directory);
             Path filler = directory.resolve(FILLER);
             long held = Files.exists(filler) ? Files.size(filler) : 0;
-            // Only what is added: space is reserved for all that is asked for, also where there is
-            // some.
+            // Allocate only the added range, because fallocate reserves space for the whole range,
+            // even where it is already allocated.
             run(
                     "fallocate",
                     "--offset=" + held,
@@ -98,7 +98,7 @@ public final class DiskImage implements AutoCloseable {
         }
     }
 
-    /** So far that its node refuses values. */
+    /** Fills the disk until its node refuses puts. */
     public void fillNearly() {
         fillUpTo((long) (totalBytes() * (1 - NEARLY_ALL)));
     }

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** A cache: clients write far more than the nodes may store. */
+/** The cluster as a cache: clients write far more than the nodes may store. */
 @Tag("process")
 class EvictionTest {
     private static final long LIMIT = 17_000_000;

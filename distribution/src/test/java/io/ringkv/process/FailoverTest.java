@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every role is killed, or put to sleep, while clients write. Nothing is mended by hand. */
+/** Every role is killed or paused while clients write. The cluster recovers without an operator. */
 @Tag("process")
 @Tag("load")
 class FailoverTest {
@@ -119,7 +119,8 @@ class FailoverTest {
                     }
                 });
             }
-            // These wait in the sleeper's socket: the first things that it sees.
+            // These requests wait in the paused node's socket, so they are the first input that it
+            // reads.
             for (String key : keys) {
                 before.send("GET " + key + "\n");
             }
@@ -145,8 +146,8 @@ class FailoverTest {
 
     @Test
     void dataIsServedWithoutACoordinatorAndItComesBackAsTheSame() throws IOException {
-        // Primaries that were elsewhere in an earlier test go home a part at a time, each in a new
-        // term.
+        // Primaries that an earlier test displaced return to their preferred nodes in batches, each
+        // in a new term.
         Await.until("every primary to be at home", Duration.ofSeconds(60), this::allAreAtHome);
         Reply before = cluster.status();
         List<String> terms = terms();

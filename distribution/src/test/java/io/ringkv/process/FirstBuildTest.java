@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The first start in a fresh clone, which builds for minutes; here Maven's words come from a script. */
+/** The first start in a fresh clone, which builds for minutes. A script stands in for Maven. */
 @Tag("process")
 class FirstBuildTest {
     @TempDir

@@ -39,7 +39,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** {@code kv follow} prints what becomes of each key, whoever is killed meanwhile. */
+/** {@code kv follow} prints every change of each key, whichever process is killed meanwhile. */
 @Tag("process")
 @Tag("load")
 class FollowTest {
@@ -109,7 +109,9 @@ class FollowTest {
         Await.until("more writes", PATIENCE, () -> written.get() >= before + writes);
     }
 
-    /** What somebody has who does as the lines say. A process that was killed may have cut its last one off. */
+    /**
+     * Returns the keys that result from applying the printed events. A killed process may have truncated its last line.
+     */
     private Map<String, String> copy() throws IOException {
         Map<String, String> copy = new TreeMap<>();
         for (Path output : outputs) {
@@ -133,7 +135,7 @@ class FollowTest {
         return copy;
     }
 
-    /** A copy of all keys that a program keeps by the Java library. */
+    /** A mirror of all keys, maintained through the Java library. */
     private static final class KeptCopy implements ChangeListener {
         private final Map<String, String> keys = new ConcurrentHashMap<>();
         private final CompletableFuture<Void> hasBegun = new CompletableFuture<>();

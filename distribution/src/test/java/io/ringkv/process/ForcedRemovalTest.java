@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Two of five nodes burn down, with three copies of each key: a person goes on without them. */
+/** Two of five nodes are lost permanently, with three replicas of each key. An operator removes them by force. */
 @Tag("process")
 class ForcedRemovalTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -14,8 +14,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Files that release 0.1.0 wrote open whole. The archive has the directories of a coordinator and three nodes, without
- * their locks, ballasts and RocksDB's own messages: n1 was stopped, the others were killed, and n2 and n3 have a key more.
+ * Files that release 0.1.0 wrote open without loss. The archive has the directories of a coordinator and three nodes,
+ * without their lock files, ballast files and RocksDB's own logs. n1 was stopped and the others were killed, so n2 and
+ * n3 have one more key.
  */
 @Tag("process")
 class Format1DataTest {
@@ -57,7 +58,7 @@ class Format1DataTest {
         return Request.builder(Verb.GET).key(key).build();
     }
 
-    /** Null for a key that is not there. */
+    /** Returns null for an absent key. */
     private static String read(Wire wire, String key) throws IOException {
         Reply reply = wire.ask(get(key.getBytes(StandardCharsets.UTF_8)));
         byte[] value = reply.block();
@@ -67,7 +68,7 @@ class Format1DataTest {
         return value == null ? null : new String(value, StandardCharsets.UTF_8);
     }
 
-    /** The last of what was done with the key: put, deleted, put anew, deleted again. */
+    /** Returns the value after the key's last operation in the archive: put, delete, second put, or second delete. */
     private static String stored(int i) {
         if (i < 300 && i % 50 == 3) {
             return null;

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The data directories and a backup of release 0.2.0 open whole. {@code released/capture.sh} shows what was written. n1 and
- * n2 have log stores and n3 RocksDB; n1 was stopped before the last write, and the others were killed.
+ * The data directories and a backup of release 0.2.0 open without loss. {@code released/capture.sh} shows what was
+ * written. n1 and n2 have log stores and n3 RocksDB; n1 was stopped before the last write, and the others were killed.
  */
 @Tag("process")
 class Format2DataTest {

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** One writer for each key, always writing, and the longest time that one of them went without an acknowledgement. */
+/**
+ * Writes continuously with one thread per key, and measures the longest time that any thread went without an
+ * acknowledgement.
+ */
 final class Gaps implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMillis(400);
     private static final long PAUSE_NANOS = 1_000_000L;
@@ -54,7 +57,7 @@ final class Gaps implements AutoCloseable {
         }
     }
 
-    /** Until every key has so many more. */
+    /** Waits until every key has this many more acknowledged writes. */
     void awaitMore(int count) {
         List<Long> before = acks.stream().map(AtomicLong::get).toList();
         Await.until(count + " more writes of each key", Duration.ofSeconds(30), () -> {

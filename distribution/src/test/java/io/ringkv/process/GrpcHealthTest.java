@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.Map;
 
-/** What {@code kv grpc} tells load balancers and tools. */
+/** Tests the health and reflection services of {@code kv grpc}, which load balancers and tools use. */
 @Tag("process")
 class GrpcHealthTest {
     private static final String KEYS = "ringkv.v1.KeyValue";

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** The port of {@code kv grpc}, without a cluster behind it. */
+/** Tests the port of {@code kv grpc}, without a cluster. */
 @Tag("process")
 class GrpcPortTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -46,7 +46,7 @@ class GrpcPortTest {
         service.kill9();
     }
 
-    /** Whether the port proves to be the owner of this certificate. */
+    /** Whether the port presents this certificate in a TLS handshake. */
     private boolean shows(TestCertificate trusted) throws Exception {
         try (SSLSocket socket = (SSLSocket)
                 trusted.trusted().getSocketFactory().createSocket("127.0.0.1", service.port())) {

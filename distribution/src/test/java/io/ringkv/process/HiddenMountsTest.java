@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.List;
 
-/** In a chroot, and in some containers, the list of mounts lacks the one that the data lies on. Needs root. */
+/** In a chroot, and in some containers, the mount table lacks the file system of the data directory. Needs root. */
 @Tag("process")
 @Tag("machine")
 class HiddenMountsTest {

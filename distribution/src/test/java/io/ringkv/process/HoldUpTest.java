@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Clients that idle, do not read, or ask more than their share hold up nobody else. */
+/** Clients that idle, do not read, or flood a server with requests do not stall other clients. */
 @Tag("process")
 class HoldUpTest extends AtOneNode {
     @Test

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What a cluster offers over HTTP, while one of its nodes dies. */
+/** Tests the HTTP API of a cluster, while one of its nodes dies. */
 @Tag("process")
 class HttpTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -76,7 +76,7 @@ class HttpTest {
                 .contains("ringkv_nodes{state=\"up\"} 3.0", "ringkv_slots_unavailable 0.0");
 
         dies.kill9();
-        // A request that comes now waits for the next primary of its key.
+        // A request that arrives now waits for the new primary of its key.
         assertThat(IntStream.range(0, 50).mapToObj(i -> get(asked, "/v1/keys/http:" + i)))
                 .containsExactlyElementsOf(
                         IntStream.range(0, 50).mapToObj(i -> "v" + i).toList());

@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A server runs from the files of the container image, as its user. Only the container and the Java are missing. */
+/**
+ * Runs a server from the files of the container image, as the image's user, but without a container and with this
+ * machine's Java.
+ */
 @Tag("machine")
 class ImageTest {
     private Path dir;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A directory with a space in its name, in which a test runs the quickstart. */
+/** The base class of tests that run the quickstart, in a directory with a space in its name. */
 abstract class InQuickstart {
     private static final Pattern PROCESS = Pattern.compile("process ([0-9]+)");
 
@@ -56,7 +56,7 @@ abstract class InQuickstart {
         return ids;
     }
 
-    /** A process that has ended stays a zombie until its new parent looks, which may take seconds. */
+    /** A process that has exited stays a zombie until its new parent reaps it, which may take seconds. */
     protected static boolean runs(long pid) {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Three hundred clients that send almost all of a large block and stall, at processes with little memory. */
+/** Three hundred clients send almost all of a large block and then stall, against processes with little memory. */
 @Tag("process")
 class InputBoundTest {
     private static final int STALLED = 300;
@@ -30,12 +30,13 @@ class InputBoundTest {
             try {
                 wire.send("PUT --length=" + VALUE_BYTES + " h" + i + "\n").send(ALMOST_ALL);
             } catch (IOException refused) {
-                // As the first ones have not stalled for long yet.
+                // The server may close this connection, while the earlier ones have not yet stalled
+                // long enough to be closed.
             }
         }
     }
 
-    /** Whoever is refused while nobody has stalled for long comes again. */
+    /** Retries, because the put is refused until a connection has stalled long enough to be closed. */
     private static void putUntilServed(RealServer node) {
         Request put = Request.builder(Verb.PUT)
                 .key("large".getBytes(StandardCharsets.US_ASCII))
@@ -74,7 +75,9 @@ class InputBoundTest {
         }
     }
 
-    /** As many clients as it has files for: it lives, serves them, and other servers still get in. */
+    /**
+     * With as many clients as its file limit allows, the node keeps serving them, and other servers can still connect.
+     */
     @Test
     void clientsWhoLeaveTheirConnectionsOpenKeepNoServerOut() throws IOException {
         List<Wire> idle = new ArrayList<>();
@@ -99,7 +102,8 @@ class InputBoundTest {
                 try (RespWire refused = new RespWire(redisPort);
                         RespWire ended = new RespWire(port)) {
                     assertThat(refused.rest()).isEqualTo("-ERR max number of clients reached\r\n");
-                    // PING needs no request, so the connection ends without one to answer.
+                    // The codec replies to PING without a request, so the error comes only when the
+                    // connection is closed.
                     assertThat(ended.ask("PING")).isEqualTo("+PONG\r\n");
                     assertThat(ended.rest()).startsWith("-TRYAGAIN this process has ");
                 }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A program of somebody else, built with nothing of RingKV but the Maven repository that a release has. */
+/** Builds a third-party program that gets RingKV only from the Maven repository of a release. */
 @Tag("machine")
 class JavaLibraryTest {
     private static final Path RELEASED =
@@ -65,7 +65,8 @@ class JavaLibraryTest {
                 program.resolve("pom.xml"), String.format(POM, RELEASED.toUri(), version));
         Files.createDirectories(program.resolve(EXAMPLE).getParent());
         Files.copy(Tool.ROOT.resolve("examples").resolve(EXAMPLE), program.resolve(EXAMPLE));
-        // A local repository of its own, which looks into the usual one for everything but RingKV.
+        // Use a separate local repository, which falls back to the user's repository for everything
+        // but RingKV.
         Path usual = Path.of(System.getProperty("user.home"), ".m2", "repository");
         Tool.Result built = Tool.run(
                 program,

@@ -21,14 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Redis clients and gRPC callers in Node.js, and programs above them, at work while a node is killed. */
+/** Node.js Redis clients, gRPC clients and libraries built on them keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
 class JavaScriptClientsTest extends AtOneNode {
     private static final Duration ENOUGH = Duration.ofSeconds(60);
     private static final Path HOME = Tool.ROOT.resolve("distribution/target/resp-js");
 
-    /** The packages stay there for the next run. */
+    /** The installed packages are kept for the next run. */
     @BeforeAll
     static void install() throws IOException {
         Files.createDirectories(HOME);
@@ -153,7 +153,7 @@ class JavaScriptClientsTest extends AtOneNode {
         }
     }
 
-    /** It keeps the cookie, and asks again while the application answers with an error. */
+    /** An HTTP client that keeps cookies, and retries while the application returns an error. */
     private record Browser(HttpClient client, String port) {
         Browser(String port) {
             this(HttpClient.newBuilder().cookieHandler(new CookieManager()).build(), port);

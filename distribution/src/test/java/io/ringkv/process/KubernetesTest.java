@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A real API server takes the manifests, and servers with the options of its pods become a cluster. Nothing here runs
- * containers, so each pod is a process with an address of its own.
+ * A real API server accepts the manifests, and servers with the options of its pods form a cluster. No containers run
+ * here, so each pod is a process with its own address.
  */
 @Tag("machine")
 class KubernetesTest {
@@ -126,12 +126,12 @@ class KubernetesTest {
         return "127.0.9." + (pod + 1);
     }
 
-    /** @param domain that of the pods' names; in earlier manifests it lacks the namespace */
+    /** @param domain the DNS domain of the pods; in earlier manifests it lacks the namespace */
     private RealServer startPod(int number, String domain, String javaOptions) {
         String pod = "ringkv-" + number;
         List<String> command = new ArrayList<>(List.of("env"));
         variables(pod).forEach(variable -> command.add(variable.replace(DOMAIN, domain)));
-        // What is different without containers: addresses and mounted files.
+        // Without containers, the addresses and the mounted files differ.
         command.addAll(List.of(
                 "KV_HOST=" + address(number),
                 "KV_HTTP_HOST=" + address(number),
@@ -160,7 +160,8 @@ class KubernetesTest {
             assertThat(wire.ask("PUT k v").field("acks")).endsWith("/3");
         }
 
-        // A majority gets the names of the manifests, and the log still has the short ones.
+        // A majority restarts with the names from the manifests, while the metadata log still has
+        // the short names.
         for (int pod = 1; pod < PODS; pod++) {
             pods.get(pod).kill9();
             pods.set(pod, startPod(pod, DOMAIN, inside));

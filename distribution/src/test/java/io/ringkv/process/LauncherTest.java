@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What bin/kv makes of the surroundings that it finds: variables, locales, limits and signals. */
+/** Tests how bin/kv handles its environment: variables, locales, limits and signals. */
 @Tag("process")
 class LauncherTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -61,7 +61,7 @@ class LauncherTest {
 
     // ---- the options of bin/jvm.options
 
-    /** Returns the value of a JVM flag in a command that is started with these options of the user. */
+    /** Returns the value of a JVM flag in a command that is started with these user options. */
     private long flag(String name, String command, String options) {
         Tool.Result result =
                 kvWith("KV_JAVA_OPTS=-XX:+PrintFlagsFinal " + options, command, "--help");
@@ -161,7 +161,7 @@ class LauncherTest {
         Tool.demand(dir, "chmod", "755", dir.toString());
         Path data = dir.resolve("c");
         for (String given : List.of("", data.toString(), data + "/lock")) {
-            // The directory was given to the user, and what is in it was not.
+            // The user owns the directory, but not all of its contents.
             Tool.demand(dir, "chown", "nobody", given.isEmpty() ? data + "/log" : given);
             Tool.Result result = Tool.run(
                     dir,
@@ -196,7 +196,7 @@ class LauncherTest {
         assertThat(server.stop(PATIENCE)).isZero();
     }
 
-    // ---- files that others have written
+    // ---- config files from other editors
 
     @Test
     void aSpaceBehindTheDataDirectoryNamesNoOtherOne() throws IOException {

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Three coordinators with a cluster secret: their log is theirs alone, and goes on when one is lost. */
+/**
+ * Three coordinators with a cluster secret: only they can access the metadata log, which continues when one of them is
+ * lost.
+ */
 @Tag("process")
 class LogSecretTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -53,7 +56,7 @@ class LogSecretTest {
         }
     }
 
-    /** What the port of the log answers to the first bytes of gRPC without encryption. */
+    /** Whether the log port responds to the start of an unencrypted gRPC connection. */
     private static boolean plain(RealCluster cluster, RealServer coordinator) throws IOException {
         int logPort = cluster.logPortOf(coordinator);
         try (Wire wire = Wire.open(logPort, Duration.ofSeconds(5))) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Lists, exports and loads, as people and programs do them. */
+/** Tests scans, exports and loads, through {@code kv} and the Java library. */
 @Tag("process")
 class ManyKeysTest extends AtOneNode {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -49,7 +49,7 @@ class ManyKeysTest extends AtOneNode {
         assertThat(kv("delete-all", "--yes", "--timeout=30s").exitCode()).isZero();
     }
 
-    /** Text, bytes that are no text, line ends and an expiry. */
+    /** Covers text, binary data, line endings and an expiry. */
     @ParameterizedTest
     @ValueSource(strings = {"jsonl", "csv", "resp"})
     void anExportIsLoadedAgainAsItWas(String format) throws Exception {
@@ -102,7 +102,7 @@ class ManyKeysTest extends AtOneNode {
         assertThat(kv("get", "k3").out()).isEqualTo("three");
     }
 
-    /** Requests are under way at the same time, so a refused one does not keep those after it from being written. */
+    /** Several requests are in flight at once, so a rejected entry does not prevent later ones from being written. */
     @Test
     void aRefusedEntryTellsWhatIsWritten() throws IOException {
         String file = file("long.txt", "k1 one", "k2 " + "x".repeat(2 << 20), "k3 three")
@@ -131,7 +131,9 @@ class ManyKeysTest extends AtOneNode {
         assertThat(kv("scan", "user:", "--from=a").exitCode()).isEqualTo(2);
     }
 
-    /** Each key exactly once, although the node that is asked dies on the way, and a slot's primary with it. */
+    /**
+     * Each key is returned exactly once, although the contacted node, which is also a primary, dies during the scan.
+     */
     @Test
     void aScanSurvivesTheLossOfANode() throws IOException {
         TreeSet<String> expected = new TreeSet<>();

@@ -28,8 +28,9 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
- * Many connections send every Redis command and every verb at its limits to a node with the smallest heap. The lists come from
- * the command table and {@link Verb}, so additions are covered. The node may refuse or close, but must go on.
+ * Many connections send every Redis command and every verb at its limits to a node with the smallest heap. The lists
+ * come from the command table and {@link Verb}, so additions are covered. The node may refuse requests or close
+ * connections, but must keep running.
  */
 @Tag("process")
 class MemoryBudgetTest {

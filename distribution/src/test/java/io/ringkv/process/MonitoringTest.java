@@ -71,7 +71,7 @@ class MonitoringTest {
         cluster.close();
     }
 
-    /** Returns what Prometheus answers; an empty text while it does not listen yet. */
+    /** Returns the response body from Prometheus; empty while it is not listening yet. */
     private static String get(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(PATIENCE)

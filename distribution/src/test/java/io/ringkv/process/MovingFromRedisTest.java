@@ -22,13 +22,13 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** A redis-server moves into the cluster while applications write to it. Another client then compares both. */
+/** Migrates a redis-server into the cluster while applications write to it. Another client then compares both. */
 @Tag("process")
 @Tag("machine")
 class MovingFromRedisTest extends AtOneNode {
     private static final int KEYS = 5_000;
 
-    /** The command allows a second, as far as the latency of its requests lets it measure that. */
+    /** The load command itself allows one second, as far as its request latency lets it measure that. */
     private static final long NEAR_MS = 10_000;
 
     private static final String SHORT = "short:";
@@ -76,7 +76,7 @@ class MovingFromRedisTest extends AtOneNode {
         return SetParams.setParams().px(ms);
     }
 
-    /** Changes keys of all kinds until the test says stop. */
+    /** Changes keys of all kinds until {@code stop} is set. */
     private static Thread writer(AtomicBoolean stop) {
         Thread writer = new Thread(() -> {
             SplittableRandom random = new SplittableRandom(7);

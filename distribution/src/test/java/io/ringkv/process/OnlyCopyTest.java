@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The only store that has some slots is damaged: nothing is put aside, and a person decides. */
+/** The only replica of some slots is damaged. The store is not quarantined, and an operator decides what to do. */
 @Tag("process")
 class OnlyCopyTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -59,7 +59,7 @@ class OnlyCopyTest {
         }
     }
 
-    /** As the refusal advises. */
+    /** Follows the advice in the error message. */
     @Test
     void whatIsLeftOfAnOnlyCopyIsThereOnceItsMarkIsRemoved() throws IOException {
         try (RealCluster single = start()) {

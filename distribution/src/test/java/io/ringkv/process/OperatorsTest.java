@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** What an operator can see and change of running servers, on two nodes that log JSON and take all requests for slow. */
+/**
+ * Tests what an operator can see and change on running servers. The two nodes log JSON and treat every request as slow.
+ */
 @Tag("process")
 class OperatorsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -125,7 +127,7 @@ class OperatorsTest {
         other.pause();
         try {
             try (Socket client = new Socket("127.0.0.1", primary.port())) {
-                // It breaks off: one that only has nothing more to say is served to its end.
+                // Reset the connection: a client that only closes its output would still be served.
                 client.setSoLinger(true, 0);
                 client.getOutputStream()
                         .write("PUT --trace=left-1 left v\n".getBytes(StandardCharsets.US_ASCII));

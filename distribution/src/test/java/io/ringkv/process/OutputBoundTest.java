@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Fifty clients that ask for large values and never read, at a node with little memory. */
+/** Fifty clients request large values and never read them, against a node with little memory. */
 @Tag("process")
 class OutputBoundTest {
     private static final int DEAF = 50;

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The archive for this platform, unpacked where somebody might unpack it, and nothing of the checkout. */
+/** Tests the release archive for this platform, unpacked into a path with a space, without using the checkout. */
 @Tag("machine")
 class PackageTest {
     private static final Path PACKAGES =
             Tool.ROOT.resolve("distribution").resolve("target").resolve("packages");
 
-    /** A link to a file, without the place in it. */
+    /** A Markdown link to a file; group 1 is the path without the anchor. */
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):#]+)(#[^)]*)?\\)");
 
     private static Path home;

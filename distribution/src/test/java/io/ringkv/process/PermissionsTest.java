@@ -113,7 +113,10 @@ class PermissionsTest {
         return new RequestDecoder(Limits.DEFAULT).next(bytes) instanceof Request;
     }
 
-    /** Sends each verb, and each Redis command typed, in scripts, in a transaction and by itself. */
+    /**
+     * Sends each verb, and each Redis command in four ways: in the text protocol, from scripts, in a transaction, and
+     * directly.
+     */
     private static void forEveryRequest(String user, Check check) throws IOException {
         String login = user.equals("default") ? "PING" : "AUTH " + user + " x";
         for (Verb verb : Verb.values()) {

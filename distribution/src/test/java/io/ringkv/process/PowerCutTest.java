@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The power of one machine fails, and of all at once, while clients write: what was not synced is really gone. */
+/** One machine, or all at once, lose power while clients write. Data that was not synced is really lost. */
 @Tag("process")
 @Tag("load")
 class PowerCutTest {
@@ -82,7 +82,7 @@ class PowerCutTest {
         }
     }
 
-    /** A file system that shuts down on an error drops what it had not written, and takes no mark of that. */
+    /** A file system that shuts down on an error drops unwritten data, and leaves no record of that. */
     @Test
     void aDiskThatIsMountedAgainWhileTheMachineStaysUpIsInDoubt() throws IOException {
         try (RealCluster cluster = cluster("interval", "coordinator", "n3");
@@ -93,7 +93,7 @@ class PowerCutTest {
             killed.start();
             cluster.awaitHealthy();
             assertThat(killed.logged()).doesNotContain(MAY_HAVE_LOST);
-            // Two are a majority, which would lose writes if it trusted its disks.
+            // Two nodes are a majority, which would lose writes if they trusted their disks.
             for (RealServer each : cluster.nodes().subList(0, 2)) {
                 power.cut(List.of(each));
                 writers.awaitMore(100);

@@ -11,18 +11,17 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * A machine for each process, with a disk of its own: its power can be cut, and it starts again as machines do, with
- * another boot id.
+ * Simulates a machine with its own disk for each process. Its power can be cut, and it then reboots with a new boot id.
  */
 public final class PowerStrip implements RealCluster.Machines {
-    /** Sparse. A twentieth of it is well above what a node keeps as ballast. */
+    /** The image is sparse. 5 % of it is well above the size of a node's ballast file. */
     private static final int DISK_MEGABYTES = 2048;
 
     private final Map<String, DiskImage> disks = new TreeMap<>();
     private final Set<String> embedded;
     private Path dir = Path.of("");
 
-    /** @param embedded the servers that keep their power, and so can run in the test's JVM */
+    /** @param embedded the servers that never lose power, and so can run in the test's JVM */
     public PowerStrip(String... embedded) {
         this.embedded = Set.of(embedded);
     }
@@ -35,7 +34,7 @@ public final class PowerStrip implements RealCluster.Machines {
     @Override
     public void prepare(Path where, List<String> processes) {
         dir = where;
-        // Shared, so that a disk that is taken away here is gone for every process.
+        // A shared mount, so that a disk that is unmounted here disappears for every process.
         Tool.demand(dir, "mount", "--bind", dir.toString(), dir.toString());
         Tool.demand(dir, "mount", "--make-shared", dir.toString());
         for (String process : processes) {
@@ -44,7 +43,7 @@ public final class PowerStrip implements RealCluster.Machines {
         }
     }
 
-    /** The process sees this machine's boot id where the system has its own. */
+    /** Bind-mounts this machine's boot id over the kernel's. */
     @Override
     public List<String> launcher(String process) {
         return List.of(
@@ -61,7 +60,7 @@ public final class PowerStrip implements RealCluster.Machines {
         return disks.get(server.name());
     }
 
-    /** All at the same moment, as far as any of them can tell. */
+    /** Cuts the power of all these servers at the same moment, as far as they can tell. */
     public void cut(List<RealServer> servers) {
         servers.forEach(RealServer::pause);
         servers.forEach(server -> diskOf(server).cutPower());
@@ -74,7 +73,7 @@ public final class PowerStrip implements RealCluster.Machines {
         mountAgain(servers);
     }
 
-    /** Their machines stayed up: the disks alone had failed. */
+    /** Restarts the servers without a reboot, as if only their disks had failed. */
     public void mountAgain(List<RealServer> servers) {
         for (RealServer server : servers) {
             diskOf(server).mount();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Clusters of the quickstart with several coordinators, and those that lose members or data. */
+/** Quickstart clusters with several coordinators, and clusters that lose members or data. */
 @Tag("process")
 @Tag("machine")
 class QuickstartMembersTest extends InQuickstart {
@@ -83,7 +83,7 @@ class QuickstartMembersTest extends InQuickstart {
                 .contains("n2 was removed from the cluster, and is left out", "healthy: one node");
         Tool.Result stats = Tool.kv(dir, coordinator, "", "stats");
         assertThat(stats.exitCode()).as(stats.err()).isZero();
-        // Primaries that go home are being taken over for a moment.
+        // Slots are briefly in term recovery while their primaries return to the preferred nodes.
         Await.until("health", Duration.ofSeconds(30), () -> status().exitCode() == 0);
         showsTheWriteBesideANodeOfSomebodyElse(coordinator);
         quickstart("stop");

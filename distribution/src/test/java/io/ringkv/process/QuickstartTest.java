@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The first minute with the program: start, demonstration, status, stop, clean. */
+/** A new user's first minute: start, demo, status, stop, clean. */
 @Tag("process")
 @Tag("machine")
 class QuickstartTest extends InQuickstart {

@@ -18,16 +18,18 @@ import java.util.stream.Collectors;
 
 import javax.net.SocketFactory;
 
-/** Coordinators and nodes on this machine, with their data and logs in a directory of their own. */
+/** A cluster of real coordinators and nodes on this machine, with their data and logs in a temporary directory. */
 public final class RealCluster implements AutoCloseable {
-    /** A node with an empty disk gets its slots while clients write, to whom moves give way. */
+    /**
+     * Long, because a node with an empty disk gets its slots while clients write, and slot moves yield to client load.
+     */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(240);
 
     private final Path dir;
     private final List<RealServer> coordinators = new ArrayList<>();
     private final int logPort = Tool.freePort();
     private final List<Integer> logPorts = new ArrayList<>();
-    /** Clients choose among them while some come and go. */
+    /** Client threads read this list while nodes are added and removed. */
     private final List<RealServer> nodes = new CopyOnWriteArrayList<>();
 
     private int named;
@@ -35,7 +37,10 @@ public final class RealCluster implements AutoCloseable {
     private final Options options;
     private final Machines machines;
 
-    /** What is added to the commands, variables and words, and the sockets by which the test reaches the servers. */
+    /**
+     * Extra environment variables, command-line options for all servers and for the nodes, and the socket factory with
+     * which the test connects.
+     */
     public record Options(
             Map<String, String> environment,
             List<String> everywhere,
@@ -49,14 +54,17 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** Where the processes run: its rooms are made before any of them starts, and cleared after the last has ended. */
+    /**
+     * The environment that the processes run in. It is prepared before any of them starts, and closed after the last
+     * has exited.
+     */
     public interface Machines extends AutoCloseable {
         Machines THIS_ONE = new Machines() {};
 
-        /** The directory will have the data of each process in one of its name. */
+        /** Prepares the directory, in which each process gets a data directory with its name. */
         default void prepare(Path dir, List<String> processes) throws IOException {}
 
-        /** Words in front of the command of a process. */
+        /** Returns the prefix for the command line of a process. */
         default List<String> launcher(String process) {
             return List.of();
         }
@@ -66,7 +74,7 @@ public final class RealCluster implements AutoCloseable {
             return false;
         }
 
-        /** Where the process listens, and is reached. */
+        /** Returns the address that the process listens on. */
         default String host(String process) {
             return "127.0.0.1";
         }
@@ -92,7 +100,7 @@ public final class RealCluster implements AutoCloseable {
                 server.reachedBy(options.sockets()).embedded(machines.embeds(server.name())));
     }
 
-    /** Its name is one that nobody had before it. */
+    /** Returns a new node with a name that has not been used before. */
     private RealServer nextNode() {
         return node("n" + ++named, Tool.freePort(), nodeOptions().toArray(String[]::new));
     }
@@ -154,7 +162,7 @@ public final class RealCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** Started as the cluster's own are; whoever asks for it starts it. */
+    /** Returns a node that is configured for this cluster, but neither started nor tracked by it. */
     RealServer node(String id, int port, String... more) {
         return new RealServer(
                 id,
@@ -174,13 +182,13 @@ public final class RealCluster implements AutoCloseable {
                         Arrays.asList(more)));
     }
 
-    /** One that was removed from the cluster ends, and is none of its own any more. */
+    /** Stops a node that was removed from the cluster, and stops tracking it. */
     public void dismiss(RealServer node) {
         node.stop(Duration.ofSeconds(60));
         nodes.remove(node);
     }
 
-    /** One more, with an empty directory; it is one of the cluster's own from now on. */
+    /** Starts one more node with an empty directory, and tracks it from now on. */
     public RealServer join() {
         RealServer joined = nextNode();
         nodes.add(joined.embedded(machines.embeds(joined.name())));
@@ -203,7 +211,7 @@ public final class RealCluster implements AutoCloseable {
         return all;
     }
 
-    /** Returns once it is healthy and each node has its slots. */
+    /** Starts a cluster, and returns once it is healthy and each node has its slots. */
     static RealCluster start(int nodeCount) throws IOException {
         return start(nodeCount, Options.NONE, Machines.THIS_ONE);
     }
@@ -241,7 +249,8 @@ public final class RealCluster implements AutoCloseable {
             machines.prepare(dir, cluster.all().stream().map(RealServer::name).toList());
             cluster.startAll();
             cluster.awaitHealthy();
-            // It forms with as many nodes as copies. The others get their slots a little later.
+            // The cluster forms with as many nodes as replicas. The other nodes get their slots a
+            // little later.
             Await.until("each node has its slots", HEALTHY_WITHIN, cluster::isSpread);
             return cluster;
         } catch (RuntimeException | AssertionError e) {
@@ -255,7 +264,7 @@ public final class RealCluster implements AutoCloseable {
         return dir;
     }
 
-    /** The only one, or the first. */
+    /** Returns the only coordinator, or the first of several. */
     public RealServer coordinator() {
         return coordinators.get(0);
     }
@@ -264,12 +273,12 @@ public final class RealCluster implements AutoCloseable {
         return coordinators;
     }
 
-    /** Of one of several. */
+    /** Returns the metadata log port of one of several coordinators. */
     int logPortOf(RealServer coordinator) {
         return logPorts.get(coordinators.indexOf(coordinator));
     }
 
-    /** Of the metadata log, on the coordinator's own loopback. */
+    /** Returns the metadata log port of a single coordinator, which listens on its own loopback interface. */
     public int logPort() {
         return logPort;
     }
@@ -298,7 +307,7 @@ public final class RealCluster implements AutoCloseable {
         running.forEach(server -> server.awaitEnd(Duration.ofSeconds(10)));
     }
 
-    /** Coordinators first, so that nodes do not hand their slots to each other. */
+    /** Stops the coordinators first, so that the nodes do not hand off their slots to each other. */
     private void abortAll() {
         RealServer.abort(coordinators);
         RealServer.abort(nodes);
@@ -334,7 +343,7 @@ public final class RealCluster implements AutoCloseable {
                 && everyNodeServes();
     }
 
-    /** Whether each slot has its copies where they belong. */
+    /** Whether no slot moves are pending. */
     public boolean isBalanced() throws IOException {
         try (Wire wire = coordinator().wire()) {
             return "0".equals(wire.ask("REBALANCE STATUS").field("copies"));
@@ -350,7 +359,7 @@ public final class RealCluster implements AutoCloseable {
         return isBalanced();
     }
 
-    /** A registered node may still be taking its slots over. */
+    /** A registered node may still be in term recovery. */
     private boolean everyNodeServes() throws IOException {
         for (RealServer node : nodes) {
             try (Wire wire = node.wire(Duration.ofSeconds(2))) {
@@ -373,7 +382,10 @@ public final class RealCluster implements AutoCloseable {
         return words.toString();
     }
 
-    /** How many slots count this node, how many need it, what comes and goes: as the coordinator knows it. */
+    /**
+     * Returns the coordinator's {@code REBALANCE STATUS} item for this node: its current, needed, incoming and outgoing
+     * slots.
+     */
     public Item shareOf(RealServer node) throws IOException {
         try (Wire wire = coordinator().wire()) {
             return wire.ask("REBALANCE STATUS").items().stream()
@@ -383,7 +395,7 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** As the coordinator knows it. */
+    /** Returns the key's primary, according to the coordinator. */
     public RealServer primaryOf(String key) throws IOException {
         try (Wire wire = coordinator().wire()) {
             String name = wire.ask("GET_NODES_FOR_KEY " + key).items().get(0).word(1);
@@ -394,7 +406,7 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** So many keys that this node is the primary of. */
+    /** Returns this many keys whose primary is the given node. */
     public List<String> keysOf(RealServer primary, int count) throws IOException {
         List<String> keys = new ArrayList<>();
         for (int i = 0; keys.size() < count; i++) {

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A redis-server of Debian that keeps nothing. */
+/** A redis-server from Debian's package, without persistence. */
 final class RealRedis implements AutoCloseable {
     private final Path dir = Files.createTempDirectory("ringkv-redis");
     private final int port = Tool.freePort();
     private final Process process;
 
-    /** @param options of redis-server, beside its port */
+    /** @param options additional options of redis-server */
     RealRedis(String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "redis-server",

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 
 /**
- * One server: a process that bin/kv starts and the JVM replaces, so that its id is the server's; or an {@link
- * EmbeddedServer}.
+ * One server under test: either a process started by bin/kv, which execs the JVM so that the pid is the server's, or an
+ * {@link EmbeddedServer}.
  */
 public final class RealServer {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -45,13 +45,13 @@ public final class RealServer {
         this.command = List.copyOf(command);
     }
 
-    /** Has the test reach it by such sockets. */
+    /** Sets the socket factory with which the test connects to this server. */
     RealServer reachedBy(SocketFactory factory) {
         sockets = factory;
         return this;
     }
 
-    /** Decides whether its next starts are in the test's JVM. */
+    /** Sets whether later starts run in the test's JVM. */
     RealServer embedded(boolean inThisJvm) {
         embedded = inThisJvm;
         return this;
@@ -73,7 +73,7 @@ public final class RealServer {
         return host + ":" + port;
     }
 
-    /** Of one with a single role. */
+    /** Returns the HTTP port of a server with a single role. */
     int httpPort() {
         return httpPort;
     }
@@ -94,7 +94,7 @@ public final class RealServer {
         start(new String[0]);
     }
 
-    /** @param more words for this start alone */
+    /** @param more additional options for this start only */
     void start(String... more) {
         List<String> words = new ArrayList<>(command);
         words.addAll(Arrays.asList(more));
@@ -120,7 +120,7 @@ public final class RealServer {
         return spawned;
     }
 
-    /** Of the words before {@code kv}, only the variables of a leading {@code env} apply. */
+    /** Of the command's prefix before {@code kv}, only the variables of a leading {@code env} apply. */
     private Process embed(List<String> words, Map<String, String> environment) throws IOException {
         int kv = words.indexOf(Tool.KV);
         words.stream()
@@ -145,7 +145,7 @@ public final class RealServer {
         awaitEnd(Duration.ofSeconds(10));
     }
 
-    /** Ends those that run in the quickest way. */
+    /** Stops the running servers as fast as possible. */
     static void abort(List<RealServer> servers) {
         List<RealServer> running = servers.stream().filter(RealServer::runs).toList();
         for (RealServer server : running) {
@@ -158,7 +158,7 @@ public final class RealServer {
         running.forEach(server -> server.awaitEnd(Tool.PATIENCE));
     }
 
-    /** SIGTERM; the exit code. */
+    /** Sends SIGTERM, waits for the exit, and returns the exit code. */
     public int stop(Duration atMost) {
         process.destroy();
         awaitEnd(atMost);
@@ -188,7 +188,7 @@ public final class RealServer {
         Tool.signal(dir, which, process);
     }
 
-    /** A number of its {@code STATS}, over all lines of that name. */
+    /** Returns a counter of {@code STATS}, summed over all items with this name. */
     public long stat(String stat) throws IOException {
         try (Wire wire = wire()) {
             return wire.ask("STATS").items().stream()

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Clients that applications use with Redis, at work while the node that they are connected to is killed. They go on
- * through another one, and everything that was acknowledged is there.
+ * Common Redis clients keep working while the node that they are connected to is killed. They continue through another
+ * node, and no acknowledged write is lost.
  */
 @Tag("process")
 @Tag("machine")

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Clients in the cluster mode of Redis, at work while the node that they were given is killed, and while another one is
- * drained and stopped. They go on, and everything that was acknowledged is there.
+ * Redis Cluster clients keep working while their seed node is killed, and while another node is drained and stopped. No
+ * acknowledged write is lost.
  */
 @Tag("process")
 @Tag("machine")

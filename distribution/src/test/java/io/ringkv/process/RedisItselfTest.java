@@ -17,7 +17,10 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A redis-server beside the cluster: the table is what it says, and random commands get the same answers from both. */
+/**
+ * Compares the cluster with a real redis-server: the reply table matches Redis, and random commands get the same
+ * replies from both.
+ */
 @Tag("process")
 @Tag("machine")
 class RedisItselfTest extends AtOneNode {
@@ -151,8 +154,8 @@ class RedisItselfTest extends AtOneNode {
             }
         }
         if (EXPIRING.contains(name)) {
-            // Nothing may expire between the two servers' answers, and no two times may be the
-            // same.
+            // Nothing may expire between the two servers' replies, and all expiry times must
+            // differ.
             String late = Long.toString(9_000_000_000L + 1_000L * number);
             words.replaceAll(word -> word.matches("[1-9][0-9]{0,10}") ? late : word);
         }
@@ -163,7 +166,7 @@ class RedisItselfTest extends AtOneNode {
         return of[random.nextInt(of.length)];
     }
 
-    /** Both clocks run on between two commands, so what depends on the time may differ by a little. */
+    /** Time passes between the two commands, so replies that depend on the clock may differ slightly. */
     private static boolean isNear(String command, String one, String other) {
         Matcher first = NUMBER.matcher(one);
         Matcher second = NUMBER.matcher(other);

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** What Java applications build on Redis, at work while a node is killed: a cache and a lock. */
+/** Java libraries built on Redis, a cache and a lock, keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
 class RedisProgramsTest extends AtOneNode {
@@ -80,7 +80,8 @@ class RedisProgramsTest extends AtOneNode {
                 books.put("book" + i, "text" + i);
                 authors.put("author" + i, "name" + i);
             }
-            // A put returns before it is acknowledged, so only what was read before counts.
+            // A put returns before it is acknowledged, so only values that were read before the
+            // kill must survive.
             assertAllAreThere(books, authors);
             node.kill9();
             assertAllAreThere(books, authors);
@@ -131,11 +132,14 @@ class RedisProgramsTest extends AtOneNode {
         return new RespRounds(name, List.of(node.port()), port -> new Owner(port, heldUntil));
     }
 
-    /** Waits for the lock, does its job, and gives the lock back. */
+    /** Waits for the lock, does its job, and releases the lock. */
     private static final class Owner implements RespRounds.Client {
         static final String JOB = "job";
         private static final Duration LEASE = Duration.ofSeconds(8);
-        /** A node answers within 5 s. An owner that gives the lock back later may take it from the next one. */
+        /**
+         * A node replies within 5 s. An owner that releases the lock later than this could release the next owner's
+         * lock.
+         */
         private static final Duration WORK = Duration.ofSeconds(2);
 
         private static final Duration CLOCK_DIFFERENCE = Duration.ofMillis(200);
@@ -143,7 +147,7 @@ class RedisProgramsTest extends AtOneNode {
         private final LettuceConnectionFactory factory;
         private final LockProvider locks;
         private final StringRedisTemplate redis;
-        /** Until this {@link System#nanoTime} the lock has an owner, unless it is 0. */
+        /** The {@link System#nanoTime} until which the lock is held; 0 if it is free. */
         private final AtomicLong heldUntil;
 
         private long asked;

@@ -14,9 +14,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A released version, with the programs and files of it in {@code released/}; {@code capture.sh} there writes them. */
+/** A released version. Its programs and data files are in {@code released/}, where {@code capture.sh} writes them. */
 enum Release {
-    /** Commit 7710fb4, format 1. It has the jars of the servers alone. */
+    /** Commit 7710fb4, format 1. Only the jars of the servers are included. */
     V0_1_0("0.1.0"),
     /** Commit 113d9f27, format 2. */
     V0_2_0("0.2.0");
@@ -67,7 +67,7 @@ enum Release {
         return kv;
     }
 
-    /** Gives a coordinator and three nodes the data directories that this release left. */
+    /** Gives a coordinator and three nodes the data directories that this release wrote. */
     RealCluster.Machines withItsData() {
         return new RealCluster.Machines() {
             @Override

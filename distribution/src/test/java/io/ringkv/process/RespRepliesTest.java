@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 
-/** A Redis client gets the bytes that Redis would answer, whichever node it asks. */
+/** A Redis client gets the same reply bytes as from Redis, through any node. */
 @Tag("process")
 class RespRepliesTest extends AtOneNode {
     @ParameterizedTest

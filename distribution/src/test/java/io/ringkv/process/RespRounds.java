@@ -11,8 +11,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * One client that does the same round of commands again and again, each with keys of its own. A round that was
- * interrupted is given up, and the client goes on with a new one through the next node.
+ * Runs one client that repeats the same round of commands, each time with new keys. An interrupted round is abandoned,
+ * and the client starts a new one through the next node.
  */
 final class RespRounds implements AutoCloseable {
     private static final Duration ENOUGH = Duration.ofSeconds(60);
@@ -22,19 +22,19 @@ final class RespRounds implements AutoCloseable {
 
     /** A connected client. */
     interface Client extends AutoCloseable {
-        /** Does the round, and sets the key {@code id} to {@code id} in it. */
+        /** Runs one round, which includes setting the key {@code id} to {@code id}. */
         void round(String id) throws Interrupted;
 
         @Override
         void close();
     }
 
-    /** Connects, at the latest in the first round. */
+    /** Creates a client, which connects at the latest in its first round. */
     interface Connecting {
         Client to(int port) throws Interrupted;
     }
 
-    /** The connection broke, or an error says that the cluster cannot answer now. */
+    /** The connection broke, or an error says that the cluster is temporarily unavailable. */
     static final class Interrupted extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -42,7 +42,7 @@ final class RespRounds implements AutoCloseable {
             super(cause);
         }
 
-        /** Throws the error again if it is none that a client waits out. */
+        /** Wraps a transient error, and rethrows any other. */
         static Interrupted by(RuntimeException error) {
             String words = String.valueOf(error.getMessage());
             if (List.of("TRYAGAIN ", "CLUSTERDOWN ", "UNKNOWN ").stream()
@@ -100,7 +100,7 @@ final class RespRounds implements AutoCloseable {
                 .isTrue();
     }
 
-    /** Every round that was acknowledged left its value. */
+    /** Checks that the value of every acknowledged round is present. */
     void check(int port) throws IOException {
         assertThat(failure).isNull();
         try (RespWire wire = new RespWire(port)) {

@@ -14,14 +14,14 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The answers in {@code resp/replies.txt}, and what a server says to the same commands. */
+/** Checks a server's replies against the expected replies in {@code resp/replies.txt}. */
 final class RespTable {
     private static final String ARROW = " => ";
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
     private static final Pattern POSITIVE = Pattern.compile(":([1-9][0-9]*)\r\n");
     private static final int SECONDS_MAX = 60;
 
-    /** One line of the table: what is sent, and the answers in versions 2 and 3. */
+    /** One line of the table: what is sent, and the expected replies in RESP2 and RESP3. */
     private record Row(String line, String sent, String version2, String version3) {
         List<String> words() {
             return Arrays.stream(sent.split(" ", -1))
@@ -108,7 +108,7 @@ final class RespTable {
         all.assertAll();
     }
 
-    /** Whether a time to live is what was expected, less what has passed since it was set. */
+    /** Whether a TTL reply is the expected value minus the time that has passed since it was set. */
     private static boolean sinceThen(Row row, String answer, String expected) {
         Matcher left = POSITIVE.matcher(answer);
         Matcher most = POSITIVE.matcher(expected);

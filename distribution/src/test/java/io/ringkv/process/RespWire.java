@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** One socket that speaks RESP, with answers as the bytes that came, each a character. */
+/** A raw RESP connection. Replies are returned undecoded, as strings with one character per byte. */
 final class RespWire implements AutoCloseable {
     static final String CLOSED = "<closed>";
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -65,13 +65,13 @@ final class RespWire implements AutoCloseable {
         return this;
     }
 
-    /** Everything until the server closes the connection. */
+    /** Reads everything until the server closes the connection. */
     String rest() throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try {
             in.transferTo(all);
         } catch (SocketException e) {
-            // A reset is an end too.
+            // A reset also ends the input.
         }
         return all.toString(StandardCharsets.ISO_8859_1);
     }
@@ -96,7 +96,7 @@ final class RespWire implements AutoCloseable {
         return this;
     }
 
-    /** The next answer, whole. */
+    /** Reads the next complete reply. */
     String answer() throws IOException {
         StringBuilder all = new StringBuilder();
         for (long left = 1; left > 0; left--) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.List;
 
-/** Files of RocksDB are damaged or lost. No new directory has them, so this runs with the long tests of faults. */
+/** RocksDB files are damaged or lost. RocksDB is not the default store, so this runs with the long fault tests. */
 @Tag("faults")
 class RocksDbDamageTest extends DamagedStores {
     RocksDbDamageTest() throws IOException {
@@ -18,7 +18,7 @@ class RocksDbDamageTest extends DamagedStores {
         RealServer node = cluster.nodes().get(2);
         write();
         node.kill9();
-        // Opening moves what the log held into a table.
+        // Opening the store flushes its log into a table file.
         restart(node);
         assertPutAside(node, "orrupt", StoreFiles::flipABitInATable);
     }

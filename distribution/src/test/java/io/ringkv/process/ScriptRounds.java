@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A client of another language in a process of its own. It writes a line for each round, until it sees a file. */
+/**
+ * Runs a client written in another language as a process. The client prints a line for each round, until a stop file
+ * appears.
+ */
 final class ScriptRounds implements AutoCloseable {
     static final Path SCRIPTS = Tool.ROOT.resolve("distribution/src/test/resources/resp");
     private static final Duration ENOUGH = Duration.ofSeconds(60);
@@ -20,7 +23,7 @@ final class ScriptRounds implements AutoCloseable {
     private final Path stop;
     private final Process process;
 
-    /** @param program its words, followed by that file and the ports */
+    /** @param program the command, to which the stop file and the ports are appended */
     ScriptRounds(Path dir, List<String> program, List<Integer> ports) throws IOException {
         out = Files.createTempFile(dir, "rounds", ".out");
         stop = Path.of(out + ".stop");
@@ -37,7 +40,7 @@ final class ScriptRounds implements AutoCloseable {
         return List.of("/usr/bin/python3", "-B", SCRIPTS.resolve(script).toString());
     }
 
-    /** Kills the node while all are at work, and lets them finish. */
+    /** Kills the node while all clients are working, and then lets them finish. */
     static void surviveAKill(RealServer node, List<ScriptRounds> all) throws Exception {
         try {
             for (ScriptRounds rounds : all) {
@@ -63,7 +66,7 @@ final class ScriptRounds implements AutoCloseable {
         assertThat(went && process.isAlive()).as(said()).isTrue();
     }
 
-    /** It ends well only if every acknowledged value is there. */
+    /** Stops the client, which exits with 0 only if every acknowledged value is present. */
     void finish() throws IOException, InterruptedException {
         Files.createFile(stop);
         assertThat(process.waitFor(ENOUGH.toSeconds(), TimeUnit.SECONDS))

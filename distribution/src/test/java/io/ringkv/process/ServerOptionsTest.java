@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** The options of servers that other tests leave alone, on processes that were started with them. */
+/** Tests the server options that other tests do not use, on processes that were started with them. */
 @Tag("process")
 class ServerOptionsTest {
     private static final int VALUE_MAX = 8 << 20;
@@ -103,7 +103,7 @@ class ServerOptionsTest {
                 .build();
         try (Wire wire = node(0).wire()) {
             assertThat(wire.ask("HELLO 1").longField("value", 0)).isEqualTo(VALUE_MAX);
-            // The key may get another primary meanwhile, where the machine stands still.
+            // Retry, because the key's primary may change if the machine stalls.
             Await.until(
                     "all replicas have it",
                     PATIENCE,
@@ -217,7 +217,8 @@ class ServerOptionsTest {
             for (int i = 0; i < 10_240; i++) {
                 all.add(new Socket("127.0.0.1", node(2).port()));
             }
-            // The cluster's own connections count as well, so the last ones are over it.
+            // The cluster's own connections count as well, so the last connections exceed the
+            // limit.
             Socket last = all.get(all.size() - 1);
             BufferedReader said = new BufferedReader(
                     new InputStreamReader(last.getInputStream(), StandardCharsets.UTF_8));
@@ -250,7 +251,8 @@ class ServerOptionsTest {
                 .value(new byte[1 << 20])
                 .build();
         RealServer primary = cluster.primaryOf("held");
-        // One connection alone is not read from before it comes to that.
+        // Use several connections, because backpressure would pause a single one before the limit
+        // is reached.
         List<Wire> readers = new ArrayList<>();
         int each = 8;
         try (Wire another = primary.wire()) {
@@ -259,7 +261,7 @@ class ServerOptionsTest {
                 readers.add(primary.wire());
             }
             cluster.others(primary).forEach(RealServer::pause);
-            // Nothing can be confirmed now, so what is read waits.
+            // No read can be confirmed now, so the replies are held in memory.
             for (Wire reader : readers) {
                 reader.send("GET --timeout=60s held\n".repeat(each));
             }
@@ -284,7 +286,7 @@ class ServerOptionsTest {
         cluster.awaitHealthy();
     }
 
-    // ---- what any server knows
+    // ---- requests that any server handles
 
     @Test
     void aNodeExplainsAKeyAsTheCoordinatorDoes() throws IOException {

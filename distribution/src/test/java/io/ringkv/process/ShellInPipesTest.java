@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Single commands, and many lines from a pipe: nobody types, and exit codes and both outputs are what counts. */
+/** Tests single commands and piped lines, without a terminal: their exit codes, stdout and stderr. */
 @Tag("process")
 class ShellInPipesTest {
     /** The state of a connected socket in the kernel's tables. */
@@ -56,7 +56,7 @@ class ShellInPipesTest {
                     .start();
             Await.until("it runs", Duration.ofSeconds(20), () -> java(get).isPresent());
             long pid = java(get).orElseThrow().pid();
-            // Before it asks, there is nothing to interrupt.
+            // Wait until it has connected, because there is nothing to interrupt before that.
             Await.until("it asks", Duration.ofSeconds(20), () -> isConnectedTo(node, pid));
             Tool.run(cluster.dir(), "", "kill", "-INT", Long.toString(pid));
             assertThat(get.waitFor(20, TimeUnit.SECONDS)).isTrue();
@@ -91,7 +91,7 @@ class ShellInPipesTest {
         return false;
     }
 
-    /** The script that starts Java becomes Java, or waits for it where it makes an archive of what Java loads. */
+    /** Finds the JVM. The launcher script execs Java, or runs it as a child while it creates the class archive. */
     private static Optional<ProcessHandle> java(Process script) {
         return Stream.concat(Stream.of(script.toHandle()), script.descendants())
                 .filter(process -> process.info().command().orElse("").endsWith("java"))
@@ -111,7 +111,8 @@ class ShellInPipesTest {
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).matches("OK v=[0-9.]+ acks=1/1[^\n]*\nb\n");
 
-        // The last line needs no end; the first failure decides the code, and the rest is done.
+        // The last line needs no line ending. The first failure determines the exit code, and the
+        // remaining lines still run.
         Tool.Result failing = kv("GET absent\nFROBNICATE\nPUT later done\nGET later");
         assertThat(failing.exitCode()).isEqualTo(1);
         assertThat(failing.out()).matches("OK v=[0-9.]+ acks=1/1[^\n]*\ndone\n");
@@ -152,7 +153,7 @@ class ShellInPipesTest {
         assertThat(result.err()).isEmpty();
     }
 
-    /** As cron and bare containers have it; and one that is not installed. */
+    /** Uses the C locale, as cron and bare containers do, and a locale that is not installed. */
     @Test
     void keysInAnyLanguageStayApartInAnyLocale() {
         String kv = "'" + Tool.KV + "' --server " + server;

@@ -64,7 +64,7 @@ class ShellInTerminalTest {
         }
     }
 
-    /** As README has it first; and a pager would take what is typed behind help for its own keys. */
+    /** Uses the README's first example. A pager for help would consume the keys that are typed after it. */
     @Test
     void aCopiedCommandIsRunAndHelpTakesNoKeys() throws Exception {
         String pager = "env PAGER=less '" + Tool.KV + "' shell --server " + server;
@@ -90,7 +90,7 @@ class ShellInTerminalTest {
         }
     }
 
-    /** As a person starts it who has done nothing else. */
+    /** Starts the shell without any setup, as a new user would. */
     private static Terminal shell(String... environment) throws IOException {
         String with = String.join(" ", environment);
         return new Terminal(cluster.dir(), "env " + with + " '" + Tool.KV + "' --server " + server);
@@ -99,7 +99,7 @@ class ShellInTerminalTest {
     @Test
     void tabCompletesVerbsOptionsAndKeys() throws Exception {
         try (Terminal terminal = shell()) {
-            // A line that is not completed is refused.
+            // Without completion, this line would be rejected.
             terminal.sees("kv> ")
                     .type("pu\t--lev\tqu\tcompleted:key by hand\r")
                     .sees("OK v=")
@@ -126,7 +126,7 @@ class ShellInTerminalTest {
             node.pause();
             try {
                 terminal.type("put during c\r");
-                // Before the line is taken Ctrl-C would be for the line.
+                // Until the line is accepted, Ctrl-C would only clear the line.
                 Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesTaken() == 2);
                 Await.until("it is interrupted", Duration.ofSeconds(20), () -> {
                     terminal.type("\u0003");
@@ -136,7 +136,7 @@ class ShellInTerminalTest {
             } finally {
                 node.resume();
             }
-            // A Ctrl-C that is still on its way discards what is typed meanwhile.
+            // A Ctrl-C that has not been handled yet discards what is typed meanwhile.
             Await.until("the next command runs", Duration.ofSeconds(60), () -> {
                 terminal.type("get before\r");
                 return Await.holdsWithin(
@@ -157,7 +157,7 @@ class ShellInTerminalTest {
             try {
                 terminal.type("put meanwhile c\r");
                 Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesTaken() == 2);
-                // Searches, runs what it found, and leaves.
+                // Searches the history, runs the match, and exits.
                 terminal.type("\u0012sought\r\u0004");
             } finally {
                 node.resume();

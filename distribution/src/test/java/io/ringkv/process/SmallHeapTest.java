@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** A heap that is just large enough for a node to start is large enough for it to go on, whatever clients put. */
+/** A heap that is just large enough for a node to start is also enough to keep it running, whatever clients write. */
 @Tag("process")
 @Tag("load")
 class SmallHeapTest {

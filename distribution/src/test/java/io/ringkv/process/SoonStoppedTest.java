@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The only copy of all slots is stopped, again and again, before it has had time for anything. */
+/** The only replica of all slots is repeatedly stopped right after it starts. */
 @Tag("process")
 class SoonStoppedTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);

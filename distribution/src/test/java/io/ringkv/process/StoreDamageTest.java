@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The same with the store of new directories, and with whole disks that are lost or replaced. */
+/** Runs the damage tests with the default store, and adds tests of whole disks that are lost or replaced. */
 @Tag("process")
 class StoreDamageTest extends DamagedStores {
     StoreDamageTest() throws IOException {

@@ -8,12 +8,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of one node's data directory, and the damage that may be done to them. */
+/** The files in one node's data directory, and ways to corrupt them. */
 public final class StoreFiles {
-    /** How files end that have what was written last, in each kind of store. */
+    /** The suffixes of the files with the most recent writes, for each kind of store. */
     public static final List<String> LOG = List.of(".log", ".seg");
 
-    /** How files end that have what was written before. */
+    /** The suffixes of the files with older writes. */
     public static final List<String> TABLE = List.of(".sst", ".seg");
 
     private static final int ONE_BIT = 0x10;
@@ -25,19 +25,19 @@ public final class StoreFiles {
         data = cluster.dir().resolve(node.name());
     }
 
-    /** What belongs to the node. */
+    /** Returns the node's data directory. */
     public Path data() {
         return data;
     }
 
-    /** What is in it: the directory itself may be where a disk is mounted. */
+    /** Returns the directory's entries. The directory itself may be a mount point. */
     public List<Path> content() throws IOException {
         try (Stream<Path> files = Files.list(data)) {
             return files.toList();
         }
     }
 
-    /** Which disk the node is to say that it has. */
+    /** Returns the data id in the node's identity file. */
     String dataId() throws IOException {
         return Files.readAllLines(data.resolve("identity.properties")).stream()
                 .filter(line -> line.startsWith("data-id="))
@@ -58,14 +58,15 @@ public final class StoreFiles {
         }
     }
 
-    /** In place, and nothing else is written: the node may have the file open. */
+    /** Flips the bit in place and writes nothing else, because the node may have the file open. */
     public static void flipABitInTheMiddle(Path file) throws IOException {
         flipABit(file, Files.size(file) / 2);
     }
 
     /**
-     * Damages the log so that the next start finds it out. Of the log store, that is the oldest segment, without the saved
-     * index: a start reads only what that does not have, and takes damage at the very end for a torn write.
+     * Corrupts the log so that the next start detects it. For the log store, this corrupts the oldest segment and
+     * deletes the saved index: a start reads only what the index does not cover, and treats damage at the very end as a
+     * torn write.
      */
     void flipABitInTheLog() throws IOException {
         Path largest = largest(LOG);
@@ -96,7 +97,7 @@ public final class StoreFiles {
         }
     }
 
-    /** The stores that the node has put aside. */
+    /** Returns the stores that the node has quarantined. */
     public List<Path> quarantined() throws IOException {
         Path quarantine = data.resolve("quarantine");
         if (!Files.exists(quarantine)) {

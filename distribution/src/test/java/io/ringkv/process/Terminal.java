@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What a person sees, who types one line after each answer. */
+/** Runs a command in a pseudo-terminal, types into it, and waits for its output. */
 final class Terminal implements AutoCloseable {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
 
@@ -20,12 +20,12 @@ final class Terminal implements AutoCloseable {
     private final OutputStream keys;
     private int seen;
 
-    /** @param dir where the command runs, and what it shows is kept */
+    /** @param dir the working directory, which also holds the file with the output */
     Terminal(Path dir, String command) throws IOException {
         assertThat(SCRIPT).as("the script command, of Debian's bsdutils").isExecutable();
         screen = Files.createTempFile(dir, "screen", "");
-        // Fed from a pipe, script cannot know how large the terminal is. A shell that stays in
-        // between would take each Ctrl-C for its own.
+        // With a pipe as its input, script cannot know the terminal size. The shell must exec the
+        // command, or it would receive each Ctrl-C itself.
         String sized = "stty cols 100 rows 30; exec " + Tool.INTERRUPTIBLE + " " + command;
         ProcessBuilder builder =
                 Tool.builder(dir, List.of(SCRIPT.toString(), "-qec", sized, "/dev/null"));
@@ -38,17 +38,17 @@ final class Terminal implements AutoCloseable {
         keys = process.getOutputStream();
     }
 
-    /** All that was ever written to it. */
+    /** Returns everything that was written to the terminal. */
     String raw() throws IOException {
         return new String(Files.readAllBytes(screen), StandardCharsets.UTF_8);
     }
 
-    /** Without colours and movements of the cursor. */
+    /** Returns the output without colours and cursor movements. */
     String screen() throws IOException {
         return raw().replaceAll("\u001b(\\[[0-9;?$]*[a-zA-Z]|[=>])", "");
     }
 
-    /** Each time, pasting is switched off. */
+    /** Counts the accepted lines: the line editor turns bracketed paste off after each. */
     int linesTaken() throws IOException {
         return raw().split("\u001b\\[\\?2004l", -1).length - 1;
     }
@@ -59,7 +59,7 @@ final class Terminal implements AutoCloseable {
         return this;
     }
 
-    /** Behind what was seen before. */
+    /** Waits until the text appears after the previous match. */
     Terminal sees(String text) throws IOException {
         boolean there =
                 Await.holdsWithin(Duration.ofSeconds(20), () -> screen().indexOf(text, seen) >= 0);

@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Redis clients that speak TLS, beside others that do not. */
+/** Redis clients with and without TLS on the same port. */
 @Tag("process")
 @Tag("machine")
 class TlsClientsTest {
@@ -82,7 +82,7 @@ class TlsClientsTest {
         return Tool.run(cluster.dir(), "", command.toArray(String[]::new)).out();
     }
 
-    /** The nodes' certificate serves for this Redis too. */
+    /** This Redis reuses the nodes' certificate. */
     @Test
     void a_redis_that_speaks_it_is_copied() throws IOException {
         int securePort = Tool.freePort();
@@ -139,7 +139,7 @@ class TlsClientsTest {
         assertThat(result.out()).contains("errors=0").contains("read").contains("write");
     }
 
-    /** Writes what Java trusts then. */
+    /** Writes a trust store with the certificate, and returns its path. */
     private static Path trusted() throws Exception {
         KeyStore known = KeyStore.getInstance("PKCS12");
         known.load(null, null);

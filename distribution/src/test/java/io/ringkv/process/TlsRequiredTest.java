@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster whose servers begin to require TLS, one after the other, while clients write. */
+/** The servers of a cluster start to require TLS, one after the other, while clients write. */
 @Tag("process")
 @Tag("machine")
 class TlsRequiredTest {

@@ -24,14 +24,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs programs of this checkout as a person would. */
+/** Runs the programs of this checkout, and system tools, as a user would. */
 public final class Tool {
     public static final Path ROOT =
             Path.of(System.getProperty("ringkv.root", "..")).toAbsolutePath();
     public static final String KV = ROOT.resolve("bin").resolve("kv").toString();
     static final Path LIB = ROOT.resolve("distribution").resolve("target").resolve("lib");
 
-    /** Stands before a command that a test interrupts. A background job ignores SIGINT, and its children inherit that. */
+    /**
+     * The prefix for a command that a test interrupts. A background job ignores SIGINT, and its children inherit that.
+     */
     static final String INTERRUPTIBLE = "env --default-signal=INT";
 
     /** The JVM options of the servers that tests start. */
@@ -51,11 +53,14 @@ public final class Tool {
         return TestPorts.next();
     }
 
-    /** A process with the Java of this one, and no variables that change what ours do but one. */
+    /**
+     * Returns a process builder that uses this JVM's Java, and no {@code KV_} variables except {@code KV_HTTP_PORT}.
+     */
     public static ProcessBuilder builder(Path dir, List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).directory(dir.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("KV_"));
-        // The default HTTP port of one server may be the port that another one is going to have.
+        // One server's default HTTP port could collide with a port that is reserved for another
+        // server.
         builder.environment().put("KV_HTTP_PORT", "0");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("HOME", dir.toString());
@@ -129,7 +134,7 @@ public final class Tool {
         }
     }
 
-    /** Changes the system as only root may. */
+    /** Runs a command, which may need root, and fails the test if the command fails. */
     public static void demand(Path dir, String... command) {
         Result result = run(dir, "", command);
         if (result.exitCode() != 0) {

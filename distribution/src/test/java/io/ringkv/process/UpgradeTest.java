@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A cluster of a released version becomes one of this build, server by server, while clients write. */
+/** A rolling upgrade from a released version to this build, while clients write. */
 @Tag("process")
 class UpgradeTest {
     private static final String EXPIRING = "PUT --ttl=1m expires soon";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Starts each server with the old jars, until a file of its name says that it is upgraded. */
+    /** Starts each server with the old jars, until a marker file with its name says that it is upgraded. */
     private static final class Machines implements RealCluster.Machines {
         private final Release release;
         private Path dir = Path.of("");
@@ -50,7 +50,7 @@ class UpgradeTest {
 
         @Override
         public List<String> launcher(String process) {
-            // The directory is not known yet when the commands are made.
+            // The directory is not known yet when the commands are built.
             return List.of("sh", "-c", "exec ./version " + process + " \"$0\" \"$@\"");
         }
 
@@ -131,7 +131,7 @@ class UpgradeTest {
         }
     }
 
-    /** Clients in cluster mode cannot talk to the old nodes, so this one answers for all keys. */
+    /** Redis Cluster clients cannot talk to the old nodes, so this node serves all keys. */
     private static void assertServesForOldNodes(RealServer node) throws IOException {
         assertThat(clusterNodes(node)).isEqualTo(1);
         try (RespWire wire = new RespWire(node.port() + 10_000)) {

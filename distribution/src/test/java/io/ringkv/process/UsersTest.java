@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Users of a real cluster, over each of its protocols. */
+/** Tests users and their permissions on a real cluster, over each of its protocols. */
 @Tag("process")
 class UsersTest {
     /** Checking a password takes seconds on a busy machine without the optimizing compiler. */
@@ -84,7 +84,7 @@ class UsersTest {
         assertThat(HttpTest.send(node, "GET", "/v1/keys/app:1", "").statusCode())
                 .isEqualTo(200);
         assertThat(kv("put", "admin:token", "hidden").exitCode()).isZero();
-        // The password comes through a pipe, and the cursor lies before the user's keys.
+        // The password comes through a pipe, and the cursor is before the user's keys.
         Tool.Result exported = Tool.run(
                 cluster.dir(),
                 "s3cret",
@@ -112,7 +112,7 @@ class UsersTest {
         node.kill9();
         node.start();
         assertThat(kv("get", "app:1").exitCode()).isEqualTo(6);
-        // Another node may have answered that.
+        // The previous request may have been served by another node.
         Await.until("the node listens", Duration.ofSeconds(60), () -> {
             node.wire().close();
             return true;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.List;
 
-/** All slots of a real cluster are compared from its disks, while clients write, and with a node away. */
+/** {@code kv verify} compares all slots of a real cluster on disk, while clients write, and with a node down. */
 @Tag("process")
 @Tag("load")
 class VerifyTest {

@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The launchers for Windows, read by the cmd of wine, from a directory with a space. What they start as java.exe is a
- * script around the Java of this machine, so the words that arrive, the class path and the classes are the real ones;
- * wine does not wait for such a program, so it leaves what it said in a file.
+ * Runs the Windows launchers in wine's cmd, from a directory with a space. The java.exe that they start is a script
+ * that wraps this machine's Java, so the arguments, the class path and the classes are the real ones. Wine does not
+ * wait for such a program, so the script writes its output to a file.
  */
 @Tag("process")
 @Tag("machine")
@@ -47,8 +47,8 @@ class WindowsLauncherTest {
                         "mv '" + said + ".part' '" + said + "'",
                         ""));
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        // For as long as these tests run: a program that meets a server which is just ending ends
-        // without a word.
+        // Keep wineserver running during these tests: a program that connects while it is shutting
+        // down exits silently.
         Files.createDirectory(dir.resolve(".wine"));
         Tool.demand(dir, "wineserver", "-p");
         Tool.demand(dir, "env", "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml=", "wineboot");
@@ -65,7 +65,7 @@ class WindowsLauncherTest {
         Files.deleteIfExists(said);
     }
 
-    /** A line as somebody types it at the prompt, who has that Java. */
+    /** Runs a line as if it were typed at the prompt, with this directory as JAVA_HOME. */
     private static Tool.Result cmd(String java, String line) throws IOException {
         Path typed = dir.resolve("typed.bat");
         Files.writeString(typed, "@echo off\r\ncall " + line + "\r\n");
@@ -81,7 +81,7 @@ class WindowsLauncherTest {
                 typed.getFileName().toString());
     }
 
-    /** What the program says, and its exit code behind it. */
+    /** Returns the program's output, followed by its exit code. */
     private static String programStartedBy(String line) throws IOException {
         Tool.Result result = cmd("a java", line);
         Await.until(
@@ -142,7 +142,7 @@ class WindowsLauncherTest {
                 .endsWith("exit 2\n");
     }
 
-    /** For this once java.exe is a program of Windows, which fails at Java's options. */
+    /** In this test only, java.exe is a Windows program, which rejects Java's options. */
     @Test
     void theExitCodeIsTheProgramsOwn() throws IOException {
         Path bin = Files.createDirectories(dir.resolve("no java/bin"));

@@ -19,7 +19,7 @@ import java.time.Duration;
 
 import javax.net.SocketFactory;
 
-/** One raw socket: bytes as a person or any program would send them, and replies through the decoder or as bytes. */
+/** A raw text protocol connection. It sends arbitrary bytes, and returns replies either decoded or as bytes. */
 public final class Wire implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 << 10;
 
@@ -81,7 +81,7 @@ public final class Wire implements AutoCloseable {
         return send(request).reply();
     }
 
-    /** One line, without its end. */
+    /** Sends one line, to which it adds the line ending, and returns the reply. */
     public Reply ask(String line) throws IOException {
         return send(line + "\n").reply();
     }
@@ -114,7 +114,7 @@ public final class Wire implements AutoCloseable {
         return this;
     }
 
-    /** Everything up to the end of the connection, which may also be a reset. */
+    /** Reads everything until the connection is closed or reset. */
     String rest() throws IOException {
         try {
             while (true) {

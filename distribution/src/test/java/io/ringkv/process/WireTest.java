@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** What telnet, netcat, browsers and broken programs send to a node, over real sockets. */
+/** Tests a node with the input that telnet, netcat, browsers and broken programs send, over real sockets. */
 @Tag("process")
 class WireTest extends AtOneNode {
     @Test
@@ -92,7 +92,7 @@ class WireTest extends AtOneNode {
             wire.send("PUT --length=" + block.length() + " block\r\n" + block + "\r\n");
             assertThat(wire.reply().isOk()).isTrue();
             assertThat(text(wire.ask("GET block"))).isEqualTo(block);
-            // The block of a refused request is no request either.
+            // The block of a rejected request is not parsed as requests either.
             wire.send("PUT --length=" + block.length() + " --nonsense block\n" + block + "\n");
             assertThat(wire.reply().isError()).isTrue();
             assertThat(text(wire.ask("GET block"))).isEqualTo(block);
@@ -164,7 +164,7 @@ class WireTest extends AtOneNode {
                     wire.finishSending().rest();
                 }
             } catch (SocketException e) {
-                // Reset while it was sent: bounded as well.
+                // A reset while sending is also an acceptable outcome.
             }
         }
         assertThat(node.runs()).isTrue();

@@ -18,15 +18,15 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Threads that write keys of their own, each through a random node, and remember what was acknowledged. */
+/** Threads that each write their own keys through random nodes, and remember what was acknowledged. */
 public final class Writers implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration ENOUGH = Duration.ofSeconds(40);
 
-    /** Writers that took all CPU would only lengthen what the test waits for, because moves yield to clients. */
+    /** Writers pause, because slot moves yield to client load, and full load would only make the test slower. */
     private static final long PAUSE_NANOS = 4_000_000L;
 
-    /** The highest acknowledged write of a key, and what was tried after it with an outcome that nobody knows. */
+    /** The last acknowledged write of a key, and the later writes whose outcome is unknown. */
     private static final class Known {
         private Version version = Version.NONE;
         private String value = "";
@@ -106,7 +106,7 @@ public final class Writers implements AutoCloseable {
     private volatile boolean stopped;
     private volatile String lastRefusal = "none was refused";
 
-    /** @param nodes of which some may come and go, if the list allows it */
+    /** @param nodes the nodes to write through; the list may change if it is thread-safe */
     public Writers(List<RealServer> nodes, int writerCount, int keyCount) {
         this.nodes = nodes;
         this.keysEach = keyCount / writerCount;
@@ -124,7 +124,10 @@ public final class Writers implements AutoCloseable {
         return acknowledged.get();
     }
 
-    /** That many more writes, and each writer has been through its keys: the slowest may be far behind. */
+    /**
+     * Waits for this many more writes, and until each writer has written all its keys once, because the slowest may lag
+     * far behind.
+     */
     public void awaitMore(int count) {
         awaitMore(count, ENOUGH);
     }
@@ -139,7 +142,7 @@ public final class Writers implements AutoCloseable {
         }
     }
 
-    /** Reads every key, an equal part of them through each node; the number of keys. */
+    /** Reads back and checks every key, an equal share through each node. Returns the number of keys. */
     public int check() throws IOException {
         assertThat(backwards).isEmpty();
         List<Map.Entry<String, Known>> keys = writers.stream()
@@ -179,7 +182,7 @@ public final class Writers implements AutoCloseable {
                 wire.close();
             }
         } catch (IOException e) {
-            // It is given up anyway.
+            // The connection is being discarded anyway.
         }
     }
 

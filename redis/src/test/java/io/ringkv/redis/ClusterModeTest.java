@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The port of a node for clients that know which node of a Redis Cluster has which slots. */
+/** Tests a node's port for Redis Cluster clients, which route by slot themselves. */
 class ClusterModeTest {
     private static final String N1 = "40b3eab63f3f1d4fa48e09559401c5ed4efceaa6";
     private static final String N2 = "40243476fcaaf8dca4d9eda7fde4232c5c18f75d";
@@ -44,7 +44,7 @@ class ClusterModeTest {
     private final ByteBuf out = Unpooled.buffer();
     private final List<Request> asked = new ArrayList<>();
 
-    /** Sends commands as people type them, and returns the bytes of the answers. */
+    /** Sends inline commands, and returns the bytes of the replies. */
     private String answers(Function<Request, Reply> node, String... lines) {
         return answers(codec, node, lines);
     }
@@ -76,7 +76,7 @@ class ClusterModeTest {
         return new Member(id, "d", 1, "127.0.0.1", port, "", 1, state, 0, false);
     }
 
-    /** Of three nodes, n3 runs a version that has no port for such clients. */
+    /** Returns a view of three nodes, of which n3 runs a version without a cluster port. */
     private static View view(MemberState ofN2) {
         return new View(
                 "c",

@@ -36,7 +36,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/** Commands become requests, and their replies, which come in the order of the requests, become answers. */
+/**
+ * The codec translates commands into requests, and the replies to those, which arrive in request order, into RESP
+ * replies.
+ */
 class RespCodecTest {
     private static final String HELLO_3 =
             "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n"
@@ -55,7 +58,7 @@ class RespCodecTest {
     private final Deque<Inbound> open = new ArrayDeque<>();
     private boolean closes;
 
-    /** Sends commands, one a line as people type them, without any reply yet. */
+    /** Sends inline commands, one per line, without replying yet. Returns the resulting requests. */
     private List<String> send(String... lines) {
         for (String line : lines) {
             in.writeCharSequence(line + "\r\n", StandardCharsets.ISO_8859_1);
@@ -76,7 +79,7 @@ class RespCodecTest {
         return request.hasKey() ? new String(request.key(), StandardCharsets.ISO_8859_1) : "";
     }
 
-    /** Replies to everything that is open, and returns the bytes of the answers. */
+    /** Replies to all pending requests, and returns the RESP bytes that the client gets. */
     private String answers(Function<Request, Reply> node) {
         while (!open.isEmpty()) {
             Inbound next = open.remove();
@@ -189,7 +192,7 @@ class RespCodecTest {
                         + "-ERR a key has 1 to 1024 bytes, not 1025\r\n");
     }
 
-    /** Clients repeat a command after TRYAGAIN, and after CLUSTERDOWN, so neither may stand for an unknown outcome. */
+    /** Clients retry a command after TRYAGAIN and after CLUSTERDOWN, so neither may be used for an unknown outcome. */
     @ParameterizedTest
     @CsvSource({
         "UNAVAILABLE, CLUSTERDOWN",

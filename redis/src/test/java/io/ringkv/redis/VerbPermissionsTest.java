@@ -107,7 +107,7 @@ class VerbPermissionsTest {
         assertThat(new Login(Users.NONE).withRights(script)).isSameAs(script);
     }
 
-    /** A change that the table of rights lacks would fail, instead of being refused. */
+    /** A mutating verb that is missing from the permission table would throw instead of being refused. */
     @Test
     void every_verb_can_be_judged() throws BadRuleException {
         Login login = new Login(with(Users.NONE, User.DEFAULT, "-@all"));

@@ -12,12 +12,13 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * One thing that a core may not use, and what to use instead. A ban names a package, a type, or some members of a
- * type; it finds every use in a class: fields, parameters, super types, calls, method references, caught exceptions.
+ * An API that a deterministic core may not use, and what to use instead. A ban names a package, a type, or some members
+ * of a type. It finds every use in a class: fields, parameters, supertypes, calls, method references and caught
+ * exceptions.
  */
 record Ban(String what, Predicate<Use> matches, String instead) {
 
-    /** A use of another class: its whole name, and the member that was called or read, if any. */
+    /** A use of another class: its fully qualified name, and the member that was called or read, if any. */
     record Use(String type, String member, int parameters, String where) {}
 
     private static final String NO_MEMBER = "";
@@ -37,7 +38,10 @@ record Ban(String what, Predicate<Use> matches, String instead) {
                 instead);
     }
 
-    /** Bans the overloads with at most so many parameters: the longer ones are handed what the short ones choose. */
+    /**
+     * Bans the overloads with at most this many parameters. The longer overloads let the caller pass what the short
+     * ones choose nondeterministically.
+     */
     static Ban shortForms(String type, List<String> members, int parametersMax, String instead) {
         return new Ban(
                 String.format(

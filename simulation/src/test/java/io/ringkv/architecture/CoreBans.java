@@ -11,8 +11,8 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.util.List;
 
 /**
- * What no core may touch: clocks, threads, sockets, files, chance, and collections whose order differs from process to
- * process. With these gone, one seed gives one run, and the simulator can replay it.
+ * The APIs that no core may use: clocks, threads, sockets, files, randomness, and collections whose iteration order
+ * differs between processes. Without them, one seed gives one run, and the simulator can replay it.
  */
 final class CoreBans {
 

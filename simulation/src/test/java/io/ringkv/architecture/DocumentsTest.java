@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The documents agree with each other and with the code that cites them. */
+/** Checks the links between the documents, and the rules that the code cites. */
 class DocumentsTest {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(#[^)]*)?\\)");
@@ -75,7 +75,7 @@ class DocumentsTest {
         }
     }
 
-    /** The anchors of a page's headings, as GitHub makes them. */
+    /** Returns the anchors of a page's headings, as GitHub generates them. */
     private static Set<String> anchors(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith("#"))

@@ -13,17 +13,17 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which module sees which, and which one place sees each large library. */
+/** The dependency rules: which module may depend on which, and the only packages that may use each large library. */
 final class Layers {
 
-    /** netty-buffer, with the two types of netty-common that its own methods speak of. */
+    /** netty-buffer, with the two netty-common types that appear in its signatures. */
     private static final DescribedPredicate<JavaClass> NETTY_BUFFER = resideInAPackage(
                     "io.netty.buffer..")
             .or(JavaClass.Predicates.type(io.netty.util.ByteProcessor.class))
             .or(JavaClass.Predicates.type(io.netty.util.ReferenceCounted.class))
             .as("netty-buffer");
 
-    /** What speaks to a Redis from which keys are copied. */
+    /** Netty's Redis codec, which is used only to copy keys from a Redis server. */
     private static final DescribedPredicate<JavaClass> NETTY_REDIS =
             resideInAPackage("io.netty.handler.codec.redis..").as("Netty's codec for Redis");
 

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The packages below one package, from the ground up. Each sees only the packages before it in the list; the classes of
- * the package itself wire them, and so come last.
+ * The dependency order of the subpackages of one package, lowest layer first. Each may depend only on the packages
+ * before it in the list; the classes of the root package wire them together, and so come last.
  *
- * @param root the package that holds the others
- * @param names the packages below it, by their last word
- * @param open those of them that other modules may see, beside the root
+ * @param root the parent package
+ * @param names the simple names of the subpackages
+ * @param open the subpackages that other modules may use, in addition to the root
  */
 record Rooms(String root, List<String> names, List<String> open) {
     static final List<Rooms> ALL = List.of(
@@ -98,7 +98,7 @@ record Rooms(String root, List<String> names, List<String> open) {
                             "scale"),
                     List.of("history")));
 
-    /** The root's module ends where its name has one word more than {@code io.ringkv}. */
+    /** Returns the package of the root's module: {@code io.ringkv} and one more name. */
     private String module() {
         return String.join(".", List.of(root.split("\\.")).subList(0, 3));
     }
@@ -149,7 +149,10 @@ record Rooms(String root, List<String> names, List<String> open) {
         return (other.getPackageName() + ".").startsWith(root + ".");
     }
 
-    /** The index of the class's package in the order, the number of packages for the root, or -1. */
+    /**
+     * Returns the index of the class's package in the order; the number of packages for the root, or -1 if it is not
+     * listed.
+     */
     private int place(JavaClass one) {
         String below = one.getPackageName().substring(root.length());
         return below.isEmpty() ? names.size() : names.indexOf(below.split("\\.", 3)[1]);

@@ -1,4 +1,4 @@
-/** The shape of the code as tests: what a core may not touch, and which module may see which. */
+/** Architecture tests: the APIs that a core may not use, and the allowed dependencies between modules and packages. */
 @NullMarked
 package io.ringkv.architecture;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** The results are those of Redis 7.2, where it has the rule. */
+/** The expected results are those of Redis 7.2, for the rules that Redis has. */
 class UserRulesTest {
     @Test
     void rules_may_name_commands_of_redis_that_do_not_exist_here() throws BadRuleException {

@@ -27,7 +27,7 @@ class CommandReaderTest {
     private static final Limits SMALL = new Limits(64, 8, 32, 4, 8, 4096);
     private static final String PING = "*1\r\n$4\r\nPING\r\n";
 
-    /** What comes before and after a piece of a command, and pieces that only look like one. */
+    /** Fragments of RESP syntax, valid and almost valid, from which random input is built. */
     private static final String[] PIECES = {
         "*",
         "$",
@@ -68,7 +68,9 @@ class CommandReaderTest {
         return text.toString();
     }
 
-    /** The commands in these bytes, each as a list of words, and what ended them if something did. */
+    /**
+     * Returns the commands in these bytes, each as a list of words, followed by the protocol error if there was one.
+     */
     private static List<Object> read(byte[] bytes, IntSupplier piece) {
         CommandReader reader = new CommandReader(SMALL, size -> true);
         ByteBuf in = Unpooled.buffer();
@@ -96,7 +98,7 @@ class CommandReaderTest {
         return found;
     }
 
-    /** Reads at once, byte by byte and in random pieces; all three must find the same. */
+    /** Reads the text at once, byte by byte and in random fragments; all three must give the same result. */
     private static List<Object> read(String text) {
         byte[] bytes = bytes(text);
         List<Object> whole = read(bytes, () -> bytes.length);
@@ -169,7 +171,7 @@ class CommandReaderTest {
                 .containsExactly(List.of("PING"), List.of("GET", "a b"), List.of("PING"));
     }
 
-    /** The words of Redis 7. */
+    /** The error messages are those of Redis 7. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     *x              | invalid multibulk length

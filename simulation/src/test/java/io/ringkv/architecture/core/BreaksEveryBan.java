@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Never runs: it does once each thing that no core may do, so that the rule can be seen to find it. */
+/** Never runs. It violates every ban once, to prove that the rule detects each. */
 @SuppressWarnings("unused")
 public final class BreaksEveryBan {
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Never runs: the replacements that the bans name, which the rule must let pass. */
+/** Never runs. It uses the replacements that the bans recommend, which the rule must allow. */
 @SuppressWarnings("unused")
 public final class KeepsEveryBan {
 

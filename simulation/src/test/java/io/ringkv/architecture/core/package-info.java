@@ -1,4 +1,4 @@
-/** Classes that are made to keep or to break the rule for cores. */
+/** Test fixtures that obey or violate the bans for cores. */
 @NullMarked
 package io.ringkv.architecture.core;
 
