@@ -13,8 +13,8 @@ import java.util.Map;
 
 /** Fetches the slot map with {@code CLUSTER NODES}, which both RingKV and Redis support. */
 final class ClusterNodes {
-    private static final int ADDRESS = 1;
-    private static final int FIRST_RANGE = 8;
+    private static final int ADDRESS_COLUMN = 1;
+    private static final int FIRST_RANGE_COLUMN = 8;
 
     private ClusterNodes() {}
 
@@ -22,20 +22,20 @@ final class ClusterNodes {
     static Map<String, NumberedKeys> byPrimary(InetSocketAddress server, NumberedKeys keys)
             throws IOException {
         String[] primaries = new String[Slots.COUNT];
-        for (String line : ask(server).split("\n", -1)) {
+        for (String line : fetch(server).split("\n", -1)) {
             String[] words = line.split(" ", -1);
-            for (int i = FIRST_RANGE; i < words.length; i++) {
+            for (int i = FIRST_RANGE_COLUMN; i < words.length; i++) {
                 String[] ends = words[i].split("-", -1);
                 int last = Integer.parseInt(ends[ends.length - 1]);
                 for (int slot = Integer.parseInt(ends[0]); slot <= last; slot++) {
-                    primaries[slot] = words[ADDRESS].split("@", -1)[0];
+                    primaries[slot] = words[ADDRESS_COLUMN].split("@", -1)[0];
                 }
             }
         }
         return keys.by(key -> primaries[Slots.of(key)]);
     }
 
-    private static String ask(InetSocketAddress server) throws IOException {
+    private static String fetch(InetSocketAddress server) throws IOException {
         try (Socket socket = new Socket(server.getAddress(), server.getPort())) {
             socket.getOutputStream()
                     .write(Workload.ascii("*2\r\n$7\r\nCLUSTER\r\n$5\r\nNODES\r\n"));

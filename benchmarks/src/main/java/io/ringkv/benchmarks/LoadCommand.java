@@ -33,7 +33,7 @@ public final class LoadCommand {
     private static final int CONNECTIONS = Integer.getInteger("connections", 50);
     private static final NumberedKeys KEYS = NumberedKeys.of("key:", 100_000);
     private static final Values VALUES = new Values(100, 100);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private LoadCommand() {}
 
@@ -48,17 +48,17 @@ public final class LoadCommand {
                 Arrays.stream(args[5].split(",", -1)).map(Long::parseLong).toList();
         int pipeline = Integer.parseInt(args[3]);
         Duration time = Duration.ofNanos((long) (Double.parseDouble(args[4]) * 1e9));
-        List<Seat> seats = seats(args[0], args[1], HostAndPort.parse(args[2]));
-        try (LoadGenerator generator = new LoadGenerator(seats, pipeline, PATIENCE)) {
+        List<Seat> targets = targets(args[0], args[1], HostAndPort.parse(args[2]));
+        try (LoadGenerator generator = new LoadGenerator(targets, pipeline, TIMEOUT)) {
             if (generator.connect() < CONNECTIONS) {
                 throw new IOException(generator.problem());
             }
             generator.run(LoadGenerator.CLOSED_LOOP, time.dividedBy(2));
-            demandAnswers(generator.figures());
+            requireNoErrors(generator.figures());
             double before = CpuTime.seconds(pids);
             LoadGenerator.Run run = generator.run(LoadGenerator.CLOSED_LOOP, time);
             double cpu = CpuTime.seconds(pids) - before;
-            Histogram micros = demandAnswers(generator.figures());
+            Histogram micros = requireNoErrors(generator.figures());
             System.out.printf(
                     Locale.ROOT,
                     "%s %s pipeline=%d ops/s=%.0f p50=%.2fms p99=%.2fms cpu=%.2fs/M%n",
@@ -72,9 +72,9 @@ public final class LoadCommand {
         }
     }
 
-    private static List<Seat> seats(String system, String what, HostAndPort server)
+    private static List<Seat> targets(String system, String operation, HostAndPort server)
             throws IOException {
-        boolean puts = !what.equals("get");
+        boolean puts = !operation.equals("get");
         return switch (system) {
             case "ringkv" -> {
                 RequestMix mix = new RequestMix(puts ? 0 : 100, VALUES, "");
@@ -88,7 +88,7 @@ public final class LoadCommand {
                 redis(
                         ClusterNodes.byPrimary(
                                 new InetSocketAddress(server.host(), server.port()), KEYS),
-                        switch (what) {
+                        switch (operation) {
                             case "get" -> RedisWorkload.Kind.GET;
                             case "echo" -> RedisWorkload.Kind.ECHO;
                             default -> RedisWorkload.Kind.SET;
@@ -96,7 +96,7 @@ public final class LoadCommand {
             default ->
                 redis(
                         Map.of(server.toString(), KEYS),
-                        switch (what) {
+                        switch (operation) {
                             case "put" -> RedisWorkload.Kind.SET_AND_WAIT_EACH;
                             case "put-batch" -> RedisWorkload.Kind.SETS_THEN_ONE_WAIT;
                             default -> RedisWorkload.Kind.GET;
@@ -122,10 +122,10 @@ public final class LoadCommand {
      * Returns the latencies. Throws if a request was refused, which would invalidate a comparison; absent keys are
      * allowed.
      */
-    private static Histogram demandAnswers(Figures figures) {
-        if (figures.errors().keySet().stream().anyMatch(code -> !code.equals(Answer.ABSENT))) {
-            throw new IllegalStateException("unexpected replies: " + figures.errors());
+    private static Histogram requireNoErrors(Figures stats) {
+        if (stats.errors().keySet().stream().anyMatch(code -> !code.equals(Answer.ABSENT))) {
+            throw new IllegalStateException("unexpected replies: " + stats.errors());
         }
-        return figures.micros();
+        return stats.micros();
     }
 }

@@ -17,24 +17,24 @@ import java.util.concurrent.locks.LockSupport;
  * once, as fast as possible. With a negative rate, keys are put as fast as possible until the time is over.
  */
 public final class SteadyLoad {
-    private static final int OPEN_MAX = 20_000;
-    private static final int OPEN_AT_ONCE = 400;
+    private static final int IN_FLIGHT_MAX = 20_000;
+    private static final int UNTHROTTLED_IN_FLIGHT_MAX = 400;
     private static final int VALUE_BYTES = 100;
     private static final long SECOND = 1_000_000_000L;
 
     private final RingKvClient client;
     private final int keys;
     private final byte[] value = new byte[VALUE_BYTES];
-    private final Semaphore open;
+    private final Semaphore permits;
     private final AtomicLong failed = new AtomicLong();
-    private final long[] nanos = new long[1 << 20];
-    private int counted;
+    private final long[] latencyNanos = new long[1 << 20];
+    private int latencyCount;
     private long sent;
 
-    private SteadyLoad(RingKvClient client, int keys, int openMax) {
+    private SteadyLoad(RingKvClient client, int keys, int inFlightMax) {
         this.client = client;
         this.keys = keys;
-        this.open = new Semaphore(openMax);
+        this.permits = new Semaphore(inFlightMax);
         Arrays.fill(value, (byte) 'v');
     }
 
@@ -50,7 +50,7 @@ public final class SteadyLoad {
         int seconds = Integer.parseInt(args[2]);
         int keys = Integer.parseInt(args[3]);
         try (RingKvClient client = RingKvClient.connect("steady-load", List.of(server))) {
-            SteadyLoad load = new SteadyLoad(client, keys, rate > 0 ? OPEN_MAX : OPEN_AT_ONCE);
+            SteadyLoad load = new SteadyLoad(client, keys, rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
             if (rate == 0) {
                 load.fill();
             } else {
@@ -64,7 +64,7 @@ public final class SteadyLoad {
         while (sent < keys) {
             put(System.nanoTime());
         }
-        settle(OPEN_AT_ONCE);
+        awaitAll(UNTHROTTLED_IN_FLIGHT_MAX);
         double seconds = (System.nanoTime() - began) / (double) SECOND;
         System.out.printf(
                 Locale.ROOT,
@@ -86,7 +86,7 @@ public final class SteadyLoad {
             }
             report(second);
         }
-        settle(rate > 0 ? OPEN_MAX : OPEN_AT_ONCE);
+        awaitAll(rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
     }
 
     /** Returns when the next put is due, on the clock of {@link System#nanoTime}. */
@@ -97,9 +97,9 @@ public final class SteadyLoad {
     private void put(long due) throws InterruptedException {
         byte[] key = Workload.ascii(String.format(Locale.ROOT, "key:%010d", sent * 7919 % keys));
         sent++;
-        open.acquire();
+        permits.acquire();
         var unused = client.put(key, value).whenComplete((written, failure) -> {
-            open.release();
+            permits.release();
             if (failure == null) {
                 count(System.nanoTime() - due);
             } else if (failed.getAndIncrement() == 0) {
@@ -109,15 +109,15 @@ public final class SteadyLoad {
     }
 
     private synchronized void count(long took) {
-        if (counted < nanos.length) {
-            nanos[counted++] = took;
+        if (latencyCount < latencyNanos.length) {
+            latencyNanos[latencyCount++] = took;
         }
     }
 
     private synchronized void report(int second) {
-        long[] sorted = Arrays.copyOf(nanos, counted);
+        long[] sorted = Arrays.copyOf(latencyNanos, latencyCount);
         Arrays.sort(sorted);
-        counted = 0;
+        latencyCount = 0;
         System.out.printf(
                 Locale.ROOT,
                 "second=%d at=%d done=%d p50=%.2fms p99=%.2fms max=%.1fms failed=%d%n",
@@ -137,7 +137,7 @@ public final class SteadyLoad {
                         / 1e6;
     }
 
-    private void settle(int all) throws InterruptedException {
-        open.acquire(all);
+    private void awaitAll(int all) throws InterruptedException {
+        permits.acquire(all);
     }
 }
