@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 @Measurement(iterations = 5, time = 2)
 public class CoreBenchmark {
     /** The requests that a busy node gets in one event loop turn, at pipeline depth 16. */
-    static final int TURN = 192;
+    static final int BATCH = 192;
 
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
@@ -87,20 +87,20 @@ public class CoreBenchmark {
 
     private void serve(byte[][] some) {
         requests.clear();
-        for (int i = 0; i < TURN; i++) {
+        for (int i = 0; i < BATCH; i++) {
             requests.writeBytes(some[random.nextInt(KEYS)]);
         }
-        Objects.requireNonNull(cores).serve(requests, TURN);
+        Objects.requireNonNull(cores).serve(requests, BATCH);
     }
 
     @Benchmark
-    @OperationsPerInvocation(TURN)
+    @OperationsPerInvocation(BATCH)
     public void get() {
         serve(gets);
     }
 
     @Benchmark
-    @OperationsPerInvocation(TURN)
+    @OperationsPerInvocation(BATCH)
     public void put() {
         serve(puts);
     }

@@ -100,13 +100,13 @@ final class CoreNode implements Network, NodeDisk {
     }
 
     /** Delivers the node's pending events: opened connections, saved views, and the coordinator's replies. */
-    void settle(View view) {
+    void deliverEvents(View view) {
         while (!events.isEmpty()) {
             events.remove().run();
         }
-        List<Request> asked = List.copyOf(toCoordinator);
+        List<Request> requests = List.copyOf(toCoordinator);
         toCoordinator.clear();
-        for (Request request : asked) {
+        for (Request request : requests) {
             Reply reply = switch (request.verb()) {
                 case SUBSCRIBE_VIEW, GET_VIEW -> ViewReplies.view(view, 0);
                 case REGISTER_NODE -> Reply.ok().with("epoch", view.epoch()).with("store", "whole");
@@ -146,12 +146,12 @@ final class CoreNode implements Network, NodeDisk {
 
     @Override
     public void answer(long connection, long sequence, Reply reply) {
-        ByteBuf answers = cluster.answers();
+        ByteBuf replies = cluster.replies();
         if (connection == Cores.CLIENT) {
-            cluster.answered(reply);
-            ReplyEncoder.encode(reply, answers);
+            cluster.replied(reply);
+            ReplyEncoder.encode(reply, replies);
         } else {
-            cluster.link(connection).answer(sequence, reply);
+            cluster.link(connection).sendReply(sequence, reply);
         }
     }
 

@@ -36,16 +36,16 @@ final class Cores implements AutoCloseable {
     private final List<CoreNode> nodes = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
     private final RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);
-    private final ByteBuf answers = Unpooled.directBuffer();
+    private final ByteBuf replies = Unpooled.directBuffer();
     private long connections = CLIENT;
     private long now = 1_000_000_000_000L;
     private long sequence;
-    private int answered;
+    private int replied;
 
-    /** @param opened opens the store of each node */
-    Cores(IntFunction<KeyValueStore> opened, boolean leases) {
+    /** @param openStore opens the store of each node */
+    Cores(IntFunction<KeyValueStore> openStore, boolean leases) {
         for (int i = 1; i <= NODES; i++) {
-            stores.add(opened.apply(i));
+            stores.add(openStore.apply(i));
             nodes.add(new CoreNode(this, i, stores.get(i - 1), leases));
         }
         nodes.forEach(node -> node.core().start(now));
@@ -54,7 +54,7 @@ final class Cores implements AutoCloseable {
             now += TICK_NANOS;
             nodes.forEach(node -> node.core().tick(now));
             do {
-                nodes.forEach(node -> node.settle(view));
+                nodes.forEach(node -> node.deliverEvents(view));
             } while (exchange());
         }
     }
@@ -85,7 +85,7 @@ final class Cores implements AutoCloseable {
         for (int i = 0; i < nodes.size(); i++) {
             CoreNode node = nodes.get(i);
             for (int j = 0; j < links.size(); j++) {
-                if (links.get(j).isFor(node)) {
+                if (links.get(j).hasDataFor(node)) {
                     links.get(j).deliver(node, now);
                     any = true;
                 }
@@ -98,28 +98,28 @@ final class Cores implements AutoCloseable {
     /** Serves a batch of requests until all have replies. */
     void serve(ByteBuf requests, int count) {
         now += TURN_NANOS;
-        answered = 0;
-        answers.clear();
+        replied = 0;
+        replies.clear();
         for (Inbound next = decoder.next(requests); next != null; next = decoder.next(requests)) {
             nodes.get(0).core().request(now, CLIENT, ++sequence, (Request) next);
         }
         nodes.get(0).core().endTurn(now);
-        while (answered < count) {
+        while (replied < count) {
             if (!exchange()) {
-                throw new IllegalStateException(answered + " of " + count + " answers");
+                throw new IllegalStateException(replied + " of " + count + " answers");
             }
         }
     }
 
-    void answered(Reply reply) {
+    void replied(Reply reply) {
         if (reply.isError()) {
             throw new IllegalStateException(reply.toString());
         }
-        answered++;
+        replied++;
     }
 
-    ByteBuf answers() {
-        return answers;
+    ByteBuf replies() {
+        return replies;
     }
 
     long now() {

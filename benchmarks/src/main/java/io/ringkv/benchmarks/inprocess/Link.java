@@ -36,7 +36,7 @@ final class Link {
         RequestEncoder.encode(request, requests);
     }
 
-    void answer(long sequence, Reply reply) {
+    void sendReply(long sequence, Reply reply) {
         order.answer(sequence, reply, (number, next) -> ReplyEncoder.encode(next, replies));
     }
 
@@ -44,7 +44,7 @@ final class Link {
         order.allowOvertaking();
     }
 
-    boolean isFor(CoreNode node) {
+    boolean hasDataFor(CoreNode node) {
         return node == to && requests.isReadable() || node == from && replies.isReadable();
     }
 

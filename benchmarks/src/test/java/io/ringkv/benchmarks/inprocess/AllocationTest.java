@@ -28,7 +28,7 @@ class AllocationTest {
         for (int i = 0; i < TURNS; i++) {
             turn.run();
         }
-        return (threads.getCurrentThreadAllocatedBytes() - before) / TURNS / CoreBenchmark.TURN;
+        return (threads.getCurrentThreadAllocatedBytes() - before) / TURNS / CoreBenchmark.BATCH;
     }
 
     @Test
