@@ -27,7 +27,7 @@ public final class Batch {
 
     /** @param options the condition and the expiry; the other options belong to the whole batch */
     public Batch put(byte[] key, byte[] value, WriteOptions options) {
-        return add(Requests.write(Verb.PUT, key, ofPart(options)).value(value));
+        return add(Requests.write(Verb.PUT, key, withDefaultLevel(options)).value(value));
     }
 
     public Batch get(String key) {
@@ -43,7 +43,7 @@ public final class Batch {
     }
 
     public Batch delete(byte[] key, WriteOptions options) {
-        return add(Requests.write(Verb.DELETE, key, ofPart(options)));
+        return add(Requests.write(Verb.DELETE, key, withDefaultLevel(options)));
     }
 
     public Batch increment(String key, long by) {
@@ -86,7 +86,7 @@ public final class Batch {
         return this;
     }
 
-    private static WriteOptions ofPart(WriteOptions options) {
+    private static WriteOptions withDefaultLevel(WriteOptions options) {
         return options.withLevel(Level.QUORUM);
     }
 

@@ -21,28 +21,28 @@ import java.util.concurrent.RejectedExecutionException;
 /** Runs a {@link ClientCore} on its own event loop thread, and tracks the pending requests. */
 final class ClientLoop implements AutoCloseable {
     private final ClientSettings settings;
-    private final Outgoing protection;
+    private final Outgoing tls;
     private final ActorLoop loop;
     private final ClientCore core;
-    private final Set<Completion> open = ConcurrentHashMap.newKeySet();
+    private final Set<Completion> pending = ConcurrentHashMap.newKeySet();
     private final Set<Following> subscriptions = ConcurrentHashMap.newKeySet();
-    private volatile boolean ended;
+    private volatile boolean stopped;
     private boolean closed;
 
-    ClientLoop(ClientSettings settings, Outgoing protection) {
+    ClientLoop(ClientSettings settings, Outgoing tls) {
         this.settings = settings;
-        this.protection = protection;
+        this.tls = tls;
         Limits limits = Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
         loop = ActorLoop.create("ringkv-client", limits, this::failed);
         core = new ClientCore(settings, loop.network(), new SplittableRandom());
-        loop.protectBy(protection);
+        loop.protectBy(tls);
         loop.run(core);
     }
 
     /** Starts a change feed subscription, which uses its own connections. */
     Following follow(Request follow, byte @Nullable [] cursor, ChangeListener listener) {
-        Following following = Following.begin(
-                settings, protection, follow, cursor, listener, subscriptions::remove);
+        Following following = Following.start(
+                settings, tls, follow, cursor, listener, subscriptions::remove);
         synchronized (this) {
             if (!closed) {
                 subscriptions.add(following);
@@ -56,26 +56,26 @@ final class ClientLoop implements AutoCloseable {
     CompletableFuture<Reply> submit(ClientRequest request) {
         Completion completion = new Completion();
         try {
-            if (!ended) {
-                open.add(completion);
+            if (!stopped) {
+                pending.add(completion);
                 loop.execute(actor -> core.submit(loop.now(), request, completion));
             }
         } catch (RejectedExecutionException e) {
-            ended = true;
+            stopped = true;
         }
-        if (ended) {
+        if (stopped) {
             completion.unreachable("this client is closed");
         }
         return completion.future;
     }
 
     private void failed(Throwable cause) {
-        endOpen("the client has failed: " + cause);
+        failPending("the client has failed: " + cause);
     }
 
-    private void endOpen(String why) {
-        ended = true;
-        for (Completion completion : open) {
+    private void failPending(String why) {
+        stopped = true;
+        for (Completion completion : pending) {
             completion.future.completeExceptionally(new UnknownOutcomeException(why));
         }
     }
@@ -90,7 +90,7 @@ final class ClientLoop implements AutoCloseable {
             closed = true;
             loop.execute(actor -> core.close());
             loop.close();
-            endOpen("the client was closed before this request had its outcome; after a write, "
+            failPending("the client was closed before this request had its outcome; after a write, "
                     + "read the key before you write again");
         }
         // Done last and outside the lock: a listener may be waiting for a request, or closing the
@@ -103,19 +103,19 @@ final class ClientLoop implements AutoCloseable {
 
         @Override
         public void answered(Reply reply) {
-            open.remove(this);
+            pending.remove(this);
             future.complete(reply);
         }
 
         @Override
         public void unknown(String text) {
-            open.remove(this);
+            pending.remove(this);
             future.completeExceptionally(new UnknownOutcomeException(text));
         }
 
         @Override
         public void unreachable(String text) {
-            open.remove(this);
+            pending.remove(this);
             future.completeExceptionally(new CannotConnectException(text));
         }
     }

@@ -43,23 +43,23 @@ public final class Following implements AutoCloseable {
         this.onClose = onClose;
     }
 
-    static Following begin(
+    static Following start(
             ClientSettings settings,
-            Outgoing protection,
+            Outgoing tls,
             Request follow,
             byte @Nullable [] cursor,
             ChangeListener listener,
             Consumer<Following> onClose) {
         Following following = new Following(listener, follow.database(), onClose);
         ActorLoop loop = following.loop;
-        loop.protectBy(protection);
+        loop.protectBy(tls);
         loop.run(new ChangeFollower(
                 settings,
                 loop.network(),
                 new SplittableRandom(),
                 follow,
                 cursor,
-                following.new Told()));
+                following.new ListenerAdapter()));
         return following;
     }
 
@@ -90,7 +90,7 @@ public final class Following implements AutoCloseable {
     }
 
     /** Translates push messages into listener calls. */
-    private final class Told implements ChangeFollower.Listener {
+    private final class ListenerAdapter implements ChangeFollower.Listener {
         @Override
         public void pushed(Push push) {
             switch (push.event()) {

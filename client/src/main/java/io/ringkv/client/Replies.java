@@ -17,21 +17,21 @@ final class Replies {
     private Replies() {}
 
     static Written written(Reply reply) {
-        Reply good = applied(reply);
-        String acks = good.field("acks");
-        return new Written(version(good), acks == null ? "" : acks);
+        Reply successful = applied(reply);
+        String acks = successful.field("acks");
+        return new Written(version(successful), acks == null ? "" : acks);
     }
 
     static Optional<Value> value(Reply reply) {
-        Reply good = good(reply);
-        byte[] bytes = good.block();
-        return good.status() == Status.VALUE && bytes != null
-                ? Optional.of(new Value(bytes, version(good), timeToLive(good)))
+        Reply successful = successful(reply);
+        byte[] bytes = successful.block();
+        return successful.status() == Status.VALUE && bytes != null
+                ? Optional.of(new Value(bytes, version(successful), timeToLive(successful)))
                 : Optional.empty();
     }
 
     static boolean exists(Reply reply) {
-        return good(reply).status() == Status.OK;
+        return successful(reply).status() == Status.OK;
     }
 
     static boolean deleted(Reply reply) {
@@ -40,8 +40,8 @@ final class Replies {
 
     /** Returns true if the key's expiry changed, and false if the key is absent or had no expiry to remove. */
     static boolean expiryChanged(Reply reply) {
-        Reply good = applied(reply);
-        return good.status() == Status.OK && !"0".equals(good.field("changed"));
+        Reply successful = applied(reply);
+        return successful.status() == Status.OK && !"0".equals(successful.field("changed"));
     }
 
     /**
@@ -59,32 +59,32 @@ final class Replies {
         return Long.parseLong(number);
     }
 
-    static KeyPage page(Reply reply, ScanOptions asked) {
-        byte[] block = good(reply).block();
+    static KeyPage page(Reply reply, ScanOptions options) {
+        byte[] block = successful(reply).block();
         return new KeyPage(
                 block == null ? List.of() : ListedKeys.decode(block),
-                Optional.ofNullable(reply.field("cursor")).map(asked::from));
+                Optional.ofNullable(reply.field("cursor")).map(options::from));
     }
 
     static CommandReply command(Reply reply) {
-        return CommandReply.parse(good(TextReplies.withStatus(reply)).block());
+        return CommandReply.parse(successful(TextReplies.withStatus(reply)).block());
     }
 
     static long number(Reply reply, String name) {
-        return good(reply).longField(name, 0);
+        return successful(reply).longField(name, 0);
     }
 
     /** Returns the reply, or throws if it is an error or a conflict. */
     private static Reply applied(Reply reply) {
-        Reply good = good(reply);
-        if (good.status() == Status.CONFLICT) {
-            throw new ConflictException(version(good));
+        Reply successful = successful(reply);
+        if (successful.status() == Status.CONFLICT) {
+            throw new ConflictException(version(successful));
         }
-        return good;
+        return successful;
     }
 
     static boolean found(Reply reply) {
-        return good(reply).status() != Status.NOT_FOUND && !"0".equals(reply.field("existed"));
+        return successful(reply).status() != Status.NOT_FOUND && !"0".equals(reply.field("existed"));
     }
 
     /** Returns the results of a batch whose conditions held. */
@@ -99,7 +99,7 @@ final class Replies {
         return ms < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ms));
     }
 
-    private static Reply good(Reply reply) {
+    private static Reply successful(Reply reply) {
         ErrorClass errorClass = reply.errorClass();
         if (errorClass != null) {
             String code = reply.errorCode();

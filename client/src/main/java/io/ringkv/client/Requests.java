@@ -8,9 +8,9 @@ import java.time.Duration;
 
 /** Builds data requests from the application's options. */
 final class Requests {
-    private static final Duration LEAST = Duration.ofMillis(1);
+    private static final Duration MIN_TTL = Duration.ofMillis(1);
     /** The longest duration whose nanoseconds fit in a long. */
-    private static final Duration MOST = Duration.ofDays(106_751);
+    private static final Duration MAX_TTL = Duration.ofDays(106_751);
 
     private Requests() {}
 
@@ -46,9 +46,9 @@ final class Requests {
 
     /** Formats a TTL for the text protocol. */
     static String milliseconds(Duration time) {
-        if (time.compareTo(LEAST) < 0 || time.compareTo(MOST) > 0) {
+        if (time.compareTo(MIN_TTL) < 0 || time.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("a key cannot have " + time
-                    + " to live; the time must be from 1 ms to " + MOST.toDays() + " days");
+                    + " to live; the time must be from 1 ms to " + MAX_TTL.toDays() + " days");
         }
         return time.toMillis() + "ms";
     }

@@ -280,7 +280,7 @@ public final class RingKvClient implements AutoCloseable {
 
     /** Subscribes a listener to all future changes of the keys with a prefix; an empty prefix matches all keys. */
     public Following follow(String prefix, ChangeListener listener) {
-        return loop.follow(changes(prefix), null, listener);
+        return loop.follow(followRequest(prefix), null, listener);
     }
 
     /**
@@ -288,10 +288,10 @@ public final class RingKvClient implements AutoCloseable {
      *     ChangeListener#reached received}
      */
     public Following follow(String prefix, byte[] cursor, ChangeListener listener) {
-        return loop.follow(changes(prefix), cursor.clone(), listener);
+        return loop.follow(followRequest(prefix), cursor.clone(), listener);
     }
 
-    private Request changes(String prefix) {
+    private Request followRequest(String prefix) {
         Request.Builder follow = Request.builder(Verb.FOLLOW);
         return (prefix.isEmpty() ? follow : follow.argument(prefix)).build().in(database);
     }
