@@ -15,7 +15,7 @@ import java.util.List;
 
 class BatchTest {
     @Test
-    void its_requests_have_the_conditions_and_the_whole_has_the_level() {
+    void conditions_apply_per_request_and_the_level_applies_to_the_batch() {
         Request request = new Batch()
                 .put("{a}x", "1", WriteOptions.DEFAULT.ifAbsent().withLevel(Level.ALL))
                 .increment("{a}n", -5)
@@ -30,7 +30,7 @@ class BatchTest {
     }
 
     @Test
-    void its_results_are_in_the_order_of_the_requests() {
+    void results_are_in_the_order_of_the_requests() {
         Reply value = Reply.value("1".getBytes(StandardCharsets.UTF_8)).with("v", "8.1");
         BatchResults results = Replies.batch(Reply.ok()
                 .withItems(List.of(

@@ -41,8 +41,8 @@ class RingKvClientTest {
         }
     }
 
-    private ScriptedServer server(Function<Request, @Nullable Reply> answers) throws IOException {
-        ScriptedServer server = ScriptedServer.node(answers);
+    private ScriptedServer server(Function<Request, @Nullable Reply> replies) throws IOException {
+        ScriptedServer server = ScriptedServer.node(replies);
         opened.add(server);
         return server;
     }
@@ -101,7 +101,7 @@ class RingKvClientTest {
     }
 
     @Test
-    void aBrokenConnectionIsMadeUpForWhenTheWriteHasAnId() throws IOException {
+    void aWriteWithAnIdIsRetriedAfterABrokenConnection() throws IOException {
         List<String> ids = new ArrayList<>();
         RingKvClient client = client(server(request -> {
             ids.add(String.valueOf(request.option(Option.REQUEST_ID)));
@@ -122,7 +122,7 @@ class RingKvClientTest {
     }
 
     @Test
-    void aRepeatedIncrementWithoutItsValueWasAppliedOnce() throws IOException {
+    void aRetriedIncrementWithoutItsValueWasAppliedOnce() throws IOException {
         AtomicInteger tries = new AtomicInteger();
         RingKvClient client = client(server(
                 request -> tries.incrementAndGet() == 1 ? null : Reply.ok().with("v", "3.1")));
@@ -151,7 +151,7 @@ class RingKvClientTest {
     }
 
     @Test
-    void anExpiryIsSetAndRemovedWhereThereIsAKey() throws IOException {
+    void expireAndPersistReturnWhetherTheKeyExists() throws IOException {
         ScriptedServer server = server(request ->
                 request.argument(0).equals("k") ? Reply.ok().with("v", "3.1") : Reply.notFound());
         RingKvClient client = client(server);
@@ -165,13 +165,13 @@ class RingKvClientTest {
     }
 
     @Test
-    void aKeyWithoutExpiryHasNoneToLose() throws IOException {
+    void persistReturnsFalseForAKeyWithoutExpiry() throws IOException {
         RingKvClient client = client(server(request -> Reply.ok().with("changed", "0")));
         assertThat(client.persist(KEY).join()).isFalse();
     }
 
     @Test
-    void aConditionGoesWithEveryWrite() throws IOException {
+    void everyWriteAcceptsACondition() throws IOException {
         RingKvClient client = client(server(request ->
                 request.has(Option.IF) ? Reply.conflict().with("v", "3.9") : Reply.ok()));
         WriteOptions options = WriteOptions.DEFAULT.ifVersion(new Version(3, 1));
@@ -207,7 +207,7 @@ class RingKvClientTest {
     }
 
     @Test
-    void aTimeToLiveThatMakesNoSenseIsRefusedAtOnce() throws IOException {
+    void anInvalidTimeToLiveIsRejectedAtOnce() throws IOException {
         RingKvClient client = client(server(request -> Reply.ok()));
         for (Duration time :
                 List.of(Duration.ZERO, Duration.ofSeconds(-1), Duration.ofDays(106_752))) {
@@ -222,11 +222,11 @@ class RingKvClientTest {
     }
 
     @Test
-    void openRequestsAreToldThatTheClientWasClosed() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
+    void pendingRequestsFailWhenTheClientIsClosed() throws Exception {
+        CountDownLatch received = new CountDownLatch(1);
         CountDownLatch closed = new CountDownLatch(1);
         RingKvClient client = client(server(request -> {
-            asked.countDown();
+            received.countDown();
             await(closed);
             return Reply.ok();
         }));
@@ -234,7 +234,7 @@ class RingKvClientTest {
         CompletableFuture<?> put = client.put(KEY, VALUE);
         CompletableFuture<?> afterwards =
                 put.handle((written, failure) -> client.get(KEY)).thenCompose(next -> next);
-        await(asked);
+        await(received);
         client.close();
         closed.countDown();
         assertThatThrownBy(put::join)
@@ -267,12 +267,12 @@ class RingKvClientTest {
     @Timeout(60)
     void closingTheClientClosesItsSubscriptions() throws IOException {
         RingKvClient client = client(server(request -> Reply.ok()));
-        Following changes = client.database(1).follow("user:", new Ignoring());
+        Following changes = client.database(1).follow("user:", new NoOpListener());
 
         client.close();
 
         assertThat(changes.ended()).isCompleted();
-        assertThat(client.follow("", new Ignoring()).ended()).isCompletedExceptionally();
+        assertThat(client.follow("", new NoOpListener()).ended()).isCompletedExceptionally();
     }
 
     @Test
@@ -281,7 +281,7 @@ class RingKvClientTest {
         RingKvClient client = client(server(request -> Reply.error(ErrorCode.OVERLOADED, "busy")));
 
         CompletableFuture<RingKvClient> subscribed = new CompletableFuture<>();
-        Following changes = client.follow("", new Ignoring() {
+        Following changes = client.follow("", new NoOpListener() {
             @Override
             public void interrupted(String why) {
                 subscribed.join().close();
@@ -292,7 +292,7 @@ class RingKvClientTest {
         assertThat(changes.ended().join()).isNull();
     }
 
-    private static class Ignoring implements ChangeListener {
+    private static class NoOpListener implements ChangeListener {
         @Override
         public void changed(byte[] key, Value value) {}
 

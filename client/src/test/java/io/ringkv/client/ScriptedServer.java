@@ -40,29 +40,29 @@ public final class ScriptedServer implements Actor, AutoCloseable {
     private final ActorLoop loop =
             ActorLoop.create("scripted", Limits.DEFAULT, Duration.ZERO, failure -> {});
     private final boolean coordinator;
-    private final Function<Request, @Nullable Reply> answers;
+    private final Function<Request, @Nullable Reply> handler;
     private final ConcurrentLinkedQueue<Request> requests = new ConcurrentLinkedQueue<>();
     private volatile View view = View.none();
 
-    private ScriptedServer(boolean coordinator, Function<Request, @Nullable Reply> answers) {
+    private ScriptedServer(boolean coordinator, Function<Request, @Nullable Reply> handler) {
         this.coordinator = coordinator;
-        this.answers = answers;
+        this.handler = handler;
     }
 
-    public static ScriptedServer node(Function<Request, @Nullable Reply> answers)
+    public static ScriptedServer node(Function<Request, @Nullable Reply> handler)
             throws IOException {
-        return new ScriptedServer(false, answers).listen();
+        return new ScriptedServer(false, handler).listen();
     }
 
-    public static ScriptedServer coordinator(Function<Request, @Nullable Reply> answers)
+    public static ScriptedServer coordinator(Function<Request, @Nullable Reply> handler)
             throws IOException {
-        return new ScriptedServer(true, answers).listen();
+        return new ScriptedServer(true, handler).listen();
     }
 
     /** Returns a node whose cluster has a second node, n9, which is unreachable. */
-    public static ScriptedServer besideOneThatIsGone(Function<Request, @Nullable Reply> answers)
+    public static ScriptedServer withUnreachablePeer(Function<Request, @Nullable Reply> handler)
             throws IOException {
-        return new ScriptedServer(false, answers).listen(member("n9", 1, MemberState.DOWN));
+        return new ScriptedServer(false, handler).listen(member("n9", 1, MemberState.DOWN));
     }
 
     private ScriptedServer listen(Member... others) throws IOException {
@@ -82,19 +82,19 @@ public final class ScriptedServer implements Actor, AutoCloseable {
     }
 
     /** Replaces the ACL users. */
-    public ScriptedServer admitting(Users users) {
+    public ScriptedServer withUsers(Users users) {
         loop.execute(actor -> loop.network().admit(users));
         return this;
     }
 
     /** Publishes a newer view with these members, which need not include this server. */
-    public ScriptedServer showing(Member... members) {
+    public ScriptedServer withMembers(Member... members) {
         view = viewOf(view.epoch() + 1, Arrays.asList(members));
         return this;
     }
 
     /** Returns this server as a member of a view. */
-    public Member as(String id, MemberState state) {
+    public Member asMember(String id, MemberState state) {
         return member(id, loop.boundPort(), state);
     }
 
@@ -136,7 +136,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
 
     private @Nullable Reply scripted(Request request) {
         requests.add(request);
-        return answers.apply(request);
+        return handler.apply(request);
     }
 
     private Reply hello() {

@@ -74,7 +74,7 @@ class KvGossipTest extends InProcessKv {
     void theNodeWhoseAddressIsGivenTellsThoughTheViewNamesAnotherOne() throws IOException {
         try (ScriptedServer other = ScriptedServer.node(request -> tableOf("n1"));
                 ScriptedServer removed = ScriptedServer.node(request -> tableOf("n8"))) {
-            removed.showing(other.as("n1", MemberState.UP));
+            removed.withMembers(other.asMember("n1", MemberState.UP));
             server = removed.address().toString();
             assertThat(kv("gossip", "--output=json")).isZero();
         }
@@ -98,8 +98,8 @@ class KvGossipTest extends InProcessKv {
         try (ScriptedServer removed = ScriptedServer.node(request -> tableOf("n0"));
                 ScriptedServer node = ScriptedServer.node(request -> tableOf("n1"));
                 ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::noNode)) {
-            coordinator.showing(
-                    removed.as("n0", MemberState.REMOVED), node.as("n1", MemberState.UP));
+            coordinator.withMembers(
+                    removed.asMember("n0", MemberState.REMOVED), node.asMember("n1", MemberState.UP));
             server = coordinator.address().toString();
             assertThat(kv("gossip", "--output=json")).isZero();
         }

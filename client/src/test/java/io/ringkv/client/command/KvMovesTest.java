@@ -110,7 +110,7 @@ class KvMovesTest extends KvWhileSlotsMove {
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
                 request -> answer(request, Reply.ok().with("epoch", "3")))) {
             server = coordinator.address().toString();
-            coordinator.showing(coordinator.as("n1", MemberState.DOWN));
+            coordinator.withMembers(coordinator.asMember("n1", MemberState.DOWN));
             assertThat(kv("remove", "n1")).isEqualTo(ExitCode.NOT_FOUND);
         }
         assertThat(err()).contains("another command has cancelled this: n1 stays");

@@ -181,7 +181,7 @@ class KvRepairTest extends InProcessKv {
     void aNodeThatIsGoneIsNamed() throws IOException {
         starts.add(sweep("running", 2, 0, 0, 0));
         looks.add(sweep("idle", 2, 16384, 0, 0));
-        try (ScriptedServer cluster = ScriptedServer.besideOneThatIsGone(this::answer)) {
+        try (ScriptedServer cluster = ScriptedServer.withUnreachablePeer(this::answer)) {
             server = cluster.address().toString();
             assertThat(kv("verify", "--timeout=500ms")).isEqualTo(ExitCode.FOUND_PROBLEMS);
             assertThat(out()).contains("not reached: n9");

@@ -156,7 +156,7 @@ class KvTlsTest extends InProcessKv {
                 .with("app", List.of("on", "~*", "+@all"))
                 .with("idle", List.of("off", "~*", "+@all"))
                 .with("default", List.of("-@all"));
-        try (ScriptedServer secure = serverWith(signer.sign("localhost")).admitting(users)) {
+        try (ScriptedServer secure = serverWith(signer.sign("localhost")).withUsers(users)) {
             assertThat(askAs("app", secure)).containsExactly(LARGE, LARGE);
             for (String nobody : List.of("idle", "ghost")) {
                 assertThat(askAs(nobody, secure))

@@ -104,7 +104,7 @@ class OperatorCommandsTest {
 
     @Test
     void whoWasToldAndWhoWasNotIsSaid() throws IOException {
-        try (ScriptedServer node = ScriptedServer.besideOneThatIsGone(request -> Reply.ok())) {
+        try (ScriptedServer node = ScriptedServer.withUnreachablePeer(request -> Reply.ok())) {
             String[] debug = {"log-level", "debug", "--logger=io.ringkv.client.other"};
             assertThat(kv(node, debug)).isEqualTo(ExitCode.CANNOT_CONNECT);
             assertThat(err()).contains("n9 at 127.0.0.1:1", "the other servers were told");

@@ -28,7 +28,7 @@ class QuickstartTest {
     void aNodeIsLeftOutOnceTheCoordinatorThatKnowsMostSaysThatItWasRemoved() throws IOException {
         try (ScriptedServer behind = ScriptedServer.coordinator(QuickstartTest::healthy);
                 ScriptedServer ahead = ScriptedServer.coordinator(QuickstartTest::healthy)) {
-            ahead.showing(ahead.as("n1", MemberState.REMOVED));
+            ahead.withMembers(ahead.asMember("n1", MemberState.REMOVED));
             running("c1", ahead);
             running("c2", behind);
             write(ServerProcess.lost("n1", ahead.address().port() + 1));
