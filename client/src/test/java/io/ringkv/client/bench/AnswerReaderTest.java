@@ -18,11 +18,11 @@ class AnswerReaderTest {
 
     /** A network packet can end at any byte. */
     @Test
-    void answers_are_found_however_they_are_cut() {
+    void replies_are_parsed_however_the_input_is_split() {
         byte[] bytes = REPLIES.getBytes(US_ASCII);
-        for (int piece = 1; piece <= bytes.length; piece++) {
-            assertThat(read(bytes, piece))
-                    .as("pieces of %d bytes", piece)
+        for (int chunkBytes = 1; chunkBytes <= bytes.length; chunkBytes++) {
+            assertThat(read(bytes, chunkBytes))
+                    .as("pieces of %d bytes", chunkBytes)
                     .containsExactly(
                             Answer.DONE,
                             Answer.value(4),
@@ -31,12 +31,12 @@ class AnswerReaderTest {
         }
     }
 
-    private static List<Answer> read(byte[] bytes, int piece) {
+    private static List<Answer> read(byte[] bytes, int chunkBytes) {
         AnswerReader reader = new AnswerReader();
         List<Answer> found = new ArrayList<>();
         ByteBuffer in = ByteBuffer.allocate(bytes.length);
-        for (int from = 0; from < bytes.length; from += piece) {
-            in.put(bytes, from, Math.min(piece, bytes.length - from)).flip();
+        for (int from = 0; from < bytes.length; from += chunkBytes) {
+            in.put(bytes, from, Math.min(chunkBytes, bytes.length - from)).flip();
             for (Answer next = reader.next(in, WORKLOAD);
                     next != null;
                     next = reader.next(in, WORKLOAD)) {

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class HistogramPictureTest {
-    private static void add(Figures figures, Operation operation, int count, long micros) {
+    private static void add(Figures stats, Operation operation, int count, long micros) {
         for (int i = 0; i < count; i++) {
-            figures.answered(operation, micros * 1_000);
+            stats.answered(operation, micros * 1_000);
         }
     }
 
     @Test
     void each_range_has_its_share_of_reads_and_of_writes() {
-        Figures figures = new Figures();
-        add(figures, Operation.READ, 750, 150);
-        add(figures, Operation.READ, 250, 200);
-        add(figures, Operation.WRITE, 500, 400);
-        add(figures, Operation.WRITE, 499, 1_900);
-        add(figures, Operation.WRITE, 1, 9_000);
-        assertThat(Band.of(figures))
+        Figures stats = new Figures();
+        add(stats, Operation.READ, 750, 150);
+        add(stats, Operation.READ, 250, 200);
+        add(stats, Operation.WRITE, 500, 400);
+        add(stats, Operation.WRITE, 499, 1_900);
+        add(stats, Operation.WRITE, 1, 9_000);
+        assertThat(Band.of(stats))
                 .containsExactly(
                         new Band(200, 1_000, 0),
                         new Band(500, 0, 500),
@@ -27,7 +27,7 @@ class HistogramPictureTest {
                         new Band(2_000, 0, 499),
                         new Band(5_000, 0, 0),
                         new Band(10_000, 0, 1));
-        assertThat(HistogramPicture.of(Band.of(figures)))
+        assertThat(HistogramPicture.of(Band.of(stats)))
                 .containsExactly(
                         "",
                         "       up to           reads                          writes",
