@@ -32,7 +32,7 @@ final class ClusterNodes {
                 }
             }
         }
-        return keys.by(key -> primaries[Slots.of(key)]);
+        return keys.groupBy(key -> primaries[Slots.of(key)]);
     }
 
     private static String fetch(InetSocketAddress server) throws IOException {

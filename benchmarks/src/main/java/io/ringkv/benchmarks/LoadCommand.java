@@ -1,15 +1,15 @@
 package io.ringkv.benchmarks;
 
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.bench.Answer;
-import io.ringkv.client.bench.Figures;
+import io.ringkv.client.bench.ReplyLine;
+import io.ringkv.client.bench.LoadStats;
 import io.ringkv.client.bench.LoadGenerator;
 import io.ringkv.client.bench.NumberedKeys;
-import io.ringkv.client.bench.Opening;
+import io.ringkv.client.bench.ConnectionSetup;
 import io.ringkv.client.bench.Placements;
 import io.ringkv.client.bench.RequestMix;
 import io.ringkv.client.bench.RingKvWorkload;
-import io.ringkv.client.bench.Seat;
+import io.ringkv.client.bench.LoadTarget;
 import io.ringkv.client.bench.Values;
 import io.ringkv.client.core.HostAndPort;
 
@@ -48,17 +48,17 @@ public final class LoadCommand {
                 Arrays.stream(args[5].split(",", -1)).map(Long::parseLong).toList();
         int pipeline = Integer.parseInt(args[3]);
         Duration time = Duration.ofNanos((long) (Double.parseDouble(args[4]) * 1e9));
-        List<Seat> targets = targets(args[0], args[1], HostAndPort.parse(args[2]));
+        List<LoadTarget> targets = targets(args[0], args[1], HostAndPort.parse(args[2]));
         try (LoadGenerator generator = new LoadGenerator(targets, pipeline, TIMEOUT)) {
             if (generator.connect() < CONNECTIONS) {
                 throw new IOException(generator.problem());
             }
             generator.run(LoadGenerator.CLOSED_LOOP, time.dividedBy(2));
-            requireNoErrors(generator.figures());
+            requireNoErrors(generator.takeStats());
             double before = CpuTime.seconds(pids);
             LoadGenerator.Run run = generator.run(LoadGenerator.CLOSED_LOOP, time);
             double cpu = CpuTime.seconds(pids) - before;
-            Histogram micros = requireNoErrors(generator.figures());
+            Histogram micros = requireNoErrors(generator.takeStats());
             System.out.printf(
                     Locale.ROOT,
                     "%s %s pipeline=%d ops/s=%.0f p50=%.2fms p99=%.2fms cpu=%.2fs/M%n",
@@ -72,16 +72,16 @@ public final class LoadCommand {
         }
     }
 
-    private static List<Seat> targets(String system, String operation, HostAndPort server)
+    private static List<LoadTarget> targets(String system, String operation, HostAndPort server)
             throws IOException {
         boolean puts = !operation.equals("get");
         return switch (system) {
             case "ringkv" -> {
                 RequestMix mix = new RequestMix(puts ? 0 : 100, VALUES, "");
-                yield Placements.seats(
+                yield Placements.targets(
                         byPrimary(server),
                         CONNECTIONS,
-                        Opening.PLAIN,
+                        ConnectionSetup.PLAIN,
                         (keys, seed) -> new RingKvWorkload(mix, keys, seed));
             }
             case "cluster" ->
@@ -110,11 +110,11 @@ public final class LoadCommand {
         }
     }
 
-    private static List<Seat> redis(Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
-        return Placements.seats(
+    private static List<LoadTarget> redis(Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
+        return Placements.targets(
                 keys,
                 CONNECTIONS,
-                Opening.PLAIN,
+                ConnectionSetup.PLAIN,
                 (own, seed) -> new RedisWorkload(kind, VALUES, own, seed));
     }
 
@@ -122,8 +122,8 @@ public final class LoadCommand {
      * Returns the latencies. Throws if a request was refused, which would invalidate a comparison; absent keys are
      * allowed.
      */
-    private static Histogram requireNoErrors(Figures stats) {
-        if (stats.errors().keySet().stream().anyMatch(code -> !code.equals(Answer.ABSENT))) {
+    private static Histogram requireNoErrors(LoadStats stats) {
+        if (stats.errors().keySet().stream().anyMatch(code -> !code.equals(ReplyLine.ABSENT))) {
             throw new IllegalStateException("unexpected replies: " + stats.errors());
         }
         return stats.micros();

@@ -1,6 +1,6 @@
 package io.ringkv.benchmarks;
 
-import io.ringkv.client.bench.Answer;
+import io.ringkv.client.bench.ReplyLine;
 import io.ringkv.client.bench.NumberedKeys;
 import io.ringkv.client.bench.Operation;
 import io.ringkv.client.bench.Values;
@@ -82,18 +82,18 @@ final class RedisWorkload extends Workload {
     }
 
     @Override
-    public Answer answer(ByteBuffer in, int end) {
+    public ReplyLine parseReply(ByteBuffer in, int end) {
         byte second = in.get(in.position() + 1);
         return switch (in.get(in.position())) {
             // With a WAIT, a SET is complete only after the WAIT's reply.
-            case '+' -> kind == Kind.SET ? Answer.DONE : new Answer(0, 0, null);
+            case '+' -> kind == Kind.SET ? ReplyLine.DONE : new ReplyLine(0, 0, null);
             case ':' ->
-                new Answer(
+                new ReplyLine(
                         kind == Kind.SETS_THEN_ONE_WAIT ? batch : 1,
                         0,
                         second == '0' ? "NO_REPLICA" : null);
-            case '$' -> second == '-' ? Answer.DONE : Answer.value(number(in, in.position() + 1));
-            default -> Answer.failed(word(in, end, 0));
+            case '$' -> second == '-' ? ReplyLine.DONE : ReplyLine.value(number(in, in.position() + 1));
+            default -> ReplyLine.failed(word(in, end, 0));
         };
     }
 }

@@ -57,7 +57,7 @@ public final class BenchCommand extends InspectCommand {
      * If the generator is busy for more than this fraction of the time, it is the bottleneck; the rest is spent
      * polling.
      */
-    private static final double ALWAYS = 0.85;
+    private static final double SATURATED = 0.85;
 
     @Mixin
     private BenchOptions bench = new BenchOptions();
@@ -67,7 +67,7 @@ public final class BenchCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        bench.refuseMalformed();
+        bench.validate();
         View view = cluster.view();
         if (!view.formed()) {
             throw new CommandException(
@@ -108,10 +108,10 @@ public final class BenchCommand extends InspectCommand {
     }
 
     private int run(RingKvClient client) {
-        OwnKeys keys = new OwnKeys(options(), client, bench.keys());
+        BenchKeys keys = new BenchKeys(options(), client, bench.keys());
         RequestMix mix = bench.mix(options().database());
         if (!keep) {
-            keys.demandDeletion();
+            keys.checkDeletePermission();
         }
         boolean interrupted = false;
         int exitCode = ExitCode.OK;
@@ -129,14 +129,14 @@ public final class BenchCommand extends InspectCommand {
         return interrupted ? ExitCode.INTERRUPTED : exitCode;
     }
 
-    private int measure(RingKvClient client, OwnKeys keys, RequestMix mix) {
+    private int measure(RingKvClient client, BenchKeys keys, RequestMix mix) {
         Tls tls = options().tls();
-        Opening opening = new Opening(
-                greeting(options().credentials()), tls == null ? null : tls.protection());
-        Function<View, List<Seat>> seats = view -> Placements.seats(
+        ConnectionSetup setup = new ConnectionSetup(
+                loginRequest(options().credentials()), tls == null ? null : tls.protection());
+        Function<View, List<LoadTarget>> targets = view -> Placements.targets(
                 Placements.byPrimary(view, options().database(), keys.keys()),
                 bench.connections(),
-                opening,
+                setup,
                 (own, number) -> new RingKvWorkload(mix, own, number));
         View view = Window.await(Placements.view(client, 0));
         int nodes =
@@ -146,24 +146,24 @@ public final class BenchCommand extends InspectCommand {
                     + " nodes get requests; give each one with --connections=" + nodes);
         }
         try (LoadGenerator generator =
-                new LoadGenerator(seats.apply(view), bench.pipeline(), options().time())) {
-            demandConnections(generator);
+                new LoadGenerator(targets.apply(view), bench.pipeline(), options().time())) {
+            requireConnections(generator);
             Measurement measurement =
-                    new Measurement(options(), client, generator, view.epoch(), seats);
+                    new Measurement(options(), client, generator, view.epoch(), targets);
             measurement.warmUp(bench.rate());
             if (Thread.currentThread().isInterrupted()) {
                 warn("interrupted before anything was measured");
                 return ExitCode.INTERRUPTED;
             }
-            Figures figures = new Figures();
-            LoadGenerator.Run run = measurement.run(bench.rate(), bench.duration(), figures);
-            return report(figures, run, keys);
+            LoadStats stats = new LoadStats();
+            LoadGenerator.Run run = measurement.run(bench.rate(), bench.duration(), stats);
+            return report(stats, run, keys);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static byte[] greeting(@Nullable Credentials credentials) {
+    private static byte[] loginRequest(@Nullable Credentials credentials) {
         ByteBuf request = Unpooled.buffer();
         if (credentials != null) {
             RequestEncoder.encode(credentials.auth(), request);
@@ -171,36 +171,36 @@ public final class BenchCommand extends InspectCommand {
         return ByteBufUtil.getBytes(request);
     }
 
-    private void demandConnections(LoadGenerator generator) throws IOException {
+    private void requireConnections(LoadGenerator generator) throws IOException {
         int open = generator.connect();
-        String some = open + " of " + bench.connections() + " connections could be opened: "
+        String summary = open + " of " + bench.connections() + " connections could be opened: "
                 + generator.problem();
         if (open == 0) {
-            throw new CommandException(ExitCode.CANNOT_CONNECT, some + "; try: kv doctor");
+            throw new CommandException(ExitCode.CANNOT_CONNECT, summary + "; try: kv doctor");
         }
         if (open < bench.connections()) {
-            warn("only " + some);
+            warn("only " + summary);
         }
     }
 
-    private int report(Figures figures, LoadGenerator.Run run, OwnKeys keys) {
-        long answered = figures.micros().getTotalCount();
+    private int report(LoadStats stats, LoadGenerator.Run run, BenchKeys keys) {
+        long answered = stats.micros().getTotalCount();
         if (answered == 0) {
             throw new CommandException(
                     ExitCode.LEVEL_NOT_REACHABLE,
-                    figures.errors().isEmpty()
+                    stats.errors().isEmpty()
                             ? "no request was answered in this time; use a longer --duration"
-                            : "no request was answered: " + BenchReport.text(figures.errors()));
+                            : "no request was answered: " + BenchReport.text(stats.errors()));
         }
         Map<String, Object> settings = bench.all();
         settings.put("database", options().database());
         settings.put("prefix", keys.prefix());
-        write(BenchReport.of(figures, run, settings, format()));
-        return judge(run.busy() > ALWAYS, figures.errors().getOrDefault(Tally.NOT_SENT, 0L));
+        write(BenchReport.of(stats, run, settings, format()));
+        return checkBottleneck(run.busy() > SATURATED, stats.errors().getOrDefault(StatsCollector.NOT_SENT, 0L));
     }
 
     /** Warns if the generator or its connections limited the result, and returns the exit code. */
-    private int judge(boolean isBusy, long notSent) {
+    private int checkBottleneck(boolean isBusy, long notSent) {
         if (isBusy && notSent > 0) {
             warn("this client cannot send " + bench.rate() + " requests a second; lower --rate,"
                     + " or share it among several machines");

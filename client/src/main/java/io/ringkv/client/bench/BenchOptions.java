@@ -21,7 +21,7 @@ final class BenchOptions {
     private static final int KEYS_MAX = 50_000_000;
     private static final int RATE_MAX = 10_000_000;
     private static final String VALUE_BYTES = "--value-bytes";
-    private static final String TO = "..";
+    private static final String RANGE_SEPARATOR = "..";
 
     @Option(
             names = "--duration",
@@ -72,7 +72,7 @@ final class BenchOptions {
             description = "How many replicas must agree (default: quorum).")
     private String level = "quorum";
 
-    void refuseMalformed() {
+    void validate() {
         if (Durations.nanos(duration) == 0) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -95,18 +95,18 @@ final class BenchOptions {
                             + Limits.VALUE_BYTES_CEILING + " bytes, or two of them; write "
                             + VALUE_BYTES + "=100 or " + VALUE_BYTES + "=100..2000");
         }
-        refuseMoreThanFits();
+        checkMemory();
     }
 
-    private void refuseMoreThanFits() {
-        long atOnce = (long) connections * pipeline * valueBytesMax();
-        long room = Runtime.getRuntime().maxMemory() / 2;
-        if (atOnce > room) {
+    private void checkMemory() {
+        long inFlightBytes = (long) connections * pipeline * valueBytesMax();
+        long budget = Runtime.getRuntime().maxMemory() / 2;
+        if (inFlightBytes > budget) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--connections, --pipeline and " + VALUE_BYTES + " make " + (atOnce >> 20)
+                    "--connections, --pipeline and " + VALUE_BYTES + " make " + (inFlightBytes >> 20)
                             + " MiB of values at a time, and this command has memory for "
-                            + (room >> 20)
+                            + (budget >> 20)
                             + " MiB; lower one of them, or set KV_JAVA_OPTS=-Xmx2g");
         }
     }
@@ -117,7 +117,7 @@ final class BenchOptions {
 
     private int valueBytesMax() {
         return Integer.parseInt(valueBytes.substring(
-                valueBytes.contains(TO) ? valueBytes.indexOf(TO) + TO.length() : 0));
+                valueBytes.contains(RANGE_SEPARATOR) ? valueBytes.indexOf(RANGE_SEPARATOR) + RANGE_SEPARATOR.length() : 0));
     }
 
     Duration duration() {

@@ -28,23 +28,23 @@ final class BenchReport {
 
     /** @param settings included only in JSON output */
     static Report of(
-            Figures figures,
+            LoadStats stats,
             LoadGenerator.Run run,
             Map<String, Object> settings,
             OutputFormat format) {
-        List<Band> bands = Band.of(figures);
+        List<LatencyBucket> buckets = LatencyBucket.of(stats);
         Report report = new Report("operations", COLUMNS)
-                .fact("requests/s", perSecond(figures.micros(), run))
+                .fact("requests/s", perSecond(stats.micros(), run))
                 .fact("seconds", decimal(run.seconds(), 1))
-                .fact("errors", sum(figures.errors()));
+                .fact("errors", sum(stats.errors()));
         if (format == OutputFormat.json) {
-            report.fact("errors-by-code", figures.errors())
+            report.fact("errors-by-code", stats.errors())
                     .fact("client-busy", decimal(run.busy(), 2))
                     .fact("settings", settings)
-                    .fact("latencies", bands.stream().map(BenchReport::document).toList());
+                    .fact("latencies", buckets.stream().map(BenchReport::document).toList());
         }
         for (Operation operation : Operation.values()) {
-            Histogram micros = figures.micros(operation);
+            Histogram micros = stats.micros(operation);
             if (micros.getTotalCount() > 0) {
                 report.row(
                         operation,
@@ -57,10 +57,10 @@ final class BenchReport {
                         millis(micros.getMaxValue()));
             }
         }
-        if (!figures.errors().isEmpty()) {
-            report.draw("errors: " + text(figures.errors()));
+        if (!stats.errors().isEmpty()) {
+            report.draw("errors: " + text(stats.errors()));
         }
-        HistogramPicture.of(bands).forEach(report::draw);
+        HistogramChart.of(buckets).forEach(report::draw);
         return report;
     }
 
@@ -75,11 +75,11 @@ final class BenchReport {
         return errors.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private static Map<String, Object> document(Band band) {
+    private static Map<String, Object> document(LatencyBucket bucket) {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("up-to-ms", millis(band.micros()));
-        document.put("reads", band.reads());
-        document.put("writes", band.writes());
+        document.put("up-to-ms", millis(bucket.micros()));
+        document.put("reads", bucket.reads());
+        document.put("writes", bucket.writes());
         return document;
     }
 

@@ -31,33 +31,33 @@ final class LoadConnection {
 
     private final int number;
     private final Selector selector;
-    private final Tally tally;
+    private final StatsCollector collector;
     private final ByteBuffer in = ByteBuffer.allocateDirect(IN_BYTES);
     private final Operation[] operations;
     /** The start time of each request of the batch, from which its latency counts. */
-    private final long[] since;
+    private final long[] startTimes;
 
-    private AnswerReader answers = new AnswerReader();
+    private ReplyLineReader replies = new ReplyLineReader();
     private ByteBuffer out = ByteBuffer.allocateDirect(0);
-    private Seat seat;
+    private LoadTarget target;
     private Schedule schedule = Schedule.closedLoop(0);
     private @Nullable SocketChannel channel;
     private @Nullable LoadSocket socket;
     private @Nullable SelectionKey key;
     private State state = State.CLOSED;
-    private String problem = "";
+    private String lastError = "";
     private long stateSince;
     private int sent;
-    private int answered;
+    private int completed;
     private boolean refused;
 
-    LoadConnection(int number, Seat seat, int pipeline, Selector selector, Tally tally) {
+    LoadConnection(int number, LoadTarget target, int pipeline, Selector selector, StatsCollector collector) {
         this.number = number;
-        this.seat = seat;
+        this.target = target;
         this.selector = selector;
-        this.tally = tally;
+        this.collector = collector;
         this.operations = new Operation[pipeline];
-        this.since = new long[pipeline];
+        this.startTimes = new long[pipeline];
     }
 
     /** Returns this connection's index in the generator's list of targets. */
@@ -80,8 +80,8 @@ final class LoadConnection {
     }
 
     /** Returns why the last connect failed or the connection was lost; empty if neither happened. */
-    String problem() {
-        return problem;
+    String lastError() {
+        return lastError;
     }
 
     private void enter(State next, long now) {
@@ -90,68 +90,68 @@ final class LoadConnection {
     }
 
     /** Whether this connection's server is that of the given target. */
-    boolean isAt(Seat wanted) {
-        return wanted.server().equals(seat.server());
+    boolean isAt(LoadTarget wanted) {
+        return wanted.server().equals(target.server());
     }
 
     /** Switches to a target while no request is in flight. Reconnects if the target has another server. */
-    void sit(Seat wanted, long now) {
-        boolean stays = isAt(wanted);
-        seat = wanted;
-        if (!stays) {
+    void retarget(LoadTarget wanted, long now) {
+        boolean sameServer = isAt(wanted);
+        target = wanted;
+        if (!sameServer) {
             disconnect(now);
             connect(wanted, now);
         }
     }
 
-    void connect(Seat wanted, long now) {
-        seat = wanted;
+    void connect(LoadTarget wanted, long now) {
+        target = wanted;
         enter(State.OPENING, now);
         in.clear();
-        answers = new AnswerReader();
+        replies = new ReplyLineReader();
         sent = 0;
-        answered = 0;
+        completed = 0;
         try {
             SocketChannel opened = SocketChannel.open();
             channel = opened;
             opened.configureBlocking(false);
             opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            boolean connected = opened.connect(seat.server());
+            boolean connected = opened.connect(target.server());
             key = opened.register(selector, SelectionKey.OP_CONNECT, this);
             if (connected) {
                 open(opened, now);
             }
         } catch (IOException e) {
-            lose(String.valueOf(e.getMessage()), now);
+            onConnectionLost(String.valueOf(e.getMessage()), now);
         } catch (UnresolvedAddressException e) {
-            lose("the name " + seat.server().getHostString() + " cannot be resolved", now);
+            onConnectionLost("the name " + target.server().getHostString() + " cannot be resolved", now);
         }
     }
 
     private void open(SocketChannel connected, long now) throws IOException {
         LoadSocket made =
-                new LoadSocket(connected, seat.server(), seat.opening().tls());
+                new LoadSocket(connected, target.server(), target.setup().tls());
         socket = made;
         out.clear().flip();
         flush();
         if (made.isReady()) {
-            greet(now);
+            logIn(now);
         }
     }
 
-    private void greet(long now) throws IOException {
-        byte[] greeting = seat.opening().greeting();
-        if (greeting.length == 0) {
+    private void logIn(long now) throws IOException {
+        byte[] loginRequest = target.setup().loginRequest();
+        if (loginRequest.length == 0) {
             enter(State.IDLE, now);
             return;
         }
-        out = ByteBuffer.allocateDirect(greeting.length);
-        out.put(greeting).flip();
+        out = ByteBuffer.allocateDirect(loginRequest.length);
+        out.put(loginRequest).flip();
         flush();
     }
 
     /** Starts a run with a new schedule. */
-    void follow(Schedule newSchedule) {
+    void setSchedule(Schedule newSchedule) {
         schedule = newSchedule;
     }
 
@@ -166,25 +166,25 @@ final class LoadConnection {
      */
     void send(long due, long now) {
         int count = (int) Math.min(operations.length, schedule.due(due));
-        int bytesMax = seat.workload().operationBytesMax() * count;
+        int bytesMax = target.workload().operationBytesMax() * count;
         if (out.capacity() < bytesMax) {
             out = ByteBuffer.allocateDirect(bytesMax);
         }
         out.clear();
         for (int i = 0; i < count; i++) {
-            since[i] = schedule.take(now);
-            operations[i] = seat.workload().append(out);
+            startTimes[i] = schedule.take(now);
+            operations[i] = target.workload().append(out);
         }
-        seat.workload().endBatch(count, out);
+        target.workload().endBatch(count, out);
         out.flip();
         sent = count;
-        answered = 0;
+        completed = 0;
         refused = false;
         enter(State.BUSY, now);
         try {
             flush();
         } catch (IOException e) {
-            lose(String.valueOf(e.getMessage()), now);
+            onConnectionLost(String.valueOf(e.getMessage()), now);
         }
     }
 
@@ -206,7 +206,7 @@ final class LoadConnection {
     }
 
     /** Handles the selector's ready events. */
-    void ready(long now) {
+    void onReady(long now) {
         SocketChannel from = channel;
         SelectionKey registered = key;
         if (from == null || registered == null || !registered.isValid()) {
@@ -226,19 +226,19 @@ final class LoadConnection {
                 if (opened.isReady()) {
                     receive(opened, now);
                 } else {
-                    shakeHands(opened, now);
+                    continueHandshake(opened, now);
                 }
             }
         } catch (IOException e) {
-            lose(String.valueOf(e.getMessage()), now);
+            onConnectionLost(String.valueOf(e.getMessage()), now);
         }
     }
 
-    private void shakeHands(LoadSocket opened, long now) throws IOException {
+    private void continueHandshake(LoadSocket opened, long now) throws IOException {
         opened.read(in);
         flush();
         if (opened.isReady()) {
-            greet(now);
+            logIn(now);
         }
     }
 
@@ -248,10 +248,10 @@ final class LoadConnection {
             from.read(in);
             hasMore = !in.hasRemaining();
             in.flip();
-            for (Answer next = answers.next(in, seat.workload());
+            for (ReplyLine next = replies.next(in, target.workload());
                     next != null;
-                    next = answers.next(in, seat.workload())) {
-                take(next, now);
+                    next = replies.next(in, target.workload())) {
+                onReply(next, now);
             }
             in.compact();
             if (!in.hasRemaining()) {
@@ -260,47 +260,47 @@ final class LoadConnection {
         }
     }
 
-    private void take(Answer answer, long now) {
-        String error = answer.error();
+    private void onReply(ReplyLine reply, long now) {
+        String error = reply.error();
         if (state == State.OPENING) {
             if (error == null) {
                 enter(State.IDLE, now);
             } else {
-                tally.failed(error, 1);
-                lose("the login was refused: " + error, now);
+                collector.failed(error, 1);
+                onConnectionLost("the login was refused: " + error, now);
             }
             return;
         }
-        for (int i = 0; i < answer.operations() && answered < sent; i++) {
-            if (!answer.isRefusal()) {
-                tally.answered(operations[answered], now, since[answered]);
+        for (int i = 0; i < reply.operations() && completed < sent; i++) {
+            if (!reply.isRefusal()) {
+                collector.recordLatency(operations[completed], now, startTimes[completed]);
             }
             if (error != null) {
-                tally.failed(error, 1);
+                collector.failed(error, 1);
             }
-            answered++;
+            completed++;
         }
-        refused |= answer.isRefusal();
-        if (answered == sent) {
+        refused |= reply.isRefusal();
+        if (completed == sent) {
             enter(refused ? State.RESTING : State.IDLE, now);
         }
     }
 
     /** Ends the backoff, so that requests can be sent again. */
-    void endRest(long now) {
+    void endBackoff(long now) {
         enter(State.IDLE, now);
     }
 
     /** Closes the connection. Its in-flight requests have an unknown outcome, and each counts as an error. */
-    void giveUp(String code, String why, long now) {
-        tally.failed(code, sent - answered);
-        answered = sent;
-        problem = why;
+    void abort(String code, String why, long now) {
+        collector.failed(code, sent - completed);
+        completed = sent;
+        lastError = why;
         disconnect(now);
     }
 
-    private void lose(String why, long now) {
-        giveUp(Tally.CONNECTION_LOST, why, now);
+    private void onConnectionLost(String why, long now) {
+        abort(StatsCollector.CONNECTION_LOST, why, now);
     }
 
     private void disconnect(long now) {
@@ -318,7 +318,7 @@ final class LoadConnection {
             } catch (IOException e) {
                 // Only record it: the connection is being discarded, and its requests are already
                 // counted.
-                problem = String.valueOf(e.getMessage());
+                lastError = String.valueOf(e.getMessage());
             }
         }
     }

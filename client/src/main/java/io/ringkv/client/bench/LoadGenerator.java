@@ -25,14 +25,14 @@ public final class LoadGenerator implements AutoCloseable {
     private static final double SECOND = 1e9;
 
     /** The interval between checks for connections that are closed, backing off or timed out. */
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long MOVED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long OLD_PRIMARY_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
     /** The sleep step for short waits. Selectors wait in whole milliseconds, too coarse for the request schedule. */
-    private static final long NAP_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
+    private static final long PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
     /**
      * The duration and generator load of a run.
@@ -43,39 +43,39 @@ public final class LoadGenerator implements AutoCloseable {
     public record Run(double seconds, double busy) {}
 
     private final Selector selector = Selector.open();
-    private final Tally tally = new Tally();
-    private final long patienceNanos;
+    private final StatsCollector collector = new StatsCollector();
+    private final long timeoutNanos;
     private final List<LoadConnection> connections = new ArrayList<>();
     /** Connections without in-flight requests, ordered by when their next request is due. */
     private final Queue<LoadConnection> idle =
-            new PriorityQueue<>(Comparator.comparingLong(one -> one.schedule().next()));
+            new PriorityQueue<>(Comparator.comparingLong(connection -> connection.schedule().next()));
 
-    private volatile List<Seat> seats;
+    private volatile List<LoadTarget> targets;
     private volatile boolean stopped;
-    private long lookAt;
+    private long nextCheckAt;
     private long waitedNanos;
 
     /**
-     * @param seats one target for each connection
+     * @param targets one target for each connection
      * @param pipeline the pipeline depth
-     * @param patience how long a request may take before its connection is closed
+     * @param timeout how long a request may take before its connection is closed
      */
-    public LoadGenerator(List<Seat> seats, int pipeline, Duration patience) throws IOException {
-        this.seats = seats;
-        this.patienceNanos = patience.toNanos();
-        for (Seat seat : seats) {
+    public LoadGenerator(List<LoadTarget> targets, int pipeline, Duration timeout) throws IOException {
+        this.targets = targets;
+        this.timeoutNanos = timeout.toNanos();
+        for (LoadTarget target : targets) {
             connections.add(
-                    new LoadConnection(connections.size(), seat, pipeline, selector, tally));
+                    new LoadConnection(connections.size(), target, pipeline, selector, collector));
         }
     }
 
     /** Opens the connections, waits until all are open or the timeout expires, and returns how many are open. */
     public int connect() throws IOException {
-        long until = System.nanoTime() + patienceNanos;
-        connections.forEach(one -> connect(one, System.nanoTime()));
+        long until = System.nanoTime() + timeoutNanos;
+        connections.forEach(connection -> connect(connection, System.nanoTime()));
         while (idle.size() < connections.size() && System.nanoTime() < until && !stopped) {
-            await(LOOK_NANOS);
-            look(System.nanoTime());
+            await(CHECK_INTERVAL_NANOS);
+            checkConnections(System.nanoTime());
         }
         return idle.size();
     }
@@ -83,15 +83,15 @@ public final class LoadGenerator implements AutoCloseable {
     /** Returns why a connection is not open; empty if all are. */
     public String problem() {
         return connections.stream()
-                .filter(one -> one.state() != State.IDLE)
-                .map(LoadConnection::problem)
+                .filter(connection -> connection.state() != State.IDLE)
+                .map(LoadConnection::lastError)
                 .findFirst()
                 .orElse("");
     }
 
     /** Assigns new targets. Each connection switches once its in-flight requests have completed. Thread-safe. */
-    public void move(List<Seat> to) {
-        seats = to;
+    public void retarget(List<LoadTarget> to) {
+        targets = to;
     }
 
     /** Stops the current run, and makes later runs return at once. Thread-safe. */
@@ -101,8 +101,8 @@ public final class LoadGenerator implements AutoCloseable {
     }
 
     /** Returns the statistics since the last call. Thread-safe. */
-    public Figures figures() {
-        return tally.take();
+    public LoadStats takeStats() {
+        return collector.take();
     }
 
     /**
@@ -111,30 +111,30 @@ public final class LoadGenerator implements AutoCloseable {
      * @param perSecond the request rate, or {@link #CLOSED_LOOP}
      */
     public Run run(int perSecond, Duration time) throws IOException {
-        long began = System.nanoTime();
-        long until = began + time.toNanos();
-        schedule(perSecond, began);
+        long start = System.nanoTime();
+        long until = start + time.toNanos();
+        schedule(perSecond, start);
         waitedNanos = 0;
-        long now = sendUntil(until, began);
-        double busy = 1 - waitedNanos / (double) Math.max(1, now - began);
+        long now = sendUntil(until, start);
+        double busy = 1 - waitedNanos / (double) Math.max(1, now - start);
         if (perSecond != CLOSED_LOOP) {
             sendLate(until);
         }
-        while (connections.stream().anyMatch(one -> one.state() == State.BUSY)) {
-            await(LOOK_NANOS);
-            look(System.nanoTime());
+        while (connections.stream().anyMatch(connection -> connection.state() == State.BUSY)) {
+            await(CHECK_INTERVAL_NANOS);
+            checkConnections(System.nanoTime());
         }
-        return new Run((Math.max(now, tally.lastAnswerAt()) - began) / SECOND, busy);
+        return new Run((Math.max(now, collector.lastReplyAt()) - start) / SECOND, busy);
     }
 
     /** Sends requests until the deadline, and returns the time at which it stopped. */
-    private long sendUntil(long until, long began) throws IOException {
-        long now = began;
+    private long sendUntil(long until, long start) throws IOException {
+        long now = start;
         while (now < until && !stopped) {
-            look(now);
+            checkConnections(now);
             send(now, now);
             LoadConnection next = idle.peek();
-            await(next == null ? LOOK_NANOS : next.schedule().next() - now);
+            await(next == null ? CHECK_INTERVAL_NANOS : next.schedule().next() - now);
             now = System.nanoTime();
         }
         return now;
@@ -143,100 +143,100 @@ public final class LoadGenerator implements AutoCloseable {
     /** Briefly keeps sending requests that were due before the deadline. Those still unsent count as errors. */
     private void sendLate(long until) throws IOException {
         long now = System.nanoTime();
-        while (due(until) > 0 && now < until + LATE_NANOS && !stopped) {
-            look(now);
+        while (due(until) > 0 && now < until + GRACE_NANOS && !stopped) {
+            checkConnections(now);
             send(until, now);
-            await(LOOK_NANOS);
+            await(CHECK_INTERVAL_NANOS);
             now = System.nanoTime();
         }
         if (!stopped) {
-            tally.failed(Tally.NOT_SENT, due(until));
+            collector.failed(StatsCollector.NOT_SENT, due(until));
         }
     }
 
-    private void schedule(int perSecond, long began) {
+    private void schedule(int perSecond, long start) {
         List<LoadConnection> ready = List.copyOf(idle);
         idle.clear();
-        for (LoadConnection one : connections) {
-            one.follow(
+        for (LoadConnection connection : connections) {
+            connection.setSchedule(
                     perSecond == CLOSED_LOOP
-                            ? Schedule.closedLoop(began)
+                            ? Schedule.closedLoop(start)
                             : Schedule.openLoop(
-                                    perSecond, connections.size(), one.number(), began));
+                                    perSecond, connections.size(), connection.number(), start));
         }
         idle.addAll(ready);
     }
 
     /** Returns how many requests are due at the given time and not sent yet. */
     private long due(long now) {
-        return connections.stream().mapToLong(one -> one.schedule().due(now)).sum();
+        return connections.stream().mapToLong(connection -> connection.schedule().due(now)).sum();
     }
 
     /** Sends the requests that are due by the time {@code due}. */
     private void send(long due, long now) {
-        List<Seat> wanted = seats;
+        List<LoadTarget> wanted = targets;
         for (LoadConnection next = idle.peek();
                 next != null && next.schedule().next() <= due;
                 next = idle.peek()) {
             idle.remove();
-            next.sit(wanted.get(next.number()), now);
+            next.retarget(wanted.get(next.number()), now);
             if (next.state() == State.IDLE) {
                 next.send(due, now);
             }
         }
     }
 
-    private void connect(LoadConnection one, long now) {
-        one.connect(seats.get(one.number()), now);
-        if (one.state() == State.IDLE) {
-            idle.add(one);
+    private void connect(LoadConnection connection, long now) {
+        connection.connect(targets.get(connection.number()), now);
+        if (connection.state() == State.IDLE) {
+            idle.add(connection);
         }
     }
 
     /** Reconnects closed connections, ends backoffs, and aborts connections that have timed out. */
-    private void look(long now) {
-        if (now < lookAt) {
+    private void checkConnections(long now) {
+        if (now < nextCheckAt) {
             return;
         }
-        lookAt = now + LOOK_NANOS;
-        List<Seat> wanted = seats;
-        for (LoadConnection one : connections) {
-            long lasted = now - one.stateSince();
+        nextCheckAt = now + CHECK_INTERVAL_NANOS;
+        List<LoadTarget> wanted = targets;
+        for (LoadConnection connection : connections) {
+            long elapsed = now - connection.stateSince();
             // Use a shorter timeout if the server is no longer the primary: it may have died
             // without closing its connections.
-            long patience = one.isAt(wanted.get(one.number()))
-                    ? patienceNanos
-                    : Math.min(patienceNanos, MOVED_NANOS);
-            if (one.state() == State.CLOSED && lasted >= RECONNECT_NANOS) {
-                connect(one, now);
-            } else if (one.state() == State.RESTING) {
-                one.endRest(now);
-                idle.add(one);
-            } else if (one.isWaiting() && lasted >= patience) {
-                one.giveUp(Tally.NO_ANSWER, "the server does not answer", now);
+            long timeout = connection.isAt(wanted.get(connection.number()))
+                    ? timeoutNanos
+                    : Math.min(timeoutNanos, OLD_PRIMARY_TIMEOUT_NANOS);
+            if (connection.state() == State.CLOSED && elapsed >= RECONNECT_NANOS) {
+                connect(connection, now);
+            } else if (connection.state() == State.RESTING) {
+                connection.endBackoff(now);
+                idle.add(connection);
+            } else if (connection.isWaiting() && elapsed >= timeout) {
+                connection.abort(StatsCollector.NO_ANSWER, "the server does not answer", now);
             }
         }
     }
 
     /** Waits up to the given time for socket events, and handles them. */
     private void await(long nanos) throws IOException {
-        long began = System.nanoTime();
-        long millis = Math.min(LOOK_NANOS, nanos) / MILLISECOND;
+        long start = System.nanoTime();
+        long millis = Math.min(CHECK_INTERVAL_NANOS, nanos) / MILLISECOND;
         if (millis > 0) {
             selector.select(millis);
         } else if (selector.selectNow() == 0 && nanos > 0) {
-            LockSupport.parkNanos(Math.min(nanos, NAP_NANOS));
+            LockSupport.parkNanos(Math.min(nanos, PARK_NANOS));
         }
         long now = System.nanoTime();
-        waitedNanos += now - began;
+        waitedNanos += now - start;
         for (SelectionKey key : selector.selectedKeys()) {
-            LoadConnection one = (LoadConnection) key.attachment();
-            boolean wasIdle = one.state() == State.IDLE;
-            one.ready(now);
-            if (wasIdle && one.state() != State.IDLE) {
-                idle.remove(one);
-            } else if (!wasIdle && one.state() == State.IDLE) {
-                idle.add(one);
+            LoadConnection connection = (LoadConnection) key.attachment();
+            boolean wasIdle = connection.state() == State.IDLE;
+            connection.onReady(now);
+            if (wasIdle && connection.state() != State.IDLE) {
+                idle.remove(connection);
+            } else if (!wasIdle && connection.state() == State.IDLE) {
+                idle.add(connection);
             }
         }
         selector.selectedKeys().clear();

@@ -19,7 +19,7 @@ final class LoadSocket {
     private final SocketChannel channel;
     private final @Nullable SecureBytes secure;
     private final ByteBuf toSend = Unpooled.buffer();
-    private final ByteBuf arrived = Unpooled.buffer();
+    private final ByteBuf decrypted = Unpooled.buffer();
 
     /** @param tls null for none */
     LoadSocket(SocketChannel channel, InetSocketAddress server, @Nullable ClientTls tls)
@@ -43,7 +43,7 @@ final class LoadSocket {
             return from.hasRemaining();
         }
         toSend.writeBytes(from);
-        bytes.exchange(toSend, arrived);
+        bytes.exchange(toSend, decrypted);
         toSend.discardReadBytes();
         bytes.sent().readBytes(channel, bytes.sent().readableBytes());
         bytes.sent().discardReadBytes();
@@ -53,18 +53,18 @@ final class LoadSocket {
     /** Reads the available bytes, up to the buffer's free space. Throws once the server has closed the connection. */
     void read(ByteBuffer into) throws IOException {
         SecureBytes bytes = secure;
-        boolean isOver;
+        boolean eof;
         if (bytes == null) {
-            isOver = channel.read(into) < 0;
+            eof = channel.read(into) < 0;
         } else {
-            isOver = bytes.received().writeBytes(channel, CHUNK_BYTES) < 0;
-            bytes.exchange(toSend, arrived);
-            int count = Math.min(into.remaining(), arrived.readableBytes());
-            into.put(arrived.nioBuffer(arrived.readerIndex(), count));
-            arrived.skipBytes(count).discardReadBytes();
-            isOver = (isOver || bytes.ended()) && count == 0;
+            eof = bytes.received().writeBytes(channel, CHUNK_BYTES) < 0;
+            bytes.exchange(toSend, decrypted);
+            int count = Math.min(into.remaining(), decrypted.readableBytes());
+            into.put(decrypted.nioBuffer(decrypted.readerIndex(), count));
+            decrypted.skipBytes(count).discardReadBytes();
+            eof = (eof || bytes.ended()) && count == 0;
         }
-        if (isOver) {
+        if (eof) {
             throw new IOException("the server closed the connection");
         }
     }

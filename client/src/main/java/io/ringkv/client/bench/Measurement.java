@@ -25,18 +25,18 @@ import java.util.function.Function;
  */
 final class Measurement {
     /** The polling interval, and so roughly the delay before connections switch to a new primary. */
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
     private static final Duration WARM_UP = Duration.ofSeconds(1);
 
     private final CommonOptions options;
     private final RingKvClient client;
     private final LoadGenerator generator;
-    private final Function<View, List<Seat>> seats;
+    private final Function<View, List<LoadTarget>> targetsForView;
     private final ProgressLine line;
     private long epoch;
-    private CompletableFuture<View> newer;
-    private Figures shown = new Figures();
+    private CompletableFuture<View> nextView;
+    private LoadStats intervalStats = new LoadStats();
     private long shownAt;
 
     /** @param epoch the epoch of the view from which the generator's targets were computed */
@@ -45,44 +45,44 @@ final class Measurement {
             RingKvClient client,
             LoadGenerator generator,
             long epoch,
-            Function<View, List<Seat>> seats) {
+            Function<View, List<LoadTarget>> targetsForView) {
         this.options = options;
         this.client = client;
         this.generator = generator;
         this.epoch = epoch;
-        this.seats = seats;
+        this.targetsForView = targetsForView;
         this.line = new ProgressLine(options.streams().err(), true);
-        this.newer = Placements.view(client, epoch);
+        this.nextView = Placements.view(client, epoch);
     }
 
     /** Runs an unmeasured warm-up, so that the JIT compiles the code here and in the servers. */
     void warmUp(int perSecond) {
-        run(perSecond, WARM_UP, figures -> {});
+        run(perSecond, WARM_UP, stats -> {});
     }
 
     /** Adds to the statistics until the time is over or this thread is interrupted. Keeps the interrupt flag set. */
-    LoadGenerator.Run run(int perSecond, Duration time, Figures figures) {
+    LoadGenerator.Run run(int perSecond, Duration time, LoadStats stats) {
         shownAt = System.nanoTime();
         long began = shownAt;
         LoadGenerator.Run run = run(perSecond, time, more -> {
-            figures.add(more);
-            shown.add(more);
+            stats.add(more);
+            intervalStats.add(more);
             show(began);
         });
         line.end();
         return run;
     }
 
-    private LoadGenerator.Run run(int perSecond, Duration time, Consumer<Figures> counted) {
+    private LoadGenerator.Run run(int perSecond, Duration time, Consumer<LoadStats> onStats) {
         CompletableFuture<LoadGenerator.Run> run = CompletableFuture.supplyAsync(
                 () -> generate(perSecond, time), task -> new Thread(task, "bench").start());
         boolean interrupted = false;
         while (!run.isDone()) {
             try {
-                run.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                run.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                follow();
-                counted.accept(generator.figures());
+                applyNewView();
+                onStats.accept(generator.takeStats());
             } catch (InterruptedException e) {
                 interrupted = true;
                 generator.stop();
@@ -90,7 +90,7 @@ final class Measurement {
                 throw new IllegalStateException("the generator failed", e.getCause());
             }
         }
-        counted.accept(generator.figures());
+        onStats.accept(generator.takeStats());
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -105,21 +105,21 @@ final class Measurement {
         }
     }
 
-    private void follow() {
-        if (!newer.isDone()) {
+    private void applyNewView() {
+        if (!nextView.isDone()) {
             return;
         }
         // If the request failed, it is sent again below.
-        View view = newer.isCompletedExceptionally() ? View.none() : newer.join();
+        View view = nextView.isCompletedExceptionally() ? View.none() : nextView.join();
         if (view.epoch() > epoch) {
             epoch = view.epoch();
-            List<Seat> moved = seats.apply(view);
+            List<LoadTarget> moved = targetsForView.apply(view);
             // While no node serves any of the keys, the connections keep their targets.
             if (!moved.isEmpty()) {
-                generator.move(moved);
+                generator.retarget(moved);
             }
         }
-        newer = Placements.view(client, epoch);
+        nextView = Placements.view(client, epoch);
     }
 
     private void show(long began) {
@@ -129,8 +129,8 @@ final class Measurement {
         if (shownInThisSecond || !options.setting().person().there()) {
             return;
         }
-        Histogram micros = shown.micros();
-        long errors = BenchReport.sum(shown.errors());
+        Histogram micros = intervalStats.micros();
+        long errors = BenchReport.sum(intervalStats.errors());
         line.show(String.format(
                 Locale.ROOT,
                 "%d s: %,.0f requests/s, p50 %.2f ms, p99 %.2f ms%s",
@@ -139,7 +139,7 @@ final class Measurement {
                 micros.getValueAtPercentile(50) / 1e3,
                 micros.getValueAtPercentile(99) / 1e3,
                 errors == 0 ? "" : ", " + errors + " errors"));
-        shown = new Figures();
+        intervalStats = new LoadStats();
         shownAt = now;
     }
 }

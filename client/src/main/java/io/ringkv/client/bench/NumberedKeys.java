@@ -30,7 +30,7 @@ public final class NumberedKeys {
     }
 
     /** Groups the keys by owner. A key without an owner is omitted. */
-    public Map<String, NumberedKeys> by(Function<byte[], @Nullable String> owner) {
+    public Map<String, NumberedKeys> groupBy(Function<byte[], @Nullable String> owner) {
         Map<String, IntStream.Builder> found = new TreeMap<>();
         for (int i = 0; i < numbers.length; i++) {
             String name = owner.apply(key(i));

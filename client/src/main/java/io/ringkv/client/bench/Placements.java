@@ -20,7 +20,7 @@ import java.util.function.BiFunction;
 
 /** Maps keys and connections to primaries, as a cluster-aware client does. */
 public final class Placements {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private Placements() {}
 
@@ -28,7 +28,7 @@ public final class Placements {
     public static CompletableFuture<View> view(RingKvClient client, long epoch) {
         Request request =
                 Request.builder(Verb.GET_VIEW).option(Option.IF_NEWER, epoch).build();
-        return client.request(request, PATIENCE).thenApply(reply -> {
+        return client.request(request, TIMEOUT).thenApply(reply -> {
             byte[] block = reply.block();
             return block == null ? View.none() : ViewCodec.decode(block);
         });
@@ -36,7 +36,7 @@ public final class Placements {
 
     /** Groups the keys by the address of their primary. */
     public static Map<String, NumberedKeys> byPrimary(View view, int database, NumberedKeys keys) {
-        return keys.by(key -> {
+        return keys.groupBy(key -> {
             Member primary = view.primaryOf(Slots.of(database, key));
             return primary == null ? null : primary.address();
         });
@@ -48,24 +48,24 @@ public final class Placements {
      * @param keys the keys of each server, by address; must not be empty
      * @param workload creates a connection's workload from its keys and its index
      */
-    public static List<Seat> seats(
+    public static List<LoadTarget> targets(
             Map<String, NumberedKeys> keys,
             int connections,
-            Opening opening,
+            ConnectionSetup setup,
             BiFunction<NumberedKeys, Integer, Workload> workload) {
         long all = keys.values().stream().mapToLong(NumberedKeys::size).sum();
-        List<Seat> seats = new ArrayList<>();
-        long before = 0;
+        List<LoadTarget> targets = new ArrayList<>();
+        long cumulativeKeys = 0;
         for (Map.Entry<String, NumberedKeys> server : keys.entrySet()) {
-            before += server.getValue().size();
+            cumulativeKeys += server.getValue().size();
             HostAndPort address = HostAndPort.parse(server.getKey());
-            while (seats.size() < Math.round((double) before * connections / all)) {
-                seats.add(new Seat(
+            while (targets.size() < Math.round((double) cumulativeKeys * connections / all)) {
+                targets.add(new LoadTarget(
                         new InetSocketAddress(address.host(), address.port()),
-                        opening,
-                        workload.apply(server.getValue(), seats.size())));
+                        setup,
+                        workload.apply(server.getValue(), targets.size())));
             }
         }
-        return seats;
+        return targets;
     }
 }

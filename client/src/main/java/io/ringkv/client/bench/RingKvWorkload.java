@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 /** GETs and PUTs over the text protocol. */
 public final class RingKvWorkload extends Workload {
     /** A longer value is sent as a block, because the line length is limited. */
-    private static final int TYPED_BYTES_MAX = 1_024;
+    private static final int INLINE_BYTES_MAX = 1_024;
 
     /** The verb, the {@code --length} option, spaces and line endings. */
     private static final int FRAMING_BYTES_MAX = 40;
 
-    private static final int VALUE_LENGTH = "VALUE ".length();
-    private static final int ERROR_CODE = 2;
+    private static final int VALUE_LENGTH_OFFSET = "VALUE ".length();
+    private static final int ERROR_CODE_WORD = 2;
 
     private final RequestMix mix;
     private final byte[] get;
@@ -39,25 +39,25 @@ public final class RingKvWorkload extends Workload {
             return Operation.READ;
         }
         int bytes = mix.values().bytes(random);
-        boolean typed = bytes <= TYPED_BYTES_MAX;
+        boolean inline = bytes <= INLINE_BYTES_MAX;
         out.put(put);
-        if (!typed) {
+        if (!inline) {
             out.put(ascii("--length=" + bytes + " "));
         }
         appendKey(out);
-        out.put((byte) (typed ? ' ' : '\n'));
+        out.put((byte) (inline ? ' ' : '\n'));
         mix.values().append(bytes, random, out);
         out.put((byte) '\n');
         return Operation.WRITE;
     }
 
     @Override
-    public Answer answer(ByteBuffer in, int end) {
+    public ReplyLine parseReply(ByteBuffer in, int end) {
         return switch (in.get(in.position())) {
-            case 'O' -> Answer.DONE;
-            case 'V' -> Answer.value(number(in, in.position() + VALUE_LENGTH));
+            case 'O' -> ReplyLine.DONE;
+            case 'V' -> ReplyLine.value(number(in, in.position() + VALUE_LENGTH_OFFSET));
             // An error line has its class and then its code. NOT_FOUND is a single word.
-            default -> Answer.failed(word(in, end, ERROR_CODE));
+            default -> ReplyLine.failed(word(in, end, ERROR_CODE_WORD));
         };
     }
 }

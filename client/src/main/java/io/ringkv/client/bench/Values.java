@@ -8,7 +8,7 @@ public final class Values {
     private static final String CHARACTERS =
             "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     /** Each value is a substring of one random text, starting at one of this many offsets. */
-    private static final int BEGINNINGS = 1 << 14;
+    private static final int OFFSETS = 1 << 14;
 
     private final int bytesMin;
     private final int bytesMax;
@@ -19,7 +19,7 @@ public final class Values {
         this.bytesMin = bytesMin;
         this.bytesMax = bytesMax;
         SplittableRandom random = new SplittableRandom(bytesMax);
-        text = new byte[bytesMax + BEGINNINGS];
+        text = new byte[bytesMax + OFFSETS];
         for (int i = 0; i < text.length; i++) {
             text[i] = (byte) CHARACTERS.charAt(random.nextInt(CHARACTERS.length()));
         }
@@ -36,6 +36,6 @@ public final class Values {
 
     /** Appends a value of this length. */
     public void append(int bytes, SplittableRandom random, ByteBuffer out) {
-        out.put(text, random.nextInt(BEGINNINGS), bytes);
+        out.put(text, random.nextInt(OFFSETS), bytes);
     }
 }

@@ -24,7 +24,7 @@ public abstract class Workload {
     public void endBatch(int operations, ByteBuffer out) {}
 
     /** Parses the reply line that starts at the buffer's position. Need not advance the position. */
-    public abstract Answer answer(ByteBuffer in, int end);
+    public abstract ReplyLine parseReply(ByteBuffer in, int end);
 
     protected final int keyBytes() {
         return keys.keyBytes();

@@ -12,10 +12,10 @@ class PlacementsTest {
     private static final RequestMix MIX = new RequestMix(0, new Values(1, 1), "");
 
     private static List<Integer> ports(Map<String, NumberedKeys> keys, int connections) {
-        return Placements.seats(
+        return Placements.targets(
                         keys,
                         connections,
-                        Opening.PLAIN,
+                        ConnectionSetup.PLAIN,
                         (own, number) -> new RingKvWorkload(MIX, own, number))
                 .stream()
                 .map(seat -> seat.server().getPort())
@@ -25,7 +25,7 @@ class PlacementsTest {
     @Test
     void a_server_gets_connections_in_proportion_to_its_keys() {
         Map<String, NumberedKeys> keys = NumberedKeys.of("k", 100)
-                .by(key -> "127.0.0.1:" + (key[key.length - 1] < '6' ? 1 : 2));
+                .groupBy(key -> "127.0.0.1:" + (key[key.length - 1] < '6' ? 1 : 2));
         assertThat(ports(keys, 5)).containsExactly(1, 1, 1, 2, 2);
         assertThat(ports(keys, 1)).containsExactly(1);
     }
@@ -33,7 +33,7 @@ class PlacementsTest {
     @Test
     void keys_without_a_server_are_left_out() {
         Map<String, NumberedKeys> keys =
-                NumberedKeys.of("k", 12).by(key -> key[key.length - 1] == '1' ? "a" : null);
+                NumberedKeys.of("k", 12).groupBy(key -> key[key.length - 1] == '1' ? "a" : null);
         assertThat(keys).containsOnlyKeys("a");
         NumberedKeys own = keys.values().iterator().next();
         assertThat(own.size()).isEqualTo(2);

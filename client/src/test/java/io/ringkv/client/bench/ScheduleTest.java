@@ -11,10 +11,10 @@ class ScheduleTest {
     @Test
     void in_a_closed_loop_a_request_is_always_due() {
         Schedule schedule = Schedule.closedLoop(START);
-        assertThat(schedule.due(START)).isEqualTo(Schedule.ENDLESS);
+        assertThat(schedule.due(START)).isEqualTo(Schedule.UNLIMITED);
         assertThat(schedule.take(START)).isEqualTo(START);
         assertThat(schedule.next()).isEqualTo(START);
-        assertThat(schedule.due(START)).isEqualTo(Schedule.ENDLESS);
+        assertThat(schedule.due(START)).isEqualTo(Schedule.UNLIMITED);
     }
 
     @Test

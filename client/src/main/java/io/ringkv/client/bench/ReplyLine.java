@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
  * @param blockBytes the length of the block after the line, including its line ending
  * @param error an error code, or {@link #ABSENT}; null for success
  */
-public record Answer(
+public record ReplyLine(
         int operations, int blockBytes, @Nullable String error) {
     /** The key does not exist. This is a valid reply, but unexpected, because a run writes all its keys first. */
     public static final String ABSENT = "NOT_FOUND";
 
     /** Completes the oldest pending operation. */
-    public static final Answer DONE = new Answer(1, 0, null);
+    public static final ReplyLine DONE = new ReplyLine(1, 0, null);
 
     /** Completes the oldest pending operation with a value of the given length. */
-    public static Answer value(int bytes) {
-        return new Answer(1, bytes + 2, null);
+    public static ReplyLine value(int bytes) {
+        return new ReplyLine(1, bytes + 2, null);
     }
 
-    public static Answer failed(String code) {
-        return new Answer(1, 0, code);
+    public static ReplyLine failed(String code) {
+        return new ReplyLine(1, 0, code);
     }
 
     /** Whether the server refused the request. */

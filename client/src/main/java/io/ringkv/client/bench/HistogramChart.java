@@ -5,35 +5,35 @@ import java.util.List;
 import java.util.Locale;
 
 /** Draws the latency distribution as text: one line per bucket, with a bar for reads and one for writes. */
-final class HistogramPicture {
+final class HistogramChart {
     private static final int BAR_CELLS = 20;
     private static final String LINE = "%12s  %7s  %-" + BAR_CELLS + "s  %7s  %s";
 
-    private HistogramPicture() {}
+    private HistogramChart() {}
 
-    static List<String> of(List<Band> bands) {
-        long reads = bands.stream().mapToLong(Band::reads).sum();
-        long writes = bands.stream().mapToLong(Band::writes).sum();
-        double most = bands.stream()
+    static List<String> of(List<LatencyBucket> buckets) {
+        long reads = buckets.stream().mapToLong(LatencyBucket::reads).sum();
+        long writes = buckets.stream().mapToLong(LatencyBucket::writes).sum();
+        double maxShare = buckets.stream()
                 .mapToDouble(
-                        band -> Math.max(share(band.reads(), reads), share(band.writes(), writes)))
+                        bucket -> Math.max(share(bucket.reads(), reads), share(bucket.writes(), writes)))
                 .max()
                 .orElse(0);
         List<String> lines = new ArrayList<>();
-        if (most > 0) {
+        if (maxShare > 0) {
             lines.add("");
             lines.add(
                     line("up to", "", reads == 0 ? "" : "reads", "", writes == 0 ? "" : "writes"));
         }
-        for (Band band : bands) {
-            double ofReads = share(band.reads(), reads);
-            double ofWrites = share(band.writes(), writes);
+        for (LatencyBucket bucket : buckets) {
+            double ofReads = share(bucket.reads(), reads);
+            double ofWrites = share(bucket.writes(), writes);
             lines.add(line(
-                    millis(band.micros()),
+                    millis(bucket.micros()),
                     percent(ofReads),
-                    bar(ofReads / most),
+                    bar(ofReads / maxShare),
                     percent(ofWrites),
-                    bar(ofWrites / most)));
+                    bar(ofWrites / maxShare)));
         }
         return lines;
     }

@@ -4,30 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class HistogramPictureTest {
-    private static void add(Figures stats, Operation operation, int count, long micros) {
+class HistogramChartTest {
+    private static void add(LoadStats stats, Operation operation, int count, long micros) {
         for (int i = 0; i < count; i++) {
-            stats.answered(operation, micros * 1_000);
+            stats.recordLatency(operation, micros * 1_000);
         }
     }
 
     @Test
     void each_range_has_its_share_of_reads_and_of_writes() {
-        Figures stats = new Figures();
+        LoadStats stats = new LoadStats();
         add(stats, Operation.READ, 750, 150);
         add(stats, Operation.READ, 250, 200);
         add(stats, Operation.WRITE, 500, 400);
         add(stats, Operation.WRITE, 499, 1_900);
         add(stats, Operation.WRITE, 1, 9_000);
-        assertThat(Band.of(stats))
+        assertThat(LatencyBucket.of(stats))
                 .containsExactly(
-                        new Band(200, 1_000, 0),
-                        new Band(500, 0, 500),
-                        new Band(1_000, 0, 0),
-                        new Band(2_000, 0, 499),
-                        new Band(5_000, 0, 0),
-                        new Band(10_000, 0, 1));
-        assertThat(HistogramPicture.of(Band.of(stats)))
+                        new LatencyBucket(200, 1_000, 0),
+                        new LatencyBucket(500, 0, 500),
+                        new LatencyBucket(1_000, 0, 0),
+                        new LatencyBucket(2_000, 0, 499),
+                        new LatencyBucket(5_000, 0, 0),
+                        new LatencyBucket(10_000, 0, 1));
+        assertThat(HistogramChart.of(LatencyBucket.of(stats)))
                 .containsExactly(
                         "",
                         "       up to           reads                          writes",
@@ -41,6 +41,6 @@ class HistogramPictureTest {
 
     @Test
     void without_latencies_there_is_nothing_to_draw() {
-        assertThat(HistogramPicture.of(Band.of(new Figures()))).isEmpty();
+        assertThat(HistogramChart.of(LatencyBucket.of(new LoadStats()))).isEmpty();
     }
 }

@@ -7,4 +7,4 @@ import java.net.InetSocketAddress;
  *
  * @param workload not shared with other targets
  */
-public record Seat(InetSocketAddress server, Opening opening, Workload workload) {}
+public record LoadTarget(InetSocketAddress server, ConnectionSetup setup, Workload workload) {}

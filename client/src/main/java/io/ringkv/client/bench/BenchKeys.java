@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
  * The keys of one run. Their prefix has a random part, so that a run never touches other keys. They are written before
  * the run, because reading an absent key is cheaper than reading a value.
  */
-final class OwnKeys {
+final class BenchKeys {
     /** The options that identify the cluster, user and database. */
-    private static final List<String> WHERE =
+    private static final List<String> CONNECTION_OPTIONS =
             List.of("--server=", "--user=", "--password-file=", "--database=");
 
     /** A lower bound on a healthy cluster's delete rate, used to compute the timeout. */
-    private static final int DELETED_IN_A_SECOND = 3_000;
+    private static final int DELETES_PER_SECOND = 3_000;
 
     private static final int DELETION_SECONDS_MIN = 20;
     private static final int DELETION_SECONDS_MAX = 300;
@@ -39,7 +39,7 @@ final class OwnKeys {
     private final NumberedKeys keys;
     private long written;
 
-    OwnKeys(CommonOptions options, RingKvClient client, int count) {
+    BenchKeys(CommonOptions options, RingKvClient client, int count) {
         this.options = options;
         this.client = client;
         this.prefix =
@@ -59,7 +59,7 @@ final class OwnKeys {
      * Checks the permission to delete by deleting the still empty prefix, so that a run fails before it writes any
      * keys.
      */
-    void demandDeletion() {
+    void checkDeletePermission() {
         try {
             Window.await(client.deleteAll(prefix, options.time()));
         } catch (KvException e) {
@@ -80,12 +80,12 @@ final class OwnKeys {
             transfer.show(written);
         });
         SplittableRandom random = new SplittableRandom();
-        WriteOptions patient = WriteOptions.DEFAULT.withTimeout(options.time());
+        WriteOptions writeOptions = WriteOptions.DEFAULT.withTimeout(options.time());
         try {
             for (int i = 0; i < keys.size(); i++) {
                 ByteBuffer value = ByteBuffer.allocate(values.bytes(random));
                 values.append(value.capacity(), random, value);
-                window.add(client.put(keys.key(i), value.array(), patient), value.capacity());
+                window.add(client.put(keys.key(i), value.array(), writeOptions), value.capacity());
             }
             window.finish();
         } catch (CommandException | KvException e) {
@@ -102,26 +102,26 @@ final class OwnKeys {
             line.show("deleting the keys of this run");
         }
         try {
-            int seconds = DELETION_SECONDS_MIN + keys.size() / DELETED_IN_A_SECOND;
+            int seconds = DELETION_SECONDS_MIN + keys.size() / DELETES_PER_SECOND;
             Duration timeout = Duration.ofSeconds(Math.min(seconds, DELETION_SECONDS_MAX));
             Window.await(client.deleteAll(prefix, timeout));
             line.end();
         } catch (KvException e) {
             line.end();
-            tellHowToDelete(e.getMessage() + "; the keys of this run are still there");
+            printDeleteHint(e.getMessage() + "; the keys of this run are still there");
         }
     }
 
     /** Keeps the keys, and prints the command that deletes them. */
     void keep() {
         if (written > 0) {
-            tellHowToDelete("the keys of this run stay");
+            printDeleteHint("the keys of this run stay");
         }
     }
 
-    private void tellHowToDelete(String why) {
+    private void printDeleteHint(String why) {
         String where = options.words().stream()
-                .filter(word -> WHERE.stream().anyMatch(word::startsWith))
+                .filter(word -> CONNECTION_OPTIONS.stream().anyMatch(word::startsWith))
                 .map(word -> " " + word)
                 .collect(Collectors.joining());
         options.say(why + ". To delete them: kv delete-all " + prefix + " --yes" + where);

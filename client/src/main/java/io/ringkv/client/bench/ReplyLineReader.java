@@ -5,33 +5,33 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 
 /** Parses replies from the bytes of a connection. Values are skipped, never stored. */
-final class AnswerReader {
+final class ReplyLineReader {
     /** The line whose block is still incomplete; null between replies. */
-    private @Nullable Answer begun;
+    private @Nullable ReplyLine pendingLine;
 
-    private int blockLeft;
+    private int blockBytesLeft;
 
     /** Returns the next complete reply, or null. An incomplete line stays in the buffer. */
     @Nullable
-    Answer next(ByteBuffer in, Workload workload) {
-        if (begun == null) {
+    ReplyLine next(ByteBuffer in, Workload workload) {
+        if (pendingLine == null) {
             int end = lineEnd(in);
             if (end < 0) {
                 return null;
             }
-            begun = workload.answer(in, end);
-            blockLeft = begun.blockBytes();
+            pendingLine = workload.parseReply(in, end);
+            blockBytesLeft = pendingLine.blockBytes();
             in.position(end);
         }
-        int arrived = Math.min(blockLeft, in.remaining());
+        int arrived = Math.min(blockBytesLeft, in.remaining());
         in.position(in.position() + arrived);
-        blockLeft -= arrived;
-        if (blockLeft > 0) {
+        blockBytesLeft -= arrived;
+        if (blockBytesLeft > 0) {
             return null;
         }
-        Answer whole = begun;
-        begun = null;
-        return whole;
+        ReplyLine complete = pendingLine;
+        pendingLine = null;
+        return complete;
     }
 
     /** Returns the index after the line that starts at the buffer's position, or -1 if the line is incomplete. */

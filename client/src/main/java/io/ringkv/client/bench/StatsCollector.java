@@ -3,7 +3,7 @@ package io.ringkv.client.bench;
 import io.ringkv.protocol.ErrorCode;
 
 /** Collects statistics on the generator's thread, and hands them to the thread that displays them. */
-final class Tally {
+final class StatsCollector {
     /** The connection broke before the reply. */
     static final String CONNECTION_LOST = ErrorCode.CONNECTION_LOST.name();
     /** The server did not reply in time, and its connection was closed. */
@@ -11,27 +11,27 @@ final class Tally {
     /** The request was due, but its connection was still busy or disconnected when the run ended. */
     static final String NOT_SENT = "NOT_SENT";
 
-    private Figures figures = new Figures();
-    private long lastAnswerAt;
+    private LoadStats stats = new LoadStats();
+    private long lastReplyAt;
 
     /** @param since the time from which the latency counts */
-    synchronized void answered(Operation operation, long now, long since) {
-        figures.answered(operation, now - since);
-        lastAnswerAt = now;
+    synchronized void recordLatency(Operation operation, long now, long since) {
+        stats.recordLatency(operation, now - since);
+        lastReplyAt = now;
     }
 
     synchronized void failed(String code, long count) {
-        figures.failed(code, count);
+        stats.failed(code, count);
     }
 
-    synchronized long lastAnswerAt() {
-        return lastAnswerAt;
+    synchronized long lastReplyAt() {
+        return lastReplyAt;
     }
 
     /** Returns the statistics since the last call. */
-    synchronized Figures take() {
-        Figures taken = figures;
-        figures = new Figures();
+    synchronized LoadStats take() {
+        LoadStats taken = stats;
+        stats = new LoadStats();
         return taken;
     }
 }

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-class AnswerReaderTest {
+class ReplyLineReaderTest {
     private static final Workload WORKLOAD = new RingKvWorkload(
             new RequestMix(50, new Values(1, 1), ""), NumberedKeys.of("k", 1), 1);
     private static final String REPLIES =
@@ -24,20 +24,20 @@ class AnswerReaderTest {
             assertThat(read(bytes, chunkBytes))
                     .as("pieces of %d bytes", chunkBytes)
                     .containsExactly(
-                            Answer.DONE,
-                            Answer.value(4),
-                            Answer.value(0),
-                            Answer.failed(Answer.ABSENT));
+                            ReplyLine.DONE,
+                            ReplyLine.value(4),
+                            ReplyLine.value(0),
+                            ReplyLine.failed(ReplyLine.ABSENT));
         }
     }
 
-    private static List<Answer> read(byte[] bytes, int chunkBytes) {
-        AnswerReader reader = new AnswerReader();
-        List<Answer> found = new ArrayList<>();
+    private static List<ReplyLine> read(byte[] bytes, int chunkBytes) {
+        ReplyLineReader reader = new ReplyLineReader();
+        List<ReplyLine> found = new ArrayList<>();
         ByteBuffer in = ByteBuffer.allocate(bytes.length);
         for (int from = 0; from < bytes.length; from += chunkBytes) {
             in.put(bytes, from, Math.min(chunkBytes, bytes.length - from)).flip();
-            for (Answer next = reader.next(in, WORKLOAD);
+            for (ReplyLine next = reader.next(in, WORKLOAD);
                     next != null;
                     next = reader.next(in, WORKLOAD)) {
                 found.add(next);

@@ -11,21 +11,21 @@ import java.util.List;
  *
  * @param micros the inclusive upper bound
  */
-record Band(long micros, long reads, long writes) {
+record LatencyBucket(long micros, long reads, long writes) {
     /** Returns the buckets from the lowest latency to the highest; empty if nothing was recorded. */
-    static List<Band> of(Figures figures) {
-        long longest = figures.micros().getMaxValue();
-        List<Band> bands = new ArrayList<>();
+    static List<LatencyBucket> of(LoadStats stats) {
+        long longest = stats.micros().getMaxValue();
+        List<LatencyBucket> buckets = new ArrayList<>();
         long from = -1;
         for (long to = 1; from < longest; to = next(to)) {
-            long reads = count(figures.micros(Operation.READ), from, to);
-            long writes = count(figures.micros(Operation.WRITE), from, to);
-            if (!bands.isEmpty() || reads + writes > 0) {
-                bands.add(new Band(to, reads, writes));
+            long reads = count(stats.micros(Operation.READ), from, to);
+            long writes = count(stats.micros(Operation.WRITE), from, to);
+            if (!buckets.isEmpty() || reads + writes > 0) {
+                buckets.add(new LatencyBucket(to, reads, writes));
             }
             from = to;
         }
-        return bands;
+        return buckets;
     }
 
     private static long next(long end) {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The statistics of a measurement interval: latency histograms of completed requests, and error counts by code. */
-public final class Figures {
+public final class LoadStats {
     private static final long MICROS_MAX = TimeUnit.HOURS.toMicros(1);
     private static final int DIGITS = 3;
 
@@ -15,7 +15,7 @@ public final class Figures {
     private final Histogram writes = new Histogram(MICROS_MAX, DIGITS);
     private final Map<String, Long> errors = new TreeMap<>();
 
-    void answered(Operation operation, long tookNanos) {
+    void recordLatency(Operation operation, long tookNanos) {
         micros(operation)
                 .recordValue(Math.min(MICROS_MAX, TimeUnit.NANOSECONDS.toMicros(tookNanos)));
     }
@@ -26,7 +26,7 @@ public final class Figures {
         }
     }
 
-    void add(Figures more) {
+    void add(LoadStats more) {
         reads.add(more.reads);
         writes.add(more.writes);
         more.errors.forEach((code, count) -> errors.merge(code, count, Long::sum));

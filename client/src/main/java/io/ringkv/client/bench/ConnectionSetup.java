@@ -1,0 +1,16 @@
+package io.ringkv.client.bench;
+
+import io.ringkv.transport.tls.ClientTls;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a benchmark connection is set up.
+ *
+ * @param loginRequest the login request, whose reply is one line; empty for no login
+ * @param tls null for plaintext
+ */
+public record ConnectionSetup(byte[] loginRequest, @Nullable ClientTls tls) {
+    /** No TLS and no login. */
+    public static final ConnectionSetup PLAIN = new ConnectionSetup(new byte[0], null);
+}
