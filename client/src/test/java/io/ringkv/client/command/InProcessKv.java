@@ -38,9 +38,9 @@ public abstract class InProcessKv {
         return Kv.run(streams, args);
     }
 
-    public final int kvAgainst(Function<Request, @Nullable Reply> answers, String... args)
+    public final int kvAgainst(Function<Request, @Nullable Reply> handler, String... args)
             throws IOException {
-        try (ScriptedServer node = ScriptedServer.node(answers)) {
+        try (ScriptedServer node = ScriptedServer.node(handler)) {
             server = node.address().toString();
             return kv(args);
         }

@@ -40,7 +40,7 @@ class KvBackupTest extends InProcessKv {
 
     private final List<Reply> pages = new ArrayList<>();
     private final ConcurrentLinkedQueue<Request> written = new ConcurrentLinkedQueue<>();
-    private long keysThere;
+    private long existingKeys;
 
     @BeforeEach
     void fill() {
@@ -61,9 +61,9 @@ class KvBackupTest extends InProcessKv {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private @Nullable Reply answer(Request request) {
+    private @Nullable Reply reply(Request request) {
         if (request.verb() == Verb.COUNT) {
-            return Reply.ok().with("keys", 0).with("db3", keysThere);
+            return Reply.ok().with("keys", 0).with("db3", existingKeys);
         }
         if (request.verb() == Verb.PUT) {
             written.add(request);
@@ -88,7 +88,7 @@ class KvBackupTest extends InProcessKv {
     private int run(String... args) throws IOException {
         out.reset();
         err.reset();
-        return kvAgainst(this::answer, args);
+        return kvAgainst(this::reply, args);
     }
 
     private Path created() throws IOException {
@@ -103,7 +103,7 @@ class KvBackupTest extends InProcessKv {
     }
 
     @Test
-    void a_backup_is_a_folder_for_its_owner_alone_and_is_listed() throws IOException {
+    void a_backup_is_an_owner_only_folder_and_is_listed() throws IOException {
         Path folder = created();
         assertThat(files(folder))
                 .extracting(file -> String.valueOf(file.getFileName()))
@@ -125,7 +125,7 @@ class KvBackupTest extends InProcessKv {
     }
 
     @Test
-    void each_file_that_is_damaged_cut_missing_or_exchanged_is_found() throws IOException {
+    void a_corrupt_truncated_missing_or_swapped_file_is_detected() throws IOException {
         Path folder = created();
         for (Path file : files(folder)) {
             byte[] whole = Files.readAllBytes(file);
@@ -134,19 +134,19 @@ class KvBackupTest extends InProcessKv {
             byte[] cut = Arrays.copyOf(whole, whole.length - 1);
             for (byte[] damaged : List.of(flipped, cut, new byte[0])) {
                 Path unused = Files.write(file, damaged);
-                assertFound(folder, file);
+                assertDamageIsDetected(folder, file);
             }
             Files.delete(file);
-            assertFound(folder, file);
+            assertDamageIsDetected(folder, file);
             Path unused = Files.write(file, whole);
         }
         Path one = folder.resolve("db0-0001.jsonl.gz");
         Path other = folder.resolve("db3-0001.jsonl.gz");
         Path unused = Files.write(one, Files.readAllBytes(other));
-        assertFound(folder, one);
+        assertDamageIsDetected(folder, one);
     }
 
-    private void assertFound(Path folder, Path file) throws IOException {
+    private void assertDamageIsDetected(Path folder, Path file) throws IOException {
         assertThat(run("backup", "verify", folder.toString()))
                 .as(file.toString())
                 .isEqualTo(ExitCode.FOUND_PROBLEMS);
@@ -156,7 +156,7 @@ class KvBackupTest extends InProcessKv {
     }
 
     @Test
-    void the_latest_expiry_that_a_node_takes_is_restored() throws IOException {
+    void the_maximum_expiry_time_is_restored() throws IOException {
         pages.set(1, page(0, entry("far", "x", Long.MAX_VALUE)));
         assertThat(run("backup", "restore", created().toString())).as(err()).isZero();
         assertThat(written)
@@ -165,7 +165,7 @@ class KvBackupTest extends InProcessKv {
     }
 
     @Test
-    void nothing_is_left_of_a_backup_that_a_node_breaks_off() throws IOException {
+    void a_backup_that_a_node_aborts_leaves_no_files() throws IOException {
         pages.set(1, Reply.error(ErrorCode.BAD_ARGUMENT, "this node has started anew"));
         assertThat(run("backup", "create", dir.toString())).isEqualTo(ExitCode.REJECTED);
         assertThat(err()).contains("node n1", "started anew");
@@ -178,11 +178,11 @@ class KvBackupTest extends InProcessKv {
     @Test
     void a_backup_is_restored_into_an_empty_cluster_and_compared() throws IOException {
         Path folder = created();
-        keysThere = 2;
+        existingKeys = 2;
         assertThat(run("backup", "restore", folder.toString())).isEqualTo(ExitCode.REJECTED);
         assertThat(err()).contains("2 keys already; nothing was written", "--replace");
         assertThat(written).isEmpty();
-        keysThere = 0;
+        existingKeys = 0;
         assertThat(run("backup", "restore", folder.toString())).as(err()).isZero();
         assertThat(written)
                 .extracting(Request::toString)

@@ -25,7 +25,7 @@ class KvChangeTest extends InProcessKv {
     private static final Reply WRITTEN = Reply.ok().with("v", "3.1");
 
     /** Runs the command against a server that accepts every write. Returns the requests that the server received. */
-    private List<Request> asked(String... args) throws IOException {
+    private List<Request> sentRequests(String... args) throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> WRITTEN)) {
             server = node.address().toString();
             assertThat(kv(args)).as(err()).isZero();
@@ -41,9 +41,9 @@ class KvChangeTest extends InProcessKv {
     }
 
     @Test
-    void incrAddsWhatItIsTold() throws IOException {
+    void incrSendsTheGivenAmount() throws IOException {
         for (String by : new String[] {"5", "-5", "1.5"}) {
-            assertThat(asked("incr", "k", "--by", by))
+            assertThat(sentRequests("incr", "k", "--by", by))
                     .singleElement()
                     .satisfies(request -> assertThat(request.option(Option.BY)).isEqualTo(by));
         }
@@ -61,16 +61,16 @@ class KvChangeTest extends InProcessKv {
     }
 
     @Test
-    void appendTakesItsTextWherePutTakesItsValue(@TempDir Path dir) throws IOException {
+    void appendAcceptsTheSameValueSourcesAsPut(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("text"), "from a file");
         input = "from stdin".getBytes(UTF_8);
-        assertThat(asked("append", "k", "@" + file).get(0).value())
+        assertThat(sentRequests("append", "k", "@" + file).get(0).value())
                 .asString(UTF_8)
                 .isEqualTo("from a file");
-        assertThat(asked("append", "k", "-").get(0).value())
+        assertThat(sentRequests("append", "k", "-").get(0).value())
                 .asString(UTF_8)
                 .isEqualTo("from stdin");
-        assertThat(asked("--command", "append k some more  text").get(0).value())
+        assertThat(sentRequests("--command", "append k some more  text").get(0).value())
                 .asString(UTF_8)
                 .isEqualTo("some more  text");
         assertThat(kv("append", "k", "@")).isEqualTo(ExitCode.USAGE);
@@ -79,8 +79,8 @@ class KvChangeTest extends InProcessKv {
 
     @Test
     void expireAndPersistExitWith1WhereThereIsNoKey() throws IOException {
-        assertThat(asked("expire", "k", "30m").get(0).option(Option.TTL)).isEqualTo("30m");
-        assertThat(asked("persist", "k").get(0).verb()).isEqualTo(Verb.PERSIST);
+        assertThat(sentRequests("expire", "k", "30m").get(0).option(Option.TTL)).isEqualTo("30m");
+        assertThat(sentRequests("persist", "k").get(0).verb()).isEqualTo(Verb.PERSIST);
         assertThat(kvAgainst(request -> Reply.notFound(), "expire", "k", "30m")).isEqualTo(1);
         assertThat(kvAgainst(request -> Reply.notFound(), "persist", "k")).isEqualTo(1);
         assertThat(err()).isEqualTo("kv: there is no k\n".repeat(2));
@@ -98,7 +98,7 @@ class KvChangeTest extends InProcessKv {
 
     @Test
     void aTimeToLiveNeedsItsUnit() throws IOException {
-        assertThat(asked("put", "k", "v", "--ttl", "30s").get(0).option(Option.TTL))
+        assertThat(sentRequests("put", "k", "v", "--ttl", "30s").get(0).option(Option.TTL))
                 .isEqualTo("30s");
         for (String time : new String[] {"30", "0s", "soon", "2562048h"}) {
             assertThat(kv("put", "--ttl", time, "k", "v")).isEqualTo(ExitCode.USAGE);
@@ -111,9 +111,9 @@ class KvChangeTest extends InProcessKv {
     }
 
     @Test
-    void oneLineLeavesItsTimeToLiveToNoOther() throws IOException {
+    void optionsOfOneLineDoNotCarryOverToTheNext() throws IOException {
         input = "put --ttl=30s a 1\nput b 2\nincr --by=5 c\nincr c\n".getBytes(UTF_8);
-        List<Request> requests = asked();
+        List<Request> requests = sentRequests();
         assertThat(requests)
                 .extracting(request -> request.option(Option.TTL))
                 .containsExactly("30s", null, null, null);
@@ -123,7 +123,7 @@ class KvChangeTest extends InProcessKv {
     }
 
     @Test
-    void getShowsTheValueAloneAndExistsAllThatIsKnown() throws IOException {
+    void getPrintsOnlyTheValueAndExistsPrintsAllMetadata() throws IOException {
         Reply value = Reply.value("v".getBytes(UTF_8)).with("v", "3.1").with("ttl-ms", 1500);
         assertThat(kvAgainst(request -> value, "get", "k")).isZero();
         assertThat(out()).isEqualTo("v");

@@ -19,14 +19,14 @@ class KvCoordinatorsTest extends InProcessKv {
     }
 
     @Test
-    void whoLeadsIsShownWithoutAWordBesideIt() throws IOException {
+    void theLeaderIsShownWithoutAWarning() throws IOException {
         assertThat(kvAgainstCoordinator(list("c2", "leader"), "coordinators")).isZero();
         assertThat(out()).contains("c2           h2:5000  leader");
         assertThat(err()).isEmpty();
     }
 
     @Test
-    void whereNobodyLeadsItIsSaidWhatThatMeansAndWhatHelps() throws IOException {
+    void aMissingLeaderIsReportedWithAdvice() throws IOException {
         assertThat(kvAgainstCoordinator(list("-", "unknown"), "coordinators", "--output=json"))
                 .isZero();
         assertThat(out())

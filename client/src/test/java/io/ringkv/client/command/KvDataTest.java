@@ -64,16 +64,16 @@ class KvDataTest extends InProcessKv {
     }
 
     @Test
-    void dataCommandsKnowEveryFormat() throws IOException {
-        Function<Request, @Nullable Reply> answers = request -> request.verb() == Verb.PUT
+    void dataCommandsSupportEveryFormat() throws IOException {
+        Function<Request, @Nullable Reply> handler = request -> request.verb() == Verb.PUT
                 ? Reply.ok().with("v", "3.1").with("acks", "2/3")
                 : Reply.value("a,b".getBytes(UTF_8)).with("v", "3.1");
-        kvAgainst(answers, "get", "k", "--output=table");
-        kvAgainst(answers, "get", "k", "--output=jsonl");
-        kvAgainst(answers, "get", "k", "--output=csv");
-        kvAgainst(answers, "put", "k", "v", "--output=csv");
-        kvAgainst(answers, "put", "k", "v", "--output=raw");
-        kvAgainst(answers, "--output=json", "--command", "GET k");
+        kvAgainst(handler, "get", "k", "--output=table");
+        kvAgainst(handler, "get", "k", "--output=jsonl");
+        kvAgainst(handler, "get", "k", "--output=csv");
+        kvAgainst(handler, "put", "k", "v", "--output=csv");
+        kvAgainst(handler, "put", "k", "v", "--output=raw");
+        kvAgainst(handler, "--output=json", "--command", "GET k");
         assertThat(out()).isEqualTo("""
                         a,b
                         {"key":"k","status":"VALUE","value":"a,b","v":"3.1"}
@@ -87,7 +87,7 @@ class KvDataTest extends InProcessKv {
     }
 
     @Test
-    void programsReadThatThereIsNothing() throws IOException {
+    void machineReadableFormatsReportAMissingKey() throws IOException {
         for (String format : new String[] {"json", "jsonl", "csv"}) {
             assertThat(kvAgainst(request -> Reply.notFound(), "get", "k", "--output=" + format))
                     .isEqualTo(1);
@@ -113,7 +113,7 @@ class KvDataTest extends InProcessKv {
     }
 
     @Test
-    void aFileThatCannotBeReadIsSaidInWords(@TempDir Path dir) {
+    void anUnreadableFileIsReportedWithoutAStackTrace(@TempDir Path dir) {
         assertThat(kv("put", "k", "@/nonexistent")).isEqualTo(2);
         assertThat(kv("put", "k", "@" + dir)).isEqualTo(2);
         assertThat(err())
@@ -125,7 +125,7 @@ class KvDataTest extends InProcessKv {
 
     /** The file's size is checked before any byte is read. */
     @Test
-    void aFileThatNoServerTakesIsRefusedHere(@TempDir Path dir) throws IOException {
+    void anOversizedFileIsRejectedByTheClient(@TempDir Path dir) throws IOException {
         Path file = dir.resolve("large");
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength(200L << 20);
@@ -137,7 +137,7 @@ class KvDataTest extends InProcessKv {
     }
 
     @Test
-    void inputWithoutEndIsRefusedHere() {
+    void endlessInputIsRejectedByTheClient() {
         InputStream endless = new InputStream() {
             @Override
             public int read() {
@@ -172,7 +172,7 @@ class KvDataTest extends InProcessKv {
     }
 
     @Test
-    void whatIsWrittenInHexMayBeSavedByAnyEditor(@TempDir Path dir) throws IOException {
+    void aHexFileMayHaveABomAndWhiteSpace(@TempDir Path dir) throws IOException {
         Path file = dir.resolve("hex.txt");
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {
             server = node.address().toString();
@@ -181,10 +181,10 @@ class KvDataTest extends InProcessKv {
                 assertThat(kv("put", "a", "--hex", "@" + file)).as(err()).isZero();
                 assertThat(last(node)).containsExactly(0, 0xFF);
             }
-            byte[] marked = "\uFEFFa\r\n".getBytes(UTF_8);
-            Files.write(file, marked);
+            byte[] withBom = "\uFEFFa\r\n".getBytes(UTF_8);
+            Files.write(file, withBom);
             assertThat(kv("put", "a", "@" + file)).isZero();
-            assertThat(last(node)).as("data").isEqualTo(marked);
+            assertThat(last(node)).as("data").isEqualTo(withBom);
         }
     }
 
@@ -223,7 +223,7 @@ class KvDataTest extends InProcessKv {
 
     /** The launcher reports a closed stdin with kv.stdin, and the shell has no stdin for values. */
     @Test
-    void whereThereIsNoInputThereIsNoValue() {
+    void readingAValueFromAClosedStdinFails() {
         assertThatThrownBy(() -> new ValueOptions().bytes("-", new NoInput("it is closed")))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining(
@@ -234,7 +234,7 @@ class KvDataTest extends InProcessKv {
 
     /** The newline keeps the prompt on its own line; a pipe gets only the value. */
     @Test
-    void onATerminalAValueEndsItsLine() throws IOException {
+    void onATerminalAValueIsFollowedByANewline() throws IOException {
         for (String value : new String[] {"v", "v\n"}) {
             out.reset();
             try (ScriptedServer node =
@@ -256,7 +256,7 @@ class KvDataTest extends InProcessKv {
 
     /** On a terminal, Ctrl-D ends the value, but more input can follow. */
     @Test
-    void theInputIsReadUpToItsFirstEnd() throws IOException {
+    void stdinIsReadUpToTheFirstEof() throws IOException {
         InputStream typed = new InputStream() {
             private final String[] parts = {"value", "", "typed later", ""};
             private int part;

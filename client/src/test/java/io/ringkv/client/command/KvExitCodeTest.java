@@ -35,13 +35,13 @@ class KvExitCodeTest extends InProcessKv {
     }
 
     @Test
-    void nobodyThereExitsWith3AndNamesTheAddress() {
+    void anUnreachableServerExitsWith3AndNamesTheAddress() {
         assertThat(kv("get", "k")).isEqualTo(3);
         assertThat(err()).contains("cannot reach 127.0.0.1:1");
     }
 
     @Test
-    void whoCannotBeReachedIsNamedWithTheNextStep() {
+    void anUnreachableServerIsReportedWithAdvice() {
         assertThat(kv("get", "k")).isEqualTo(3);
         assertThat(err())
                 .isEqualTo(
@@ -50,7 +50,7 @@ class KvExitCodeTest extends InProcessKv {
     }
 
     @Test
-    void aNameThatNobodyKnowsIsNoRefusedConnection() {
+    void anUnknownHostIsNotReportedAsARefusedConnection() {
         server = "no-such-host.invalid:5000";
         assertThat(kv("get", "k")).isEqualTo(3);
         assertThat(err())
@@ -73,7 +73,7 @@ class KvExitCodeTest extends InProcessKv {
     }
 
     @Test
-    void whatIsNotAllowedExitsWith6() throws IOException {
+    void aDeniedRequestExitsWith6() throws IOException {
         assertThat(kvAgainst(r -> Reply.error(ErrorCode.NOT_AUTHORIZED, "no"), "get", "k"))
                 .isEqualTo(6);
     }
@@ -91,7 +91,7 @@ class KvExitCodeTest extends InProcessKv {
                 .isEqualTo(8);
     }
 
-    private static int helpWrittenTo(String problem, PrintStream err) {
+    private static int helpWithOutputError(String problem, PrintStream err) {
         Output broken = Output.to(new OutputStream() {
             @Override
             public void write(int b) throws IOException {
@@ -103,12 +103,12 @@ class KvExitCodeTest extends InProcessKv {
     }
 
     @Test
-    void aReaderThatHasSeenEnoughIsNoFailureAndAFullDiskIs() {
+    void aBrokenPipeIsNoFailureButAFullDiskIs() {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
-        assertThat(helpWrittenTo("Broken pipe", stderr)).isZero();
-        assertThat(helpWrittenTo("Connection reset by peer", stderr)).isZero();
+        assertThat(helpWithOutputError("Broken pipe", stderr)).isZero();
+        assertThat(helpWithOutputError("Connection reset by peer", stderr)).isZero();
         assertThat(err()).isEmpty();
-        assertThat(helpWrittenTo("No space left on device", stderr)).isEqualTo(2);
+        assertThat(helpWithOutputError("No space left on device", stderr)).isEqualTo(2);
         assertThat(err()).contains("could not be written completely");
     }
 }

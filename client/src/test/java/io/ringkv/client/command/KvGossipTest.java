@@ -18,7 +18,7 @@ import java.io.IOException;
 
 /** {@code kv gossip} against a server whose only node is n1, which suspects n2. */
 class KvGossipTest extends InProcessKv {
-    private static @Nullable Reply answer(Request request) {
+    private static @Nullable Reply reply(Request request) {
         return request.verb() != Verb.GOSSIP
                 ? null
                 : Reply.ok()
@@ -40,14 +40,14 @@ class KvGossipTest extends InProcessKv {
     }
 
     private int gossip(String... words) throws IOException {
-        try (ScriptedServer scripted = ScriptedServer.coordinator(KvGossipTest::answer)) {
+        try (ScriptedServer scripted = ScriptedServer.coordinator(KvGossipTest::reply)) {
             server = scripted.address().toString();
             return kv(words);
         }
     }
 
     @Test
-    void whoIsSuspectedStandsBesideWhoSaysSo() throws IOException {
+    void aSuspectedNodeIsListedWithTheNodesThatSuspectIt() throws IOException {
         assertThat(gossip("gossip", "n1", "--output=csv")).isZero();
         assertThat(out())
                 .contains("n1,h:1,2,17,alive,-,0")
@@ -55,7 +55,7 @@ class KvGossipTest extends InProcessKv {
     }
 
     @Test
-    void withoutANodeTheFirstThatAnswersIsShown() throws IOException {
+    void withoutANodeArgumentTheFirstResponsiveNodeIsQueried() throws IOException {
         assertThat(gossip("gossip", "--output=json")).isZero();
         assertThat(out()).contains("\"told-by\":\"n1\"").contains("\"age-ms\":340");
     }
@@ -65,13 +65,13 @@ class KvGossipTest extends InProcessKv {
     }
 
     /** Rejects the request as a coordinator does. */
-    private static Reply noNode(Request request) {
+    private static Reply rejectAsCoordinator(Request request) {
         return Reply.error(
                 ErrorCode.UNSUPPORTED, request.verb() + " is not served by a coordinator");
     }
 
     @Test
-    void theNodeWhoseAddressIsGivenTellsThoughTheViewNamesAnotherOne() throws IOException {
+    void theGivenNodeIsQueriedEvenIfTheViewDoesNotListIt() throws IOException {
         try (ScriptedServer other = ScriptedServer.node(request -> tableOf("n1"));
                 ScriptedServer removed = ScriptedServer.node(request -> tableOf("n8"))) {
             removed.withMembers(other.asMember("n1", MemberState.UP));
@@ -82,8 +82,8 @@ class KvGossipTest extends InProcessKv {
     }
 
     @Test
-    void theFirstNodeThatAnswersOfSeveralAddressesTells() throws IOException {
-        try (ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::noNode);
+    void ofSeveralAddressesTheFirstResponsiveNodeIsQueried() throws IOException {
+        try (ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::rejectAsCoordinator);
                 ScriptedServer second = ScriptedServer.node(request -> tableOf("n2"));
                 ScriptedServer third = ScriptedServer.node(request -> tableOf("n3"))) {
             server = coordinator.address() + "," + second.address() + "," + third.address();
@@ -94,10 +94,10 @@ class KvGossipTest extends InProcessKv {
     }
 
     @Test
-    void behindACoordinatorsAddressANodeOfTheViewTellsAndNoneThatWasRemoved() throws IOException {
+    void givenACoordinatorANodeThatWasNotRemovedIsQueried() throws IOException {
         try (ScriptedServer removed = ScriptedServer.node(request -> tableOf("n0"));
                 ScriptedServer node = ScriptedServer.node(request -> tableOf("n1"));
-                ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::noNode)) {
+                ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::rejectAsCoordinator)) {
             coordinator.withMembers(
                     removed.asMember("n0", MemberState.REMOVED), node.asMember("n1", MemberState.UP));
             server = coordinator.address().toString();
@@ -108,7 +108,7 @@ class KvGossipTest extends InProcessKv {
     }
 
     @Test
-    void aNodeThatThereIsNotIsNamed() throws IOException {
+    void anUnknownNodeIsReported() throws IOException {
         assertThat(gossip("gossip", "n7")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("no node n7");
     }

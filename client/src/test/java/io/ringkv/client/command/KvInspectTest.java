@@ -32,7 +32,7 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void statusSaysItsWordInEveryFormat() throws IOException {
+    void statusPrintsTheHealthInEveryFormat() throws IOException {
         Reply healthy = Reply.ok().with("health", "HEALTHY");
         for (String format : new String[] {"table", "json", "jsonl", "csv", "raw"}) {
             out.reset();
@@ -42,7 +42,7 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void aLossIsAcceptedOnlyWhenItIsThereAndMeantAndForTheStateThatWasRead() throws IOException {
+    void acceptLossNeedsALossAndAConfirmationAndSendsTheEpochThatWasRead() throws IOException {
         assertThat(kvAgainstCoordinator(Reply.ok().with("epoch", "7"), "accept-loss"))
                 .isZero();
         assertThat(out()).contains("no slot has lost a majority of its stores");
@@ -53,17 +53,17 @@ class KvInspectTest extends InProcessKv {
                         .withText("gone"))
                 .with("health", "UNAVAILABLE")
                 .with("epoch", "7");
-        List<Request> asked = new ArrayList<>();
+        List<Request> received = new ArrayList<>();
         try (ScriptedServer coordinator = ScriptedServer.coordinator(request -> {
-            asked.add(request);
+            received.add(request);
             return request.verb() == Verb.STATUS ? lost : Reply.ok().with("slots", "12");
         })) {
             server = coordinator.address().toString();
             assertThat(kv("accept-loss")).isEqualTo(ExitCode.USAGE);
             assertThat(err()).contains("12 slots", "--yes");
-            assertThat(asked).noneMatch(request -> request.verb() == Verb.ACCEPT_LOSS);
+            assertThat(received).noneMatch(request -> request.verb() == Verb.ACCEPT_LOSS);
             assertThat(kv("accept-loss", "--yes")).isZero();
-            assertThat(asked)
+            assertThat(received)
                     .filteredOn(request -> request.verb() == Verb.ACCEPT_LOSS)
                     .singleElement()
                     .satisfies(request -> assertThat(request.argument(0)).isEqualTo("7"));
@@ -73,7 +73,7 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void aLossThatStaysTheSameIsAcceptedWhileOtherThingsChange() throws IOException {
+    void acceptLossRetriesIfOnlyTheEpochChanged() throws IOException {
         AtomicInteger epoch = new AtomicInteger(7);
         List<String> accepted = new ArrayList<>();
         try (ScriptedServer coordinator = ScriptedServer.coordinator(request -> {
@@ -98,13 +98,13 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void nodesCanBeReadByPrograms() throws IOException {
+    void nodesHasMachineReadableOutput() throws IOException {
         assertThat(kvAgainst(request -> Reply.ok(), "nodes", "--output=csv")).isZero();
         assertThat(out()).contains("node,address,state").contains("n1,127.0.0.1:");
     }
 
     @Test
-    void statsCountTheWholeClusterAndStandUpright() throws IOException {
+    void statsSumsTheClusterAndPrintsOneRowPerCounter() throws IOException {
         Reply stats = Reply.ok()
                 .withItem(Item.of("node", "n1"))
                 .withItem(Item.of("keys", "7"))
@@ -120,7 +120,7 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void theRingIsDrawnForPeopleAlone() throws IOException {
+    void theRingIsDrawnOnlyInTheTableFormat() throws IOException {
         assertThat(kvAgainst(request -> Reply.ok(), "ring")).isZero();
         assertThat(out())
                 .contains("ring  " + "A".repeat(64) + "\n      0" + " ".repeat(58) + "16383\n")
@@ -159,7 +159,7 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void whatANodeWithoutACoordinatorLacksIsNoOtherNode() throws IOException {
+    void withoutACoordinatorTheDoctorAdvisesStartingItAndNoNode() throws IOException {
         Reply alone = Reply.ok()
                 .with("health", "DEGRADED")
                 .withItem(Item.of("REASON").withText("not registered yet: no coordinator leads"));

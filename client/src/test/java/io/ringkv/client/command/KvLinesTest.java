@@ -23,14 +23,14 @@ import java.util.Map;
 /** Text protocol lines from stdin or {@code --command}. */
 class KvLinesTest extends InProcessKv {
     @Test
-    void oneLineIsEnough() throws IOException {
+    void theCommandOptionRunsOneLine() throws IOException {
         assertThat(kvAgainst(r -> Reply.value("v w".getBytes(UTF_8)), "--command", "get k"))
                 .isZero();
         assertThat(out()).isEqualTo("v w\n");
     }
 
     @Test
-    void pipedLinesAreCommandsAndTheFirstErrorDecides() throws IOException {
+    void pipedLinesAreCommandsAndTheFirstErrorSetsTheExitCode() throws IOException {
         input = "@1 PUT --length=2 k\nab\nGET k\nGET gone\nNONE\nHELP GET\n".getBytes(UTF_8);
         int exitCode = kvAgainst(request -> request.verb() == Verb.PUT
                 ? Reply.ok().with("v", "3.1")
@@ -53,7 +53,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void theShellStopsAtTheFirstErrorTooWhenTold() throws IOException {
+    void theShellAlsoHonoursOnErrorStop() throws IOException {
         input = "GET gone\nGET k\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.notFound(), "--on-error=stop", "shell"))
                 .isEqualTo(1);
@@ -61,7 +61,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void ofManyRowsTheHeaderIsWrittenOnce() throws IOException {
+    void aCsvHeaderIsRepeatedOnlyWhenTheColumnsChange() throws IOException {
         input = "GET a\nGET b\nPUT c 1\nGET a\n".getBytes(UTF_8);
         int exitCode = kvAgainst(
                 request -> request.verb() == Verb.PUT
@@ -75,7 +75,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void aBlockThatIsCutOffIsSaid() throws IOException {
+    void aTruncatedBlockIsReported() throws IOException {
         input = "PUT --length=30 zz\nabc\nGET zz\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.ok())).isEqualTo(2);
         assertThat(out()).isEmpty();
@@ -86,7 +86,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void aBlockThatIsCutOffBehindItsKeyIsSaid() throws IOException {
+    void aBlockTruncatedAfterItsKeyIsReported() throws IOException {
         input = "\n\nPUT --key-length=2 --length=60000000\nab\nx".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.ok())).isEqualTo(2);
         assertThat(err()).contains("ended 59999999 bytes before");
@@ -100,7 +100,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void commentsAndEmptyLinesAreIgnoredAndExitEnds() throws IOException {
+    void commentsAndEmptyLinesAreIgnoredAndExitStops() throws IOException {
         input = "# PUT k v\n\n  \r\nGET k\nexit\nNONE\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.value("v".getBytes(UTF_8)))).isZero();
         assertThat(out()).isEqualTo("v\n");
@@ -133,7 +133,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void whatIsACommandAndNoVerbIsSaid() {
+    void aKvCommandUsedAsAVerbGetsAHint() {
         input = "completion\n".getBytes(UTF_8);
         assertThat(kv()).isEqualTo(ExitCode.USAGE);
         assertThat(kv("--command", "quickstart")).isEqualTo(ExitCode.USAGE);
@@ -148,7 +148,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void inputThatCannotBeReadIsSaidInWords() throws IOException {
+    void unreadableInputIsReportedWithoutAStackTrace() throws IOException {
         InputStream broken = new InputStream() {
             @Override
             public int read() throws IOException {
@@ -163,7 +163,7 @@ class KvLinesTest extends InProcessKv {
 
     /** As in {@code yes 'PUT k v' | kv | head -2}. */
     @Test
-    void linesEndWithTheReaderOfTheirAnswers() throws IOException {
+    void executionStopsWhenStdoutIsClosed() throws IOException {
         byte[] line = "PUT k v\n".getBytes(UTF_8);
         InputStream endless = new InputStream() {
             private int at;
@@ -198,7 +198,7 @@ class KvLinesTest extends InProcessKv {
     }
 
     @Test
-    void linesThatWereNotRunBecauseNobodyAnswersAreNamed() {
+    void linesSkippedBecauseTheServerIsUnreachableAreReported() {
         input = "GET a\nGET b\nGET c\n".getBytes(UTF_8);
         assertThat(kv("--timeout=1s")).isEqualTo(3);
         assertThat(err()).contains("the lines after it were not run");

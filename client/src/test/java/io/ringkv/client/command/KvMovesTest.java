@@ -23,16 +23,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The commands that move data between nodes. */
-class KvMovesTest extends KvWhileSlotsMove {
+class KvMovesTest extends RebalanceTestBase {
     @Test
     void aDrainIsWaitedForUntilTheNodeHoldsNothing() throws IOException {
-        left.addAll(List.of(
-                left(9, 9, "running"),
-                left(9, 9, "running"),
-                left(4, 4, "running"),
-                left(4, 4, "paused"),
-                left(0, 0, "running")));
-        assertThat(kvWhereItIsDone("drain", "n1")).isZero();
+        progress.addAll(List.of(
+                progress(9, 9, "running"),
+                progress(9, 9, "running"),
+                progress(4, 4, "running"),
+                progress(4, 4, "paused"),
+                progress(0, 0, "running")));
+        assertThat(kvWithSuccess("drain", "n1")).isZero();
         assertThat(err().lines())
                 .containsExactly(
                         "n1: 9 slot replicas still on it; about 9.0 KB to move",
@@ -40,58 +40,58 @@ class KvMovesTest extends KvWhileSlotsMove {
                         "n1: 4 slot replicas still on it; about 4.0 KB to move; moves are"
                                 + " paused: kv rebalance resume");
         assertThat(out()).contains("n1 holds nothing, and can be stopped now; kv remove n1 takes");
-        assertThat(asked(Verb.DRAIN).argument(0)).isEqualTo("n1");
-        assertThat(asked(Verb.DRAIN).has(Option.CANCEL)).isFalse();
+        assertThat(received(Verb.DRAIN).argument(0)).isEqualTo("n1");
+        assertThat(received(Verb.DRAIN).has(Option.CANCEL)).isFalse();
     }
 
     @Test
-    void whoDoesNotWaitIsToldWhatGoesOn() throws IOException {
-        left.add(left(9, 9, "running"));
-        assertThat(kvWhereItIsDone("drain", "n1", "--no-wait")).isZero();
+    void noWaitReportsThatTheOperationContinues() throws IOException {
+        progress.add(progress(9, 9, "running"));
+        assertThat(kvWithSuccess("drain", "n1", "--no-wait")).isZero();
         assertThat(out()).contains("the drain of n1 goes on; kv drain n1 waits for it");
-        assertThat(kvWhereItIsDone("drain", "n1", "--no-wait", "--output=json")).isZero();
+        assertThat(kvWithSuccess("drain", "n1", "--no-wait", "--output=json")).isZero();
         assertThat(out())
                 .isEqualTo("{\"nodes\":[{\"node\":\"n1\",\"state\":\"UP\",\"slots\":9}]}\n");
-        assertThat(kvWhereItIsDone("remove", "n1", "--no-wait", "--yes")).isZero();
+        assertThat(kvWithSuccess("remove", "n1", "--no-wait", "--yes")).isZero();
         assertThat(out()).contains("the removal of n1 goes on; kv remove n1 waits for it");
-        left.removeFirst();
-        left.add(left(9, 9, "paused"));
-        assertThat(kvWhereItIsDone("drain", "n1", "--no-wait")).isZero();
+        progress.removeFirst();
+        progress.add(progress(9, 9, "paused"));
+        assertThat(kvWithSuccess("drain", "n1", "--no-wait")).isZero();
         assertThat(out()).contains("goes on", "moves are paused: kv rebalance resume");
-        assertThat(kvWhereItIsDone("drain", "n1", "--cancel")).isZero();
+        assertThat(kvWithSuccess("drain", "n1", "--cancel")).isZero();
         assertThat(out()).contains("n1 stays, and its share comes back to it");
-        assertThat(asked(Verb.DRAIN).has(Option.CANCEL)).isTrue();
+        assertThat(received(Verb.DRAIN).has(Option.CANCEL)).isTrue();
         assertThat(err()).isEmpty();
     }
 
     @Test
     void aNodeIsSafeToStopOrTheSlotsAtRiskAreNamed() throws IOException {
         Reply yes = Reply.ok().with("safe", "yes").with("slots", "0");
-        assertThat(kvWhere(yes, "safe-to-stop", "n1")).isZero();
+        assertThat(kvWithReply(yes, "safe-to-stop", "n1")).isZero();
         assertThat(out()).contains("n1 can be stopped: every slot is served without it");
-        assertThat(asked(Verb.SAFE_TO_STOP).argument(0)).isEqualTo("n1");
+        assertThat(received(Verb.SAFE_TO_STOP).argument(0)).isEqualTo("n1");
         Reply no = Reply.ok()
                 .with("safe", "no")
                 .with("slots", "3")
                 .withBlock("0-1,7".getBytes(StandardCharsets.US_ASCII));
-        assertThat(kvWhere(no, "safe-to-stop", "n1")).isEqualTo(ExitCode.FOUND_PROBLEMS);
+        assertThat(kvWithReply(no, "safe-to-stop", "n1")).isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out())
                 .contains("without n1 the slots 0-1,7 would have no majority in sync")
                 .contains("retry once all replicas are up,");
         replicas = 2;
-        assertThat(kvWhere(no, "safe-to-stop", "n1")).isEqualTo(ExitCode.FOUND_PROBLEMS);
+        assertThat(kvWithReply(no, "safe-to-stop", "n1")).isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out()).contains("three replicas of each key", "kv set-replicas 3");
-        assertThat(kvWhere(no, "safe-to-stop", "n1", "--output=json"))
+        assertThat(kvWithReply(no, "safe-to-stop", "n1", "--output=json"))
                 .isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out()).contains("\"slots-at-risk\":3,\"slots\":\"0-1,7\"");
     }
 
     @Test
-    void aDrainThatSomebodyCallsOffEndsTheWait() throws IOException {
-        left.add(left(9, 9, "running"));
+    void aCancelledDrainEndsTheWait() throws IOException {
+        progress.add(progress(9, 9, "running"));
         Reply asOldAsTheView = Reply.ok().with("epoch", "3");
         for (String command : new String[] {"drain", "remove"}) {
-            assertThat(kvWhere(asOldAsTheView, command, "n1")).isEqualTo(ExitCode.NOT_FOUND);
+            assertThat(kvWithReply(asOldAsTheView, command, "n1")).isEqualTo(ExitCode.NOT_FOUND);
             assertThat(err())
                     .contains("another command has cancelled this: n1 stays")
                     .doesNotContain("goes on");
@@ -101,14 +101,14 @@ class KvMovesTest extends KvWhileSlotsMove {
 
     /** A DOWN node's state does not show the cancellation; the plan does, by assigning slots to the node again. */
     @Test
-    void theRemovalOfANodeThatIsDownIsCalledOffToo() throws IOException {
+    void aCancelledRemovalOfADownNodeEndsTheWait() throws IOException {
         Reply counted = Reply.ok()
                 .withItem(Item.of("NODE", "n1").with("needed", 9).with("then", 9))
                 .with("copies", "0")
                 .with("epoch", "3");
-        left.add(counted);
+        progress.add(counted);
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
-                request -> answer(request, Reply.ok().with("epoch", "3")))) {
+                request -> reply(request, Reply.ok().with("epoch", "3")))) {
             server = coordinator.address().toString();
             coordinator.withMembers(coordinator.asMember("n1", MemberState.DOWN));
             assertThat(kv("remove", "n1")).isEqualTo(ExitCode.NOT_FOUND);
@@ -117,13 +117,13 @@ class KvMovesTest extends KvWhileSlotsMove {
     }
 
     @Test
-    void aCoordinatorThatIsGoneEndsTheWaitAndNotTheDrain() throws IOException {
-        left.add(left(9, 9, "running"));
-        int[] questions = {0};
+    void losingTheCoordinatorEndsTheWaitButNotTheDrain() throws IOException {
+        progress.add(progress(9, 9, "running"));
+        int[] polls = {0};
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
-                request -> request.verb() == Verb.REBALANCE && ++questions[0] > 2
+                request -> request.verb() == Verb.REBALANCE && ++polls[0] > 2
                         ? null
-                        : answer(request, Reply.ok().with("epoch", NEWER_EPOCH)))) {
+                        : reply(request, Reply.ok().with("epoch", NEWER_EPOCH)))) {
             server = coordinator.address().toString();
             assertThat(kv("drain", "n1", "--timeout=1s")).isEqualTo(ExitCode.LEVEL_NOT_REACHABLE);
             assertThat(err()).doesNotContain("nothing was changed", "not known");
@@ -132,9 +132,9 @@ class KvMovesTest extends KvWhileSlotsMove {
     }
 
     @Test
-    void aDecisionThatIsNotAnsweredMayBeAskedForAgain() throws IOException {
+    void aDrainWithAnUnknownOutcomeMayBeRetried() throws IOException {
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
-                request -> request.verb() == Verb.DRAIN ? null : answer(request, Reply.ok()))) {
+                request -> request.verb() == Verb.DRAIN ? null : reply(request, Reply.ok()))) {
             server = coordinator.address().toString();
             assertThat(kv("drain", "n1")).isEqualTo(ExitCode.UNKNOWN);
             assertThat(err())
@@ -144,28 +144,28 @@ class KvMovesTest extends KvWhileSlotsMove {
     }
 
     @Test
-    void aNodeThatThereIsNotIsAnsweredWithThoseThatThereAre() throws IOException {
+    void theErrorForAnUnknownNodeListsTheKnownNodes() throws IOException {
         Reply refused = Reply.error(ErrorCode.BAD_ARGUMENT, "there is no node n9");
         for (String command : new String[] {"drain", "remove", "safe-to-stop"}) {
-            assertThat(kvWhere(refused, command, "n9")).isEqualTo(ExitCode.USAGE);
+            assertThat(kvWithReply(refused, command, "n9")).isEqualTo(ExitCode.USAGE);
             assertThat(err()).contains("there is no node n9; see: kv nodes, which has n1\n");
         }
-        assertThat(kvWhere(Reply.error(ErrorCode.BAD_ARGUMENT, "too few others"), "drain", "n1"))
+        assertThat(kvWithReply(Reply.error(ErrorCode.BAD_ARGUMENT, "too few others"), "drain", "n1"))
                 .isEqualTo(ExitCode.REJECTED);
         assertThat(err()).contains("too few others (BAD_ARGUMENT)");
     }
 
     @Test
-    void aRemovalIsOverOnceTheNodeIsNotListed() throws IOException {
-        left.add(left(0, 0, "running"));
-        assertThat(kvWhereItIsDone("remove", "n2", "--output=csv")).isZero();
+    void aRemovalIsCompleteOnceTheNodeIsNotListed() throws IOException {
+        progress.add(progress(0, 0, "running"));
+        assertThat(kvWithSuccess("remove", "n2", "--output=csv")).isZero();
         assertThat(out()).isEqualTo("node,state,slots\nn2,REMOVED,0\n");
     }
 
     /** Each attempt fails because the epoch has advanced; after the third, more slots are at risk. */
     private @Nullable Reply removal(Request request, AtomicLong epoch) {
         if (request.verb() != Verb.REMOVE_NODE) {
-            return answer(request, Reply.ok());
+            return reply(request, Reply.ok());
         }
         if (request.has(Option.PLAN)) {
             return Reply.ok()
@@ -178,7 +178,7 @@ class KvMovesTest extends KvWhileSlotsMove {
     }
 
     @Test
-    void aForcedRemovalIsDecidedAnewWhileOtherThingsChangeAndNotWhenMoreWouldBeLost()
+    void aForcedRemovalIsRetriedInANewEpochUnlessMoreSlotsAreAtRisk()
             throws IOException {
         AtomicLong epoch = new AtomicLong(24);
         try (ScriptedServer coordinator =
@@ -195,86 +195,86 @@ class KvMovesTest extends KvWhileSlotsMove {
     }
 
     @Test
-    void aRemovedNodeThatIsACoordinatorAsWellIsNotCalledDone() throws IOException {
-        left.add(left(0, 0, "running"));
+    void aRemovedNodeThatIsStillACoordinatorIsNotReportedAsStoppable() throws IOException {
+        progress.add(progress(0, 0, "running"));
         coordinators = Reply.ok()
                 .withItem(Item.of("COORDINATOR", "n2", "127.0.0.1:5000"))
                 .with("leader", "n2");
-        assertThat(kvWhereItIsDone("remove", "n2")).isZero();
+        assertThat(kvWithSuccess("remove", "n2")).isZero();
         assertThat(out())
                 .contains("but still a coordinator", "kv coordinators remove")
                 .doesNotContain("can be stopped");
     }
 
     @Test
-    void copiesAreWaitedForThoseThatGoToo() throws IOException {
-        left.addAll(List.of(
-                left(9, 9, "running"),
-                left(9, 9, "running"),
-                left(2, 0, "running"),
-                left(0, 0, "running")));
+    void setReplicasAlsoWaitsForDroppedReplicas() throws IOException {
+        progress.addAll(List.of(
+                progress(9, 9, "running"),
+                progress(9, 9, "running"),
+                progress(2, 0, "running"),
+                progress(0, 0, "running")));
         replicas = 2;
-        assertThat(kvWhereItIsDone("set-replicas", "2")).isZero();
+        assertThat(kvWithSuccess("set-replicas", "2")).isZero();
         assertThat(err().lines())
                 .containsExactly(
                         "9 slot replicas to move, about 9.0 KB", "2 slot replicas to drop");
         assertThat(out()).contains("the cluster keeps 2 replicas of each key");
-        assertThat(asked(Verb.SET_REPLICAS).argument(0)).isEqualTo("2");
+        assertThat(received(Verb.SET_REPLICAS).argument(0)).isEqualTo("2");
         replicas = 3;
-        assertThat(kvWhereItIsDone("set-replicas", "2")).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(kvWithSuccess("set-replicas", "2")).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(err()).contains("another command has set 3 replicas of each key meanwhile");
-        assertThat(kvWhereItIsDone("set-replicas", "8")).isEqualTo(ExitCode.USAGE);
+        assertThat(kvWithSuccess("set-replicas", "8")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("'8' is not a number of replicas from 1 to 7");
-        assertThat(asked).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void movesAreShownAsATableWithItsSum() throws IOException {
-        left.add(left(9, 9, "paused").with("seconds", "4"));
-        assertThat(kvWhereItIsDone("rebalance", "status")).isZero();
+    void movesAreShownAsATableWithTotals() throws IOException {
+        progress.add(progress(9, 9, "paused").with("seconds", "4"));
+        assertThat(kvWithSuccess("rebalance", "status")).isZero();
         assertThat(out())
                 .contains("copies=9  bytes=9000  seconds=4  moves=paused  throttle=0")
                 .contains("n1      9       0      9     0               0")
                 .endsWith("9 slot replicas to move, about 9.0 KB; moves are paused: kv rebalance"
                         + " resume\n");
-        assertThat(kvWhereItIsDone("rebalance", "status", "--output=csv")).isZero();
+        assertThat(kvWithSuccess("rebalance", "status", "--output=csv")).isZero();
         assertThat(out()).isEqualTo("node,now,coming,going,then,primaries-then\nn1,9,0,9,0,0\n");
     }
 
     @Test
-    void aThrottleIsBytesASecondAndSaysHowLongItTakes() throws IOException {
-        left.add(left(9, 9, "running"));
-        assertThat(kvWhereItIsDone("rebalance", "plan", "--throttle=3KB/s")).isZero();
+    void aThrottleIsInBytesPerSecondAndYieldsATimeEstimate() throws IOException {
+        progress.add(progress(9, 9, "running"));
+        assertThat(kvWithSuccess("rebalance", "plan", "--throttle=3KB/s")).isZero();
         assertThat(out()).contains("seconds=3").contains("at most 3 s at 3.0 KB a second");
-        kvWhereItIsDone("rebalance", "start", "--throttle", "50MB");
-        assertThat(asked(Verb.REBALANCE).argument(0)).isEqualTo("START");
-        assertThat(asked(Verb.REBALANCE).option(Option.THROTTLE)).isEqualTo("50000000");
-        kvWhereItIsDone("rebalance", "resume", "--throttle=unlimited");
-        assertThat(asked(Verb.REBALANCE).option(Option.THROTTLE)).isEqualTo("0");
-        kvWhereItIsDone("rebalance", "pause");
-        assertThat(asked(Verb.REBALANCE).has(Option.THROTTLE)).isFalse();
-        assertThat(kvWhereItIsDone("rebalance", "pause", "--throttle=1MB"))
+        kvWithSuccess("rebalance", "start", "--throttle", "50MB");
+        assertThat(received(Verb.REBALANCE).argument(0)).isEqualTo("START");
+        assertThat(received(Verb.REBALANCE).option(Option.THROTTLE)).isEqualTo("50000000");
+        kvWithSuccess("rebalance", "resume", "--throttle=unlimited");
+        assertThat(received(Verb.REBALANCE).option(Option.THROTTLE)).isEqualTo("0");
+        kvWithSuccess("rebalance", "pause");
+        assertThat(received(Verb.REBALANCE).has(Option.THROTTLE)).isFalse();
+        assertThat(kvWithSuccess("rebalance", "pause", "--throttle=1MB"))
                 .isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("--throttle goes with plan, start and resume");
     }
 
     @Test
-    void statusSaysHowManyCopiesStillMove() throws IOException {
-        left.add(left(9, 9, "running"));
-        assertThat(kvWhereItIsDone("status")).isZero();
+    void statusReportsPendingMoves() throws IOException {
+        progress.add(progress(9, 9, "running"));
+        assertThat(kvWithSuccess("status")).isZero();
         assertThat(out())
                 .contains("NOTE    cluster  9 slot replicas to move, about 9.0 KB; see: kv");
-        left.add(left(0, 0, "running"));
-        left.removeFirst();
-        assertThat(kvWhereItIsDone("status")).isZero();
+        progress.add(progress(0, 0, "running"));
+        progress.removeFirst();
+        assertThat(kvWithSuccess("status")).isZero();
         assertThat(out()).doesNotContain("NOTE");
     }
 
     @Test
-    void linesHaveTheCommandsToo() throws IOException {
-        left.add(left(0, 0, "running"));
+    void theCommandsAlsoWorkFromStdin() throws IOException {
+        progress.add(progress(0, 0, "running"));
         input = "drain n1 --no-wait\nrebalance plan --output raw\n".getBytes(UTF_8);
-        assertThat(kvWhereItIsDone()).isZero();
+        assertThat(kvWithSuccess()).isZero();
         assertThat(out()).contains("the drain of n1 goes on").endsWith("n1\t0\t0\t0\t0\t0\n");
     }
 }

@@ -23,7 +23,7 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void aFileIsNoDirectoryForACluster(@TempDir Path dir) throws IOException {
+    void aFileIsRejectedAsTheClusterDirectory(@TempDir Path dir) throws IOException {
         Path file = Files.createFile(dir.resolve("file"));
         for (String action : List.of("start", "stop", "status", "clean")) {
             assertThat(kv("quickstart", action, "--dir", file.toString())).isEqualTo(2);
@@ -55,7 +55,7 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void programsReadTheStatusInEveryFormat(@TempDir Path dir) throws IOException {
+    void statusSupportsEveryMachineReadableFormat(@TempDir Path dir) throws IOException {
         stoppedCoordinator(dir);
         String server = "{\"health\":\"UNAVAILABLE\",\"server\":\"coordinator\","
                 + "\"address\":\"127.0.0.1:5000\",\"state\":\"STOPPED\",\"process\":\"-\"}";
@@ -74,14 +74,14 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void whereNobodyCanBeAskedTheWordIsEnough(@TempDir Path dir) throws IOException {
+    void cleanNeedsNoConfirmationWithoutATerminal(@TempDir Path dir) throws IOException {
         stoppedCoordinator(dir);
         assertThat(kv("quickstart", "clean", "--dir", dir.toString())).isZero();
         assertThat(dir).doesNotExist();
     }
 
     @Test
-    void cleanForgetsTheRememberedServersOfThisClusterOnly(@TempDir Path dir, @TempDir Path cache)
+    void cleanRemovesOnlyThisClustersCachedServers(@TempDir Path dir, @TempDir Path cache)
             throws IOException {
         stoppedCoordinator(dir);
         Path node = Files.createDirectory(dir.resolve("n1"));
@@ -97,7 +97,7 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void theNumberOfNodesIsForANewCluster(@TempDir Path dir) throws IOException {
+    void theNodeCountCanBeSetOnlyForANewCluster(@TempDir Path dir) throws IOException {
         stoppedCoordinator(dir);
         for (String node : List.of("n1", "n2")) {
             Path home = Files.createDirectory(dir.resolve(node));
@@ -109,7 +109,7 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void whatOnlyAShellReplacesIsNoDirectory(@TempDir Path dir) throws IOException {
+    void unexpandedShellSyntaxIsRejectedAsADirectory(@TempDir Path dir) throws IOException {
         for (String wrong : List.of("~/ringkv", "$HOME/ringkv", "'ringkv'")) {
             assertThat(kv("quickstart", "start", "--dir=" + wrong)).isEqualTo(2);
             assertThat(err()).contains("--dir=" + wrong + " ");
@@ -120,7 +120,7 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void theFirstPortIsForANewCluster(@TempDir Path dir) throws IOException {
+    void theBasePortCanBeSetOnlyForANewCluster(@TempDir Path dir) throws IOException {
         stoppedCoordinator(dir);
         assertThat(kv("quickstart", "start", "--base-port=5001", "--dir", dir.toString()))
                 .isEqualTo(2);
@@ -128,7 +128,7 @@ class KvQuickstartTest extends InProcessKv {
     }
 
     @Test
-    void aServerWhoseDirectoryWasRemovedIsStillOneOfThem(@TempDir Path dir) throws IOException {
+    void aServerWhoseDirectoryWasRemovedIsStillListed(@TempDir Path dir) throws IOException {
         for (int number : new int[] {2, 3}) {
             Path home = Files.createDirectory(dir.resolve("n" + number));
             Files.writeString(
@@ -149,7 +149,7 @@ class KvQuickstartTest extends InProcessKv {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aDirectoryThatCannotBeMadeIsSaidInWords() {
+    void aDirectoryThatCannotBeCreatedIsReportedWithAdvice() {
         assertThat(kv("quickstart", "start", "--dir", "/proc/xx")).isEqualTo(2);
         assertThat(err())
                 .startsWith("kv: cannot keep the cluster's files in /proc/xx: the file system")

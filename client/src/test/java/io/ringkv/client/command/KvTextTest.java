@@ -23,7 +23,7 @@ import java.util.List;
 
 /** Piped input in the encodings and line ends that editors, other systems and spreadsheets produce. */
 class KvTextTest extends InProcessKv {
-    private static final String MARK = "\uFEFF";
+    private static final String BOM = "\uFEFF";
     private static final String LINES = "PUT city Zürich\nput 北京 x y\n\nPUT a 1\n";
     private static final List<String> STORED = List.of("city=Zürich", "北京=x y", "a=1");
 
@@ -40,7 +40,7 @@ class KvTextTest extends InProcessKv {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok().with("v", "3.1"))) {
             server = node.address().toString();
             exitCode = kv();
-            return node.requests().stream().map(KvTextTest::told).toList();
+            return node.requests().stream().map(KvTextTest::describe).toList();
         }
     }
 
@@ -48,56 +48,56 @@ class KvTextTest extends InProcessKv {
         return stored(lines.getBytes(UTF_8));
     }
 
-    private static String told(Request put) {
+    private static String describe(Request put) {
         return put.argument(0) + "=" + new String(put.requiredValue(), UTF_8);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_byte_order_mark_says_how_the_lines_are_written(String charset) throws IOException {
-        assertThat(stored((MARK + LINES).getBytes(Charset.forName(charset)))).isEqualTo(STORED);
+    void a_byte_order_mark_selects_the_encoding(String charset) throws IOException {
+        assertThat(stored((BOM + LINES).getBytes(Charset.forName(charset)))).isEqualTo(STORED);
         assertThat(err()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
-    void every_system_s_line_ends_are_known(String end) throws IOException {
+    void lf_crlf_and_cr_are_accepted_as_line_ends(String end) throws IOException {
         assertThat(stored(LINES.replace("\n", end))).isEqualTo(STORED);
         assertThat(err()).isEmpty();
     }
 
     @Test
-    void files_with_marks_may_be_joined() throws IOException {
-        assertThat(stored(MARK + "PUT a 1\n" + MARK + "PUT b 2\n")).containsExactly("a=1", "b=2");
+    void files_with_boms_may_be_concatenated() throws IOException {
+        assertThat(stored(BOM + "PUT a 1\n" + BOM + "PUT b 2\n")).containsExactly("a=1", "b=2");
     }
 
     @Test
-    void white_space_before_a_line_is_no_part_of_it_and_within_it_stays_data() throws IOException {
+    void leading_white_space_is_ignored_and_white_space_in_a_value_is_kept() throws IOException {
         assertThat(stored("\tPUT a 1\n\t\n \t \r\n\u00A0put b 2\n  # a comment\nPUT c \t3\t\n"))
                 .containsExactly("a=1", "b=2", "c=\t3\t");
         assertThat(err()).isEmpty();
     }
 
     @Test
-    void a_carriage_return_that_ends_no_line_is_named() throws IOException {
+    void a_stray_carriage_return_is_reported() throws IOException {
         assertThat(stored("PUT a 1\n\rPUT b 2\nPUT c 3\n")).containsExactly("a=1", "c=3");
         assertThat(err()).contains("line 2: byte 1 of the line is a CR that ends no line");
     }
 
     /** Otherwise the text after the CR would be executed as a separate command. */
     @Test
-    void a_carriage_return_within_the_first_line_begins_no_other_one() throws IOException {
+    void a_carriage_return_within_the_first_line_does_not_split_it() throws IOException {
         assertThat(stored("PUT a 1\rPUT b 2\nPUT c 3\n")).doesNotContain("b=2").contains("c=3");
     }
 
     @Test
-    void no_break_spaces_between_words_are_named() throws IOException {
+    void no_break_spaces_between_words_are_reported() throws IOException {
         assertThat(stored("PUT\u00A0k\u00A0v\nput\u00A0k\u00A0v\n")).isEmpty();
         assertThat(err().lines()).hasSize(2).allMatch(line -> line.contains("no-break spaces"));
     }
 
     @Test
-    void utf_16_without_a_mark_is_named() throws IOException {
+    void utf_16_without_a_bom_is_reported() throws IOException {
         for (Charset charset : List.of(UTF_16LE, UTF_16BE)) {
             assertThat(stored("PUT a 1\n".getBytes(charset))).isEmpty();
             assertThat(err())
@@ -109,7 +109,7 @@ class KvTextTest extends InProcessKv {
     }
 
     @Test
-    void other_letters_than_utf_8_are_named_and_the_protocol_takes_their_bytes_as_ever()
+    void invalid_utf_8_is_reported_but_protocol_lines_are_sent_unchanged()
             throws IOException {
         stored("PUT a 1\nPUT city Zürich\nPUT town Tübingen\n".getBytes(ISO_8859_1));
         assertThat(exitCode).isZero();
@@ -132,7 +132,7 @@ class KvTextTest extends InProcessKv {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok().with("v", "3.1"))) {
             server = node.address().toString();
             ByteArrayOutputStream lines = new ByteArrayOutputStream();
-            lines.write((MARK + "PUT --length=" + value.length + " k\n").getBytes(UTF_8));
+            lines.write((BOM + "PUT --length=" + value.length + " k\n").getBytes(UTF_8));
             lines.write(value);
             lines.write("\nPUT a 1\n".getBytes(UTF_8));
             input = lines.toByteArray();
@@ -158,7 +158,7 @@ class KvTextTest extends InProcessKv {
     }
 
     @Test
-    void behind_a_block_of_unknown_length_the_lines_that_are_not_run_are_named()
+    void lines_skipped_after_a_block_of_unknown_length_are_reported()
             throws IOException {
         assertThat(stored("PUT a 1\nPUT --length=many k\nxyz\nPUT b 2\n")).containsExactly("a=1");
         assertThat(exitCode).isEqualTo(ExitCode.USAGE);

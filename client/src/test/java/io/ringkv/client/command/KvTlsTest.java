@@ -35,13 +35,13 @@ class KvTlsTest extends InProcessKv {
     private Path dir;
 
     private @Nullable ServerTls tls;
-    private Path authority = Path.of("");
+    private Path caFile = Path.of("");
     private TestCertificate signer;
 
     @BeforeEach
-    void makeAuthority() throws Exception {
+    void createCa() throws Exception {
         signer = TestCertificate.authority("an authority");
-        authority = signer.writeCertificate(dir.resolve("ca.pem"));
+        caFile = signer.writeCertificate(dir.resolve("ca.pem"));
     }
 
     private ScriptedServer serverWith(TestCertificate certificate) throws Exception {
@@ -49,7 +49,7 @@ class KvTlsTest extends InProcessKv {
                 certificate.writeCertificate(dir.resolve("cert.pem")),
                 certificate.writeKey(dir.resolve("key.pem")),
                 true,
-                authority));
+                caFile));
     }
 
     private ScriptedServer serverWith(ListenOptions.@Nullable Tls options) throws Exception {
@@ -68,8 +68,8 @@ class KvTlsTest extends InProcessKv {
     }
 
     /** Sends a GET with both clients. Returns each one's value or error message. */
-    private List<String> ask(ScriptedServer asked, @Nullable Tls trust, String... options) {
-        HostAndPort address = asked.address();
+    private List<String> getWithBothClients(ScriptedServer target, @Nullable Tls trust, String... options) {
+        HostAndPort address = target.address();
         String library;
         try (RingKvClient client = RingKvClient.connect("test", List.of(address), null, trust)) {
             library = client.get("k").join().orElseThrow().text();
@@ -86,21 +86,21 @@ class KvTlsTest extends InProcessKv {
         return List.of(library, exitCode == 0 ? out().strip() : err());
     }
 
-    private List<String> askTrusting(ScriptedServer asked) throws IOException {
-        return ask(asked, Tls.trusting(authority), "--tls-ca=" + authority);
+    private List<String> getTrustingCa(ScriptedServer target) throws IOException {
+        return getWithBothClients(target, Tls.trusting(caFile), "--tls-ca=" + caFile);
     }
 
     @Test
-    void values_of_any_size_come_through() throws Exception {
+    void large_values_are_transferred() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("localhost"))) {
-            assertThat(askTrusting(secure)).containsExactly(LARGE, LARGE);
+            assertThat(getTrustingCa(secure)).containsExactly(LARGE, LARGE);
         }
     }
 
     @Test
-    void the_environment_names_authorities_too() throws Exception {
+    void the_ca_can_be_set_in_the_environment() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("localhost"))) {
-            environment.put("RINGKV_TLS_CA", authority.toString());
+            environment.put("RINGKV_TLS_CA", caFile.toString());
             assertThat(kv("get", "k")).as(err()).isZero();
             assertThat(secure.requests()).hasSize(1);
             environment.clear();
@@ -111,9 +111,9 @@ class KvTlsTest extends InProcessKv {
     }
 
     @Test
-    void an_unknown_authority_is_named_as_the_reason() throws Exception {
+    void an_unknown_ca_is_reported_as_the_reason() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("localhost"))) {
-            assertThat(ask(secure, Tls.system(), "--tls"))
+            assertThat(getWithBothClients(secure, Tls.system(), "--tls"))
                     .allMatch(text -> text.contains("not signed by a trusted CA"))
                     .allMatch(text -> text.contains("--tls-ca"));
         }
@@ -122,7 +122,7 @@ class KvTlsTest extends InProcessKv {
     @Test
     void a_certificate_has_to_name_the_server() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("db.example"))) {
-            assertThat(askTrusting(secure))
+            assertThat(getTrustingCa(secure))
                     .allMatch(text -> text.contains("its certificate does not name 127.0.0.1"));
         }
     }
@@ -130,21 +130,21 @@ class KvTlsTest extends InProcessKv {
     @Test
     void an_expired_certificate_is_named_as_the_reason() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("localhost", Duration.ofHours(2)))) {
-            assertThat(askTrusting(secure))
+            assertThat(getTrustingCa(secure))
                     .allMatch(text -> text.contains("its certificate has expired"));
-            assertThat(kv("--tls-ca=" + authority, "doctor")).isNotZero();
+            assertThat(kv("--tls-ca=" + caFile, "doctor")).isNotZero();
             assertThat(out()).contains("renew the certificate").doesNotContain("paused");
         }
     }
 
     @Test
-    void a_server_without_a_certificate_is_told_from_one_that_requires_tls() throws Exception {
+    void a_server_without_a_certificate_and_one_that_requires_tls_give_different_errors() throws Exception {
         try (ScriptedServer plain = serverWith((ListenOptions.Tls) null)) {
-            assertThat(askTrusting(plain))
+            assertThat(getTrustingCa(plain))
                     .allMatch(text -> text.contains("it has no certificate for clients"));
         }
         try (ScriptedServer secure = serverWith(signer.sign("localhost"))) {
-            assertThat(ask(secure, null))
+            assertThat(getWithBothClients(secure, null))
                     .allMatch(text -> text.contains("TLS is required here"))
                     .allMatch(text -> text.contains("change it"));
         }
@@ -157,24 +157,24 @@ class KvTlsTest extends InProcessKv {
                 .with("idle", List.of("off", "~*", "+@all"))
                 .with("default", List.of("-@all"));
         try (ScriptedServer secure = serverWith(signer.sign("localhost")).withUsers(users)) {
-            assertThat(askAs("app", secure)).containsExactly(LARGE, LARGE);
+            assertThat(getAs("app", secure)).containsExactly(LARGE, LARGE);
             for (String nobody : List.of("idle", "ghost")) {
-                assertThat(askAs(nobody, secure))
+                assertThat(getAs(nobody, secure))
                         .allMatch(text -> text.contains("user default lacks the permission +get"));
             }
-            assertThat(askTrusting(secure))
+            assertThat(getTrustingCa(secure))
                     .allMatch(text -> text.contains("user default lacks the permission +get"));
         }
     }
 
-    private List<String> askAs(String user, ScriptedServer asked) throws Exception {
+    private List<String> getAs(String user, ScriptedServer target) throws Exception {
         TestCertificate made = signer.sign(user);
         Path certificate = made.writeCertificate(dir.resolve(user + ".pem"));
         Path key = made.writeKey(dir.resolve(user + ".key"));
-        return ask(
-                asked,
-                Tls.trusting(authority).with(certificate, key),
-                "--tls-ca=" + authority,
+        return getWithBothClients(
+                target,
+                Tls.trusting(caFile).with(certificate, key),
+                "--tls-ca=" + caFile,
                 "--tls-cert=" + certificate,
                 "--tls-key=" + key);
     }
@@ -184,7 +184,7 @@ class KvTlsTest extends InProcessKv {
         Path empty = Files.writeString(dir.resolve("empty"), "");
         assertThat(kv("--tls-ca=" + empty, "get", "k")).isEqualTo(2);
         assertThat(err()).contains("--tls-ca=" + empty, "no certificate", "give a PEM file");
-        assertThatThrownBy(() -> Tls.system().with(authority, empty))
+        assertThatThrownBy(() -> Tls.system().with(caFile, empty))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no private key");
     }

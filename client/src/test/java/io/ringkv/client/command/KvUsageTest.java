@@ -31,7 +31,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void aMisspeltOptionOrCommandIsNamedBeforeWhatIsMissing() {
+    void aMisspeltOptionOrCommandIsReportedBeforeMissingArguments() {
         assertThat(kv("get", "--bogus")).isEqualTo(2);
         assertThat(err()).startsWith("kv: unknown option '--bogus'\n");
         assertThat(kv("get", "--levle=one")).isEqualTo(2);
@@ -45,7 +45,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void aTimeoutThatIsTooLongSaysHowLongItMayBe() {
+    void anExcessiveTimeoutIsRejectedWithTheValidRange() {
         for (String timeout : new String[] {"99999999h", "10001h", "600001m"}) {
             assertThat(kv("get", "--timeout", timeout, "k")).isEqualTo(2);
             assertThat(err())
@@ -55,13 +55,13 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void aFileWithoutANameIsNoValue() {
+    void anAtSignWithoutAFileNameIsRejected() {
         assertThat(kv("put", "k", "@")).isEqualTo(2);
         assertThat(err()).contains("@ needs the name of a file; nothing was written");
     }
 
     @Test
-    void aWordWithOneDashGoesBehindTwo() {
+    void anArgumentStartingWithADashNeedsADoubleDashBeforeIt() {
         assertThat(kv("put", "k", "-x")).isEqualTo(2);
         assertThat(err())
                 .startsWith(
@@ -69,7 +69,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void whatGoesWithoutACommandIsNotPassedOver() {
+    void optionsThatDoNotApplyAreRejectedInsteadOfIgnored() {
         assertThat(kv("--on-error=stop", "get", "k")).isEqualTo(2);
         assertThat(err())
                 .startsWith("kv: --on-error cannot be combined with a command, here get; leave");
@@ -81,7 +81,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void aValueInWrongDigitsSaysWhichAreRight() {
+    void aMalformedValueIsRejectedWithTheExpectedFormat() {
         assertThat(kv("put", "k", "abc", "--hex")).isEqualTo(2);
         assertThat(err()).contains("pairs of the digits 0-9 and a-f, such as 00ff; nothing was");
         assertThat(kv("put", "k", "a", "--b64")).isEqualTo(2);
@@ -106,14 +106,14 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void aWordThatOnErrorDoesNotKnowIsRefused() {
+    void anUnknownOnErrorValueIsRejected() {
         input = "PING\n".getBytes(UTF_8);
         assertThat(kv("--on-error=bogus")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("--on-error", "bogus");
     }
 
     @Test
-    void whatThisBuildDoesNotHaveIsRejectedAndNoWrongUsage() {
+    void anUnimplementedVerbIsARejectionAndNotAUsageError() {
         assertThat(kv("--command", "MDELETE a")).isEqualTo(4);
         assertThat(err()).contains("MDELETE is part of the protocol, but this build does not have it");
     }
@@ -208,7 +208,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void helpKnowsTheServersToo() {
+    void helpAlsoCoversTheServerCommands() {
         for (String name : new String[] {"coordinator", "node", "sim", "check-history"}) {
             out.reset();
             assertThat(kv("help", name)).isZero();
@@ -222,13 +222,13 @@ class KvUsageTest extends InProcessKv {
 
     /** The JVM decodes every unmappable byte to the same character, so different keys would collide. */
     @Test
-    void wordsThatTheLocaleCannotTellAreRefused() {
+    void argumentsThatTheLocaleCannotDecodeAreRejected() {
         assertThat(kv("put", "\uFFFD\uFFFD", "v")).isEqualTo(2);
         assertThat(err()).contains("this locale cannot represent", "LC_ALL=C.UTF-8");
     }
 
     @Test
-    void whoLooksForAListOfKeysIsToldTheCommand() {
+    void kvKeysSuggestsKvScan() {
         assertThat(kv("list")).isEqualTo(2);
         assertThat(err()).contains("there is no such command; kv scan lists keys");
     }

@@ -64,7 +64,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void aCountOfNothingIsWrongUsage() throws IOException {
+    void aCountOfZeroIsAUsageError() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {
             assertThat(kv(node, "slowlog", "--count=0")).isEqualTo(ExitCode.USAGE);
             assertThat(kv(node, "slowlog", "--count=x")).isEqualTo(ExitCode.USAGE);
@@ -87,7 +87,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void aTraceGoesAlongWithEveryDataCommand() throws IOException {
+    void everyDataCommandSendsTheTraceId() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {
             kv(node, "put", "k", "v", "--trace=a-1");
             kv(node, "get", "k", "--trace=a-1");
@@ -103,7 +103,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void whoWasToldAndWhoWasNotIsSaid() throws IOException {
+    void logLevelReportsWhichServersWereReached() throws IOException {
         try (ScriptedServer node = ScriptedServer.withUnreachablePeer(request -> Reply.ok())) {
             String[] debug = {"log-level", "debug", "--logger=io.ringkv.client.other"};
             assertThat(kv(node, debug)).isEqualTo(ExitCode.CANNOT_CONNECT);
@@ -117,9 +117,9 @@ class OperatorCommandsTest {
 
     /** An unreachable server yields the same exit code as in stats and slowlog. */
     @Test
-    void anExplanationThatLacksAReplicaSaysSoToScripts() throws IOException {
-        Reply places = Reply.ok().withItem(Item.of("PRIMARY", "n9", "127.0.0.1:1"));
-        try (ScriptedServer node = ScriptedServer.node(request -> places)) {
+    void explainFailsIfAReplicaIsUnreachable() throws IOException {
+        Reply replicas = Reply.ok().withItem(Item.of("PRIMARY", "n9", "127.0.0.1:1"));
+        try (ScriptedServer node = ScriptedServer.node(request -> replicas)) {
             assertThat(kv(node, "explain", "k")).isEqualTo(ExitCode.CANNOT_CONNECT);
             assertThat(err()).contains("the other replicas are shown");
             assertThat(out()).contains("n9");

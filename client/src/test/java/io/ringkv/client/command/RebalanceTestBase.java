@@ -14,16 +14,16 @@ import java.util.Deque;
 import java.util.List;
 
 /** Base class for tests of {@code kv} against a coordinator with scripted replies. Its only node is n1. */
-abstract class KvWhileSlotsMove extends InProcessKv {
+abstract class RebalanceTestBase extends InProcessKv {
     /** The epoch in the reply to a change; newer than the scripted server's view. */
     static final long NEWER_EPOCH = 4;
 
-    final Deque<Reply> left = new ArrayDeque<>();
-    List<Request> asked = List.of();
+    final Deque<Reply> progress = new ArrayDeque<>();
+    List<Request> received = List.of();
     int replicas = 3;
 
     /** Returns a REBALANCE reply with the slots that n1 holds and the replicas that remain to be moved. */
-    static Reply left(long slots, long copies, String mode) {
+    static Reply progress(long slots, long copies, String mode) {
         return Reply.ok()
                 .withItem(Item.of("NODE", "n1")
                         .with("slots", slots)
@@ -45,13 +45,13 @@ abstract class KvWhileSlotsMove extends InProcessKv {
             .with("leader", "c1");
 
     /** Returns the next REBALANCE reply; the last one is repeated. */
-    Reply nextLeft() {
-        Reply last = left.getFirst();
-        return left.size() > 1 ? left.removeFirst() : last;
+    Reply nextProgress() {
+        Reply last = progress.getFirst();
+        return progress.size() > 1 ? progress.removeFirst() : last;
     }
 
     @Nullable
-    Reply answer(Request request, Reply changed) {
+    Reply reply(Request request, Reply changeReply) {
         return switch (request.verb()) {
             case STATUS ->
                 Reply.ok()
@@ -59,29 +59,29 @@ abstract class KvWhileSlotsMove extends InProcessKv {
                         .with("epoch", "3")
                         .with("nodes", "3")
                         .with("replicas", Integer.toString(replicas));
-            case REBALANCE -> nextLeft();
+            case REBALANCE -> nextProgress();
             case LIST_COORDINATORS -> coordinators;
-            default -> changed;
+            default -> changeReply;
         };
     }
 
-    int kvWhere(Reply changed, String... args) throws IOException {
+    int kvWithReply(Reply changeReply, String... args) throws IOException {
         out.reset();
         err.reset();
         try (ScriptedServer coordinator =
-                ScriptedServer.coordinator(request -> answer(request, changed))) {
+                ScriptedServer.coordinator(request -> reply(request, changeReply))) {
             server = coordinator.address().toString();
             int exitCode = kv(args);
-            asked = coordinator.requests();
+            received = coordinator.requests();
             return exitCode;
         }
     }
 
-    int kvWhereItIsDone(String... args) throws IOException {
-        return kvWhere(Reply.ok().with("epoch", NEWER_EPOCH), args);
+    int kvWithSuccess(String... args) throws IOException {
+        return kvWithReply(Reply.ok().with("epoch", NEWER_EPOCH), args);
     }
 
-    Request asked(Verb verb) {
-        return asked.stream().filter(r -> r.verb() == verb).findFirst().orElseThrow();
+    Request received(Verb verb) {
+        return received.stream().filter(r -> r.verb() == verb).findFirst().orElseThrow();
     }
 }
