@@ -134,8 +134,8 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
     @Mixin
     private final LineOptions lines = new LineOptions();
 
-    Kv(Streams streams, Setting setting) {
-        super(streams, setting);
+    Kv(Streams streams, Setting context) {
+        super(streams, context);
     }
 
     public static void main(String[] args) {

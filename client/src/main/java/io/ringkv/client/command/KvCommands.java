@@ -38,10 +38,10 @@ import java.util.Set;
  */
 public final class KvCommands implements Commands {
     /** Command names that users guess for listing keys. */
-    private static final Set<String> LISTS = Set.of("list", "ls");
+    private static final Set<String> LIST_ALIASES = Set.of("list", "ls");
 
     /** The commands that operate on keys, and so accept {@code --database}. */
-    private static final Set<String> OF_KEYS = Set.of(
+    private static final Set<String> KEY_COMMANDS = Set.of(
             "put",
             "get",
             "delete",
@@ -63,10 +63,10 @@ public final class KvCommands implements Commands {
             "shell");
 
     /** The commands that need all other commands to be registered. */
-    private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "shell");
+    private static final Set<String> META_COMMANDS = Set.of("help", "completion", "shell");
 
     /** Java reads each undecodable byte as this character, so different keys would become one. */
-    private static final char UNREADABLE = '\uFFFD';
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     @Override
     public Map<String, Class<?>> byName() {
@@ -79,13 +79,13 @@ public final class KvCommands implements Commands {
 
     @Override
     public boolean isAboutKeys(String command) {
-        return OF_KEYS.contains(command);
+        return KEY_COMMANDS.contains(command);
     }
 
     @Override
-    public int run(Streams streams, Setting setting, String... args) {
+    public int run(Streams streams, Setting context, String... args) {
         for (String arg : args) {
-            if (arg.indexOf(UNREADABLE) >= 0) {
+            if (arg.indexOf(REPLACEMENT_CHARACTER) >= 0) {
                 streams.err()
                         .print("kv: '" + arg + "' has characters that this locale cannot "
                                 + "represent; nothing was done. Set LC_ALL=C.UTF-8, or pipe the "
@@ -94,9 +94,9 @@ public final class KvCommands implements Commands {
                 return ExitCode.USAGE;
             }
         }
-        int exitCode = execute(streams, setting, withCall(args));
-        boolean unwritten = streams.out().checkError() && !Output.readerLeft(streams.out());
-        if (unwritten && exitCode == ExitCode.OK) {
+        int exitCode = execute(streams, context, withCall(args));
+        boolean outputFailed = streams.out().checkError() && !Output.readerLeft(streams.out());
+        if (outputFailed && exitCode == ExitCode.OK) {
             streams.err()
                     .print("kv: the output could not be written completely; is the disk full?\n");
             streams.err().flush();
@@ -119,9 +119,9 @@ public final class KvCommands implements Commands {
         return words.toArray(String[]::new);
     }
 
-    private int execute(Streams streams, Setting setting, String... args) {
+    private int execute(Streams streams, Setting context, String... args) {
         try {
-            return commandLine(streams, setting, args).execute(args);
+            return commandLine(streams, context, args).execute(args);
         } catch (OutOfMemoryError e) {
             // The command's memory is unreachable by now, so this message can be allocated.
             streams.err()
@@ -134,8 +134,8 @@ public final class KvCommands implements Commands {
     }
 
     @Override
-    public CommandLine commandLine(Streams streams, Setting setting, String... args) {
-        Kv kv = new Kv(streams, setting);
+    public CommandLine commandLine(Streams streams, Setting context, String... args) {
+        Kv kv = new Kv(streams, context);
         CommandLine command = new CommandLine(kv);
         subcommandsFor(args).forEach(command::addSubcommand);
         command.setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8));
@@ -154,21 +154,21 @@ public final class KvCommands implements Commands {
         command.setAllowSubcommandsAsOptionParameters(
                 Arrays.stream(args).anyMatch(word -> word.startsWith(LineOptions.LINE)));
         command.setExecutionStrategy(parsed -> {
-            Integer helped = CommandLine.executeHelpRequest(parsed);
-            if (helped != null) {
-                return helped;
+            Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+            if (helpExitCode != null) {
+                return helpExitCode;
             }
             refuseIgnored(parsed);
-            refuseMalformed(kv, parsed);
+            validate(kv, parsed);
             refuseDatabase(parsed);
             return new CommandLine.RunLast().execute(parsed);
         });
-        command.setParameterExceptionHandler((wrong, given) -> {
-            if (wrong instanceof UnmatchedArgumentException unmatched) {
-                addOwners(unmatched.getUnmatched(), command);
+        command.setParameterExceptionHandler((error, given) -> {
+            if (error instanceof UnmatchedArgumentException unmatched) {
+                addCommandsWithOptions(unmatched.getUnmatched(), command);
             }
-            String name = wrong.getCommandLine().getCommandSpec().qualifiedName();
-            kv.say(RedisOptions.discreet(refusal(wrong, given)));
+            String name = error.getCommandLine().getCommandSpec().qualifiedName();
+            kv.say(RedisOptions.discreet(usageError(error, given)));
             streams.err().print("See: " + name + " --help\n");
             streams.err().flush();
             return ExitCode.USAGE;
@@ -191,11 +191,11 @@ public final class KvCommands implements Commands {
                 .findFirst()
                 .orElse("");
         Class<?> named = byName().get(first);
-        return named == null || ABOUT_COMMANDS.contains(first) ? Kv.SUBCOMMANDS : List.of(named);
+        return named == null || META_COMMANDS.contains(first) ? Kv.SUBCOMMANDS : List.of(named);
     }
 
     /** Registers the commands that accept one of these options, so that the error message can name them. */
-    private static void addOwners(List<String> options, CommandLine kv) {
+    private static void addCommandsWithOptions(List<String> options, CommandLine kv) {
         AllCommands.SPEC.subcommands().forEach((name, other) -> {
             boolean owns = options.stream()
                     .anyMatch(word ->
@@ -211,29 +211,29 @@ public final class KvCommands implements Commands {
         static final CommandSpec SPEC = Kv.spec();
     }
 
-    private static String refusal(ParameterException wrong, String... given) {
-        if (wrong instanceof UnmatchedArgumentException unmatched
-                && LISTS.contains(unmatched.getUnmatched().get(0))
-                && wrong.getCommandLine().getParent() == null) {
+    private static String usageError(ParameterException error, String... given) {
+        if (error instanceof UnmatchedArgumentException unmatched
+                && LIST_ALIASES.contains(unmatched.getUnmatched().get(0))
+                && error.getCommandLine().getParent() == null) {
             return "there is no such command; kv scan lists keys";
         }
-        if (wrong instanceof UnmatchedArgumentException unmatched
+        if (error instanceof UnmatchedArgumentException unmatched
                 && ServerPrograms.ALL.containsKey(unmatched.getUnmatched().get(0))
-                && wrong.getCommandLine().getParent() == null) {
+                && error.getCommandLine().getParent() == null) {
             String program = unmatched.getUnmatched().get(0);
             return "'" + program + "' must be the first word; write: kv " + program
                     + " [its options]";
         }
-        if (wrong instanceof UnmatchedArgumentException unmatched
-                && wrong.getCommandLine().getCommandName().equals("shell")
+        if (error instanceof UnmatchedArgumentException unmatched
+                && error.getCommandLine().getCommandName().equals("shell")
                 && unmatched.getUnmatched().get(0).startsWith(LineOptions.ON_ERROR)) {
             return LineOptions.ON_ERROR + " goes before shell; write: kv " + LineOptions.ON_ERROR
                     + "=stop shell";
         }
-        return UsageProblem.text(wrong, given);
+        return UsageProblem.text(error, given);
     }
 
-    private static void refuseMalformed(Kv kv, ParseResult parsed) {
+    private static void validate(Kv kv, ParseResult parsed) {
         try {
             kv.refuseMalformed();
             kv.lines().refuseMalformed();
@@ -264,14 +264,14 @@ public final class KvCommands implements Commands {
     private static void refuseIgnored(ParseResult parsed) {
         String command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
-        for (String alone : List.of(LineOptions.LINE, LineOptions.ON_ERROR)) {
+        for (String option : List.of(LineOptions.LINE, LineOptions.ON_ERROR)) {
             // The shell also takes lines from stdin.
             boolean taken = command.isEmpty()
-                    || command.equals("shell") && alone.equals(LineOptions.ON_ERROR);
-            if (!taken && parsed.hasMatchedOption(alone)) {
+                    || command.equals("shell") && option.equals(LineOptions.ON_ERROR);
+            if (!taken && parsed.hasMatchedOption(option)) {
                 throw new ParameterException(
                         parsed.commandSpec().commandLine(),
-                        alone + " cannot be combined with a command, here " + command
+                        option + " cannot be combined with a command, here " + command
                                 + "; leave one of the two out");
             }
         }

@@ -115,21 +115,21 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     private int act() throws IOException {
-        Bounds.number("--nodes", wanted(), 1, Quickstart.NODES_MAX);
+        Bounds.number("--nodes", wantedNodes(), 1, Quickstart.NODES_MAX);
         Bounds.number("--coordinators", wantedCoordinators(), 1, Quickstart.COORDINATORS_MAX);
         Bounds.number("--servers", servers == null ? 3 : servers, 1, Quickstart.COORDINATORS_MAX);
         Bounds.number("--base-port", firstPort(), 1, 65_000);
         Bounds.text("--dir", dir.toString(), "(?s).+", "a directory, such as ./ringkv-data");
         refuseIgnored();
-        readDir();
+        parseDir();
         if (Files.exists(dir) && !Files.isDirectory(dir)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "--dir=" + dir + " is a file; give a directory; start creates it if it is "
                             + "missing");
         }
-        CommonOptions own = Objects.requireNonNull(options);
-        Streams streams = own.streams();
+        CommonOptions common = Objects.requireNonNull(options);
+        Streams streams = common.streams();
         Quickstart quickstart = new Quickstart(dir, streams.out());
         Action given = action;
         if (given == null) {
@@ -140,7 +140,7 @@ final class QuickstartCommand implements Callable<Integer> {
             case start -> start(quickstart);
             case demo -> quickstart.demo();
             case stop -> quickstart.stop();
-            case status -> status(quickstart, own);
+            case status -> status(quickstart, common);
             case clean -> clean(quickstart, streams);
         };
     }
@@ -149,7 +149,7 @@ final class QuickstartCommand implements Callable<Integer> {
      * Parses --dir by the same rules as a server's --data-dir. If the two resolved differently, the cluster would start
      * empty.
      */
-    private void readDir() {
+    private void parseDir() {
         Problems problems = new Problems();
         dir = Path.of(GivenValue.read("--dir", dir.toString(), problems));
         if (!problems.none()) {
@@ -196,7 +196,7 @@ final class QuickstartCommand implements Callable<Integer> {
         return given == null ? Address.FIRST_PORT : given;
     }
 
-    private int wanted() {
+    private int wantedNodes() {
         Integer given = nodes;
         return given == null ? 3 : given;
     }
@@ -207,32 +207,32 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     private int start(Quickstart quickstart) throws IOException {
-        Quickstart.Counts there = quickstart.counts();
-        int before = there.servers();
-        refuseForOld(
-                servers != null && there.nodes() > 0 && before != servers,
-                "has " + count(before, "server") + " with both roles",
+        Quickstart.Counts existing = quickstart.counts();
+        int existingServers = existing.servers();
+        rejectIfConflicting(
+                servers != null && existing.nodes() > 0 && existingServers != servers,
+                "has " + count(existingServers, "server") + " with both roles",
                 "--servers");
         // Start skips ports that are taken. A cluster at a later port may therefore match the given
         // one.
-        refuseForOld(
-                basePort != null && there.port() > 0 && there.port() < basePort,
-                "begins at port " + there.port(),
+        rejectIfConflicting(
+                basePort != null && existing.port() > 0 && existing.port() < basePort,
+                "begins at port " + existing.port(),
                 "--base-port");
         if (servers != null) {
             return quickstart.start(servers, firstPort());
         }
-        int coordinate = there.coordinators();
-        refuseForOld(
-                coordinators != null && coordinate > 0 && coordinate != wantedCoordinators(),
-                "has " + count(coordinate, "coordinator"),
+        int existingCoordinators = existing.coordinators();
+        rejectIfConflicting(
+                coordinators != null && existingCoordinators > 0 && existingCoordinators != wantedCoordinators(),
+                "has " + count(existingCoordinators, "coordinator"),
                 "--coordinators");
-        int store = there.nodes();
-        refuseForOld(
-                nodes != null && store > 0 && store != wanted(),
-                "has " + count(store, "node"),
+        int existingNodes = existing.nodes();
+        rejectIfConflicting(
+                nodes != null && existingNodes > 0 && existingNodes != wantedNodes(),
+                "has " + count(existingNodes, "node"),
                 "--nodes");
-        return quickstart.start(wantedCoordinators(), wanted(), firstPort());
+        return quickstart.start(wantedCoordinators(), wantedNodes(), firstPort());
     }
 
     private static String count(int number, String thing) {
@@ -240,18 +240,18 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     /** Rejects an option that conflicts with the existing cluster. */
-    private void refuseForOld(boolean differs, String there, String option) {
+    private void rejectIfConflicting(boolean differs, String existing, String option) {
         if (differs) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the cluster in " + dir + " " + there + ", and " + option
+                    "the cluster in " + dir + " " + existing + ", and " + option
                             + " is for a new one; leave it out, or give a new cluster its own --dir");
         }
     }
 
-    private static int status(Quickstart quickstart, CommonOptions own) throws IOException {
+    private static int status(Quickstart quickstart, CommonOptions common) throws IOException {
         LocalStatus status = quickstart.status();
-        new LocalStatusWriter(own.streams().out()).write(status, own.output(OutputFormat.table));
+        new LocalStatusWriter(common.streams().out()).write(status, common.output(OutputFormat.table));
         return status.health().exitCode();
     }
 
