@@ -44,23 +44,23 @@ public final class AcceptLossCommand extends InspectCommand {
         write(OneEpoch.decide(
                 () -> Loss.read(cluster),
                 Loss::isSameAs,
-                this::agree,
+                this::confirm,
                 loss -> report.row(
-                        loss.word().status().longField("epoch", 0),
-                        loss.accepted(cluster).longField("slots", 0),
+                        loss.coordinator().status().longField("epoch", 0),
+                        loss.accept(cluster).longField("slots", 0),
                         "accepted: these slots go on with the remaining stores")));
         return ExitCode.OK;
     }
 
     /** No prompt if the loss no longer exists; the coordinator reports that. */
-    private void agree(Loss loss) {
+    private void confirm(Loss loss) {
         if (loss.slots() == 0) {
             return;
         }
         new Confirmation(options().setting().person())
                 .demand(
                         yes,
-                        loss.what() + ": " + loss.slots()
+                        loss.description() + ": " + loss.slots()
                                 + " slots go on with the remaining stores; writes that only the "
                                 + "lost stores had are gone",
                         "nothing was changed");
@@ -69,27 +69,27 @@ public final class AcceptLossCommand extends InspectCommand {
     /**
      * A lost majority, as a coordinator reports it.
      *
-     * @param what describes the lost stores; empty if none are missing
+     * @param description describes the lost stores; empty if none are missing
      */
-    private record Loss(CoordinatorStatus word, String what, long slots) {
+    private record Loss(CoordinatorStatus coordinator, String description, long slots) {
         static Loss read(Cluster cluster) {
-            CoordinatorStatus word = CoordinatorStatus.ask(cluster).ofCoordinator();
-            return word.status().items().stream()
+            CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
+            return coordinator.status().items().stream()
                     .filter(item -> "accept-loss".equals(item.field("next")))
                     .findFirst()
-                    .map(item -> new Loss(word, item.line().text(), item.longField("slots", 0)))
-                    .orElse(new Loss(word, "", 0));
+                    .map(item -> new Loss(coordinator, item.line().text(), item.longField("slots", 0)))
+                    .orElse(new Loss(coordinator, "", 0));
         }
 
         boolean isSameAs(Loss other) {
-            return what.equals(other.what) && slots == other.slots;
+            return description.equals(other.description) && slots == other.slots;
         }
 
-        Reply accepted(Cluster cluster) {
-            return word.demand(
+        Reply accept(Cluster cluster) {
+            return coordinator.demand(
                     cluster,
                     Request.builder(Verb.ACCEPT_LOSS)
-                            .argument(String.valueOf(word.status().field("epoch")))
+                            .argument(String.valueOf(coordinator.status().field("epoch")))
                             .build());
         }
     }

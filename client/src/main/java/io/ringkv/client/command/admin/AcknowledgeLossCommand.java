@@ -29,21 +29,21 @@ public final class AcknowledgeLossCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        CoordinatorStatus word = CoordinatorStatus.ask(cluster).ofCoordinator();
-        List<Item> notes = word.status().items().stream()
+        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
+        List<Item> notes = coordinator.status().items().stream()
                 .filter(item -> item.word(0).equals("NOTE") && item.field("epoch") != null)
                 .toList();
         Report report = new Report("losses", List.of("epoch", "slots", "what"));
         for (Item note : notes) {
             confirm(note);
             String epoch = Objects.requireNonNull(note.field("epoch"));
-            word.demand(
+            coordinator.demand(
                     cluster,
                     Request.builder(Verb.ACKNOWLEDGE_LOSS).argument(epoch).build());
             report.row(
                     Report.cell(epoch),
                     note.longField("slots", 0),
-                    "acknowledged, and the report is ended: " + what(note));
+                    "acknowledged, and the report is ended: " + description(note));
         }
         write(notes.isEmpty() ? report.draw("no loss is reported") : report);
         return ExitCode.OK;
@@ -54,14 +54,14 @@ public final class AcknowledgeLossCommand extends InspectCommand {
             new Confirmation(options().setting().person())
                     .askIfPresent(
                             "of " + note.longField("slots", 0) + " slots, in epoch "
-                                    + note.field("epoch") + ": " + what(note)
+                                    + note.field("epoch") + ": " + description(note)
                                     + ". This is the only report of it, and it ends",
                             "the report stays");
         }
     }
 
     /** Returns the note's text without its advice, which the user is already following. */
-    private static String what(Item note) {
+    private static String description(Item note) {
         String text = note.line().text();
         int next = text.indexOf(". Look at ");
         return next < 0 ? text : text.substring(0, next);

@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
             "Example: kv coordinators add c2=10.0.0.2:5000"
         })
 public final class CoordinatorsCommand extends InspectCommand {
-    private static final Pattern PLACE =
+    private static final Pattern ID_AND_ADDRESS =
             Pattern.compile("([A-Za-z0-9._-]{1,64})=([^/]+)(?:/([0-9]{1,5}))?");
 
     /** The actions, in lower case as users type them. */
@@ -62,11 +62,11 @@ public final class CoordinatorsCommand extends InspectCommand {
             arity = "0..1",
             paramLabel = "ID[=HOST:PORT]",
             description = "The coordinator to add, with its address, or to remove.")
-    private @Nullable String whom;
+    private @Nullable String coordinator;
 
     @Override
     public int inspect(Cluster cluster) {
-        String given = whom;
+        String given = coordinator;
         if (action == Action.list && given != null) {
             throw usage("list takes no coordinator, so '" + given + "' does nothing; leave it out");
         }
@@ -76,7 +76,7 @@ public final class CoordinatorsCommand extends InspectCommand {
         }
         if (given != null) {
             warnOfEvenCount(
-                    cluster.demand(action == Action.add ? addition(given) : removal(given)));
+                    cluster.demand(action == Action.add ? addRequest(given) : removeRequest(given)));
         }
         Reply listed = cluster.demand(Request.of(Verb.LIST_COORDINATORS));
         write(list(listed));
@@ -99,29 +99,29 @@ public final class CoordinatorsCommand extends InspectCommand {
         return new CommandException(ExitCode.USAGE, what);
     }
 
-    private static Request addition(String whom) {
-        Matcher place = PLACE.matcher(whom);
-        HostAndPort address = place.matches() ? HostAndPort.orNull(place.group(2)) : null;
+    private static Request addRequest(String coordinator) {
+        Matcher matcher = ID_AND_ADDRESS.matcher(coordinator);
+        HostAndPort address = matcher.matches() ? HostAndPort.orNull(matcher.group(2)) : null;
         if (address == null) {
-            throw usage("'" + whom + "' is not a coordinator with its address; write: kv "
+            throw usage("'" + coordinator + "' is not a coordinator with its address; write: kv "
                     + "coordinators add c2=10.0.0.2:5000");
         }
         Request.Builder request = Request.builder(Verb.ADD_COORDINATOR)
-                .argument(place.group(1))
+                .argument(matcher.group(1))
                 .argument(address.host())
                 .argument(Integer.toString(address.port()));
-        if (place.group(3) != null) {
-            request.argument(place.group(3));
+        if (matcher.group(3) != null) {
+            request.argument(matcher.group(3));
         }
         return request.build();
     }
 
-    private static Request removal(String whom) {
-        if (!whom.matches("[A-Za-z0-9._-]{1,64}")) {
-            throw usage("'" + whom + "' is not a coordinator's id; kv coordinators list shows "
+    private static Request removeRequest(String coordinator) {
+        if (!coordinator.matches("[A-Za-z0-9._-]{1,64}")) {
+            throw usage("'" + coordinator + "' is not a coordinator's id; kv coordinators list shows "
                     + "the ids");
         }
-        return Request.builder(Verb.REMOVE_COORDINATOR).argument(whom).build();
+        return Request.builder(Verb.REMOVE_COORDINATOR).argument(coordinator).build();
     }
 
     private static Report list(Reply reply) {

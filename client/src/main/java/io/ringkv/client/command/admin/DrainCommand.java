@@ -38,7 +38,7 @@ public final class DrainCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        change.refuseIdle();
+        change.validate();
         if (!change.waits() && cancel) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -46,28 +46,28 @@ public final class DrainCommand extends InspectCommand {
                             + " two out");
         }
         Request.Builder request = change.addedTo(Request.builder(Verb.DRAIN).argument(node));
-        Departure departure = new Departure(cluster, node);
+        NodeDrain drain = new NodeDrain(cluster, node);
         if (cancel) {
             request.option(io.ringkv.protocol.Option.CANCEL);
         }
         if (change.isPlan()) {
-            write(departure.planned(request));
+            write(drain.planned(request));
             return ExitCode.OK;
         }
-        departure.begin(request.build());
-        String next = "; kv drain " + node + " waits for it, and with --cancel cancels it";
-        Departure.Seen seen = departure.look();
-        String then = cancel
+        drain.begin(request.build());
+        String hint = "; kv drain " + node + " waits for it, and with --cancel cancels it";
+        NodeDrain.Snapshot snapshot = drain.poll();
+        String message = cancel
                 ? node + " stays, and its share comes back to it; see: kv rebalance status"
-                : "the drain of " + node + " goes on" + next + seen.left().still();
+                : "the drain of " + node + " goes on" + hint + snapshot.pendingMoves().still();
         if (!cancel && change.waits()) {
-            seen = departure.await(new Waiting(options(), then), Departure.Seen::empty);
-            then = node + " holds nothing, and can be stopped now; "
-                    + (seen.removed()
+            snapshot = drain.await(new Waiting(options(), message), NodeDrain.Snapshot::empty);
+            message = node + " holds nothing, and can be stopped now; "
+                    + (snapshot.removed()
                             ? "it is out of the cluster already"
                             : "kv remove " + node + " takes it out of the cluster");
         }
-        write(seen.report().draw(then));
+        write(snapshot.report().draw(message));
         return ExitCode.OK;
     }
 }

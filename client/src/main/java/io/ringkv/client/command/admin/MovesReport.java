@@ -27,30 +27,30 @@ final class MovesReport {
     }
 
     /** Like {@link #of}, plus a hint on how to apply the planned change. */
-    static Report ofPlan(MovesLeft left, long throttle) {
-        return of(left, throttle)
-                .draw("--if-epoch=" + left.reply().longField(EPOCH, 0)
+    static Report ofPlan(MovesLeft moves, long throttle) {
+        return of(moves, throttle)
+                .draw("--if-epoch=" + moves.reply().longField(EPOCH, 0)
                         + " instead of --plan makes this change, unless the cluster has "
                         + "changed by then");
     }
 
     /** @param throttle bytes per second; 0 for no limit, -1 for the limit in the reply */
-    static Report of(MovesLeft left, long throttle) {
-        long rate = throttle >= 0 ? throttle : left.reply().longField("throttle", 0);
-        long seconds = rate > 0 ? left.bytes() / rate : left.reply().longField("seconds", -1);
+    static Report of(MovesLeft moves, long throttle) {
+        long rate = throttle >= 0 ? throttle : moves.reply().longField("throttle", 0);
+        long seconds = rate > 0 ? moves.bytes() / rate : moves.reply().longField("seconds", -1);
         Report report = new Report(
                 "nodes", List.of("node", "now", "coming", "going", "then", "primaries-then"));
-        report.fact("slots", left.reply().longField("slots", 0))
-                .fact("copies", left.copies())
-                .fact("bytes", left.bytes());
+        report.fact("slots", moves.reply().longField("slots", 0))
+                .fact("copies", moves.copies())
+                .fact("bytes", moves.bytes());
         if (seconds >= 0) {
             report.fact("seconds", seconds);
         }
-        String mode = left.mode();
+        String mode = moves.mode();
         if (mode != null) {
             report.fact("moves", mode).fact("throttle", rate);
         }
-        for (Item item : left.reply().items()) {
+        for (Item item : moves.reply().items()) {
             Object[] cells = new Object[1 + FIELDS.size()];
             cells[0] = item.word(1);
             for (int i = 0; i < FIELDS.size(); i++) {
@@ -58,30 +58,30 @@ final class MovesReport {
             }
             report.row(cells);
         }
-        report.draw(sum(left, rate, seconds));
-        outlook(left, report);
+        report.draw(summary(moves, rate, seconds));
+        addPrediction(moves, report);
         return report;
     }
 
-    private static String sum(MovesLeft left, long rate, long seconds) {
-        if (left.nothing()) {
-            return "nothing is left to move" + left.still();
+    private static String summary(MovesLeft moves, long rate, long seconds) {
+        if (moves.nothing()) {
+            return "nothing is left to move" + moves.still();
         }
-        return left.text()
-                + (rate > 0 && left.still().isEmpty()
+        return moves.text()
+                + (rate > 0 && moves.still().isEmpty()
                         ? "; at most " + seconds + " s at " + Sizes.text(rate) + " a second"
                         : "");
     }
 
     /** Adds the balance and fault tolerance that a plan predicts. Other replies have neither. */
-    private static void outlook(MovesLeft left, Report report) {
-        String balance = left.reply().field("balance");
+    private static void addPrediction(MovesLeft moves, Report report) {
+        String balance = moves.reply().field("balance");
         if (balance == null) {
             return;
         }
-        long survives = left.reply().longField("survives", 0);
-        long sameZone = left.reply().longField("same-zone", 0);
-        report.fact(EPOCH, left.reply().longField(EPOCH, 0))
+        long survives = moves.reply().longField("survives", 0);
+        long sameZone = moves.reply().longField("same-zone", 0);
+        report.fact(EPOCH, moves.reply().longField(EPOCH, 0))
                 .fact("balance", Double.valueOf(balance))
                 .fact("same-zone", sameZone)
                 .fact("survives", survives);

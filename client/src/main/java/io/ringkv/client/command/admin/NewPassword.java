@@ -23,11 +23,11 @@ import java.util.function.Consumer;
 
 /** The options that set a user's password. The new password replaces all earlier ones. */
 final class NewPassword {
-    private static final String ASKED = "--new-password";
+    private static final String PROMPT = "--new-password";
     private static final String FILE = "--new-password-file";
 
     @Option(
-            names = ASKED,
+            names = PROMPT,
             description = "Prompts for the user's new password, or reads it from stdin.")
     private boolean asked;
 
@@ -39,7 +39,7 @@ final class NewPassword {
         if (asked || file != null) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    (asked ? ASKED : FILE) + " is for kv users set NAME; leave it out");
+                    (asked ? PROMPT : FILE) + " is for kv users set NAME; leave it out");
         }
     }
 
@@ -52,17 +52,17 @@ final class NewPassword {
         if (asked && file != null) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    ASKED + " and " + FILE + " both give a password; leave one of the two out");
+                    PROMPT + " and " + FILE + " both give a password; leave one of the two out");
         }
         if (words.stream().anyMatch(word -> word.startsWith(">"))) {
-            warn.accept("other users of this machine can see passwords in arguments; " + ASKED
+            warn.accept("other users of this machine can see passwords in arguments; " + PROMPT
                     + " asks for one");
         }
         if (!asked && file == null) {
             return words;
         }
         String password = file == null
-                ? ask(options.streams())
+                ? prompt(options.streams())
                 : PasswordSource.read(FILE, file, "", options.streams().env());
         if (password.isEmpty()) {
             throw new CommandException(
@@ -74,10 +74,10 @@ final class NewPassword {
         return all;
     }
 
-    private static String ask(Streams streams) {
+    private static String prompt(Streams streams) {
         Console console = streams.terminal() ? System.console() : null;
         if (console == null) {
-            return line(streams);
+            return readLine(streams);
         }
         String first = String.valueOf(console.readPassword("New password: "));
         String second = String.valueOf(console.readPassword("Repeat it: "));
@@ -88,12 +88,12 @@ final class NewPassword {
         return first;
     }
 
-    private static String line(Streams streams) {
+    private static String readLine(Streams streams) {
         try {
-            String line = new BufferedReader(
+            String readLine = new BufferedReader(
                             new InputStreamReader(streams.in(), StandardCharsets.UTF_8))
                     .readLine();
-            return line == null ? "" : line;
+            return readLine == null ? "" : readLine;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

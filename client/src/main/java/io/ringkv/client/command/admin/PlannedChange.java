@@ -20,7 +20,7 @@ final class PlannedChange {
     private final IfEpoch ifEpoch = new IfEpoch();
 
     /** Rejects --no-wait with --plan, which has nothing to wait for. */
-    void refuseIdle() {
+    void validate() {
         if (plan && noWait) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -63,7 +63,7 @@ public final class RebalanceCommand extends InspectCommand {
     private @Nullable String throttle;
 
     @Mixin
-    private final SupposedSite site = new SupposedSite();
+    private final WhatIfOptions whatIf = new WhatIfOptions();
 
     @Mixin
     private final IfEpoch ifEpoch = new IfEpoch();
@@ -73,26 +73,26 @@ public final class RebalanceCommand extends InspectCommand {
         long given = throttle();
         Request.Builder request =
                 ifEpoch.addedTo(MovesLeft.question(action.name().toUpperCase(Locale.ROOT)));
-        suppose(request);
-        CoordinatorStatus word = CoordinatorStatus.ask(cluster).ofCoordinator();
+        addWhatIf(request);
+        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
         if (given >= 0) {
             request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(given));
         }
-        MovesLeft left = new MovesLeft(word.demand(cluster, request.build()));
-        boolean shows = action == Action.plan || action == Action.status;
-        write(MovesReport.of(shows ? left : MovesLeft.ask(cluster, word), given));
+        MovesLeft moves = new MovesLeft(coordinator.demand(cluster, request.build()));
+        boolean readOnly = action == Action.plan || action == Action.status;
+        write(MovesReport.of(readOnly ? moves : MovesLeft.ask(cluster, coordinator), given));
         return ExitCode.OK;
     }
 
-    private void suppose(Request.Builder request) {
-        if (site.isGiven() && action != Action.plan) {
+    private void addWhatIf(Request.Builder request) {
+        if (whatIf.isGiven() && action != Action.plan) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "--node, --weight and --zone go with plan; to change them, start the node with"
                             + " others: kv node --weight, kv node --zone");
         }
-        if (site.isGiven()) {
-            site.addTo(request);
+        if (whatIf.isGiven()) {
+            whatIf.addTo(request);
         }
     }
 

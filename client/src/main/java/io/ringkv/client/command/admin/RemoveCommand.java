@@ -67,8 +67,8 @@ public final class RemoveCommand extends InspectCommand {
     private final PlannedChange change = new PlannedChange();
 
     /** Asks for confirmation before a removal. Used for both the command and the protocol verb. */
-    public static void confirm(Person person, String node, boolean byForce) {
-        new Confirmation(person)
+    public static void confirm(Person prompter, String node, boolean byForce) {
+        new Confirmation(prompter)
                 .askIfPresent(
                         byForce
                                 ? node + " and its disk are given up for good, and slots that "
@@ -80,37 +80,37 @@ public final class RemoveCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        change.refuseIdle();
-        refuseLosing();
+        change.validate();
+        validateLosing();
         // A malformed request is refused before the user is asked.
         Request.Builder request = request();
-        Departure departure = new Departure(cluster, node);
+        NodeDrain drain = new NodeDrain(cluster, node);
         if (change.isPlan()) {
-            write(force ? forcedPlan(departure) : departure.planned(request));
+            write(force ? forcedPlan(drain) : drain.planned(request));
             return ExitCode.OK;
         }
-        String then = "the removal of " + node + " goes on; kv remove " + node
+        String message = "the removal of " + node + " goes on; kv remove " + node
                 + " waits for it, kv drain " + node + " --cancel cancels it";
-        long waiting = 0;
+        long blockedSlots = 0;
         if (force) {
-            waiting = beginByForce(departure).waiting();
-            then = waiting == 0 ? then : SlotsAtRisk.blocked(waiting) + ". Then " + then;
+            blockedSlots = startForced(drain).blockedSlots();
+            message = blockedSlots == 0 ? message : SlotsAtRisk.blocked(blockedSlots) + ". Then " + message;
         } else {
-            departure.begin(asked(cluster.view().member(node)));
+            drain.begin(confirmedRequest(cluster.view().member(node)));
         }
-        Departure.Seen seen = departure.look();
-        if (change.waits() && waiting == 0) {
-            seen = departure.await(new Waiting(options(), then), Departure.Seen::removed);
+        NodeDrain.Snapshot snapshot = drain.poll();
+        if (change.waits() && blockedSlots == 0) {
+            snapshot = drain.await(new Waiting(options(), message), NodeDrain.Snapshot::removed);
         }
-        then += seen.left().still();
-        if (seen.removed()) {
-            then = isCoordinator(cluster) ? node + STILL_COORDINATOR : gone();
+        message += snapshot.pendingMoves().still();
+        if (snapshot.removed()) {
+            message = isCoordinator(cluster) ? node + STILL_COORDINATOR : removedMessage();
         }
-        write(seen.report().draw(then));
+        write(snapshot.report().draw(message));
         return ExitCode.OK;
     }
 
-    private String gone() {
+    private String removedMessage() {
         return force
                 ? node + " is out of the cluster, and can join again only with an empty data "
                         + "directory"
@@ -124,7 +124,7 @@ public final class RemoveCommand extends InspectCommand {
                 .anyMatch(item -> item.word(1).equals(node));
     }
 
-    private void refuseLosing() {
+    private void validateLosing() {
         if (losing != null && (!force || change.isPlan())) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -143,7 +143,7 @@ public final class RemoveCommand extends InspectCommand {
         return change.addedTo(Request.builder(Verb.REMOVE_NODE).argument(node));
     }
 
-    private Request asked(@Nullable Member member) {
+    private Request confirmedRequest(@Nullable Member member) {
         if (!yes) {
             confirm(options().setting().person(), node, false);
         }
@@ -154,30 +154,30 @@ public final class RemoveCommand extends InspectCommand {
                         .build();
     }
 
-    private Request.Builder forced(long epoch) {
+    private Request.Builder forcedRequest(long epoch) {
         return request().option(io.ringkv.protocol.Option.FORCE, epoch);
     }
 
-    private Report forcedPlan(Departure departure) {
-        Reply plan = departure.plan(forced(0));
+    private Report forcedPlan(NodeDrain drain) {
+        Reply plan = drain.plan(forcedRequest(0));
         Report report = MovesReport.of(new MovesLeft(plan), -1);
         SlotsAtRisk.of(plan).addedTo(report);
         return report;
     }
 
     /** Shows which slots may lose writes, makes the user type their number, and starts the forced removal. */
-    private SlotsAtRisk beginByForce(Departure departure) {
+    private SlotsAtRisk startForced(NodeDrain drain) {
         return OneEpoch.decide(
-                () -> SlotsAtRisk.of(departure.plan(forced(0))),
+                () -> SlotsAtRisk.of(drain.plan(forcedRequest(0))),
                 SlotsAtRisk::isSameAs,
-                this::agree,
+                this::confirmLoss,
                 risk -> {
-                    departure.begin(forced(risk.epoch()).build());
+                    drain.begin(forcedRequest(risk.epoch()).build());
                     return risk;
                 });
     }
 
-    private void agree(SlotsAtRisk risk) {
+    private void confirmLoss(SlotsAtRisk risk) {
         if (!risk.isNone()) {
             new Confirmation(options().setting().person())
                     .demandTyped(

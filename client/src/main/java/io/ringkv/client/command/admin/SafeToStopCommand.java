@@ -24,7 +24,7 @@ import java.util.List;
         },
         footer = {"", "Example: kv safe-to-stop n2 && systemctl stop ringkv-node@n2"})
 public final class SafeToStopCommand extends InspectCommand {
-    private static final int COPIES_TO_LOSE_ONE = 3;
+    private static final int MIN_REPLICAS_TO_STOP_ONE = 3;
 
     @Parameters(paramLabel = "NODE", description = "The node's id; kv nodes lists them.")
     private String node = "";
@@ -50,8 +50,8 @@ public final class SafeToStopCommand extends InspectCommand {
 
     /** With one or two replicas, every replica is needed for a majority, so waiting does not help. */
     private static String advice(Reply status) {
-        long copies = Math.min(status.longField("replicas", 0), status.longField("nodes", 0));
-        return copies < COPIES_TO_LOSE_ONE
+        long replicas = Math.min(status.longField("replicas", 0), status.longField("nodes", 0));
+        return replicas < MIN_REPLICAS_TO_STOP_ONE
                 ? "a node can be stopped only with three replicas of each key: start nodes until "
                         + "there are three, then: kv set-replicas 3"
                 : "retry once all replicas are up, in sync, and not moving; see: kv "

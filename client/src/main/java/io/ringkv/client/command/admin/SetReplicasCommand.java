@@ -40,7 +40,7 @@ public final class SetReplicasCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        change.refuseIdle();
+        change.validate();
         if (replicas < 1 || replicas > REPLICAS_MAX) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -53,27 +53,27 @@ public final class SetReplicasCommand extends InspectCommand {
             write(MovesReport.planned(cluster, request));
             return ExitCode.OK;
         }
-        CoordinatorStatus word = CoordinatorStatus.ask(cluster).ofCoordinator();
-        word.demand(cluster, request.build());
-        String then = "the change goes on until the cluster keeps " + replicas
+        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
+        coordinator.demand(cluster, request.build());
+        String message = "the change goes on until the cluster keeps " + replicas
                 + " replicas of each key; kv rebalance status shows the progress";
-        MovesLeft left = MovesLeft.ask(cluster, word);
+        MovesLeft moves = MovesLeft.ask(cluster, coordinator);
         if (change.waits()) {
-            left = new Waiting(options(), then)
-                    .until(() -> MovesLeft.ask(cluster, word), MovesLeft::nothing);
-            long kept = CoordinatorStatus.ask(cluster).status().longField("replicas", replicas);
-            if (kept != replicas) {
+            moves = new Waiting(options(), message)
+                    .until(() -> MovesLeft.ask(cluster, coordinator), MovesLeft::nothing);
+            long current = CoordinatorStatus.ask(cluster).status().longField("replicas", replicas);
+            if (current != replicas) {
                 throw new CommandException(
                         ExitCode.NOT_FOUND,
-                        "another command has set " + kept
+                        "another command has set " + current
                                 + " replicas of each key meanwhile; see: kv status");
             }
-            then = "the cluster keeps " + replicas + " replicas of each key";
+            message = "the cluster keeps " + replicas + " replicas of each key";
         }
-        then += left.still();
+        message += moves.still();
         write(new Report("replicas", List.of("replicas", "copies-to-move", "bytes"))
-                .row(replicas, left.copies(), left.bytes())
-                .draw(then));
+                .row(replicas, moves.copies(), moves.bytes())
+                .draw(message));
         return ExitCode.OK;
     }
 }

@@ -12,20 +12,20 @@ import java.util.List;
  * The slots that may lose writes when a node is removed by force, grouped by the nodes that still hold their data.
  *
  * @param bytes the approximate size of their data; 0 if unknown
- * @param waiting the number of slots that are blocked by other down nodes, with or without the removal
+ * @param blockedSlots the number of slots that are blocked by other down nodes, with or without the removal
  */
-record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group> groups) {
+record SlotsAtRisk(long slots, long bytes, long blockedSlots, long epoch, List<Group> groups) {
     private static final int SHOWN_MAX = 60;
 
-    /** @param left the nodes that still have data, comma-separated; {@code -} for none */
-    record Group(String left, String slots) {
+    /** @param survivors the nodes that still have data, comma-separated; {@code -} for none */
+    record Group(String survivors, String slots) {
         private String text() {
             String which = slots.length() > SHOWN_MAX
                     ? slots.substring(0, slots.lastIndexOf(',', SHOWN_MAX)) + ",..."
                     : slots;
-            return left.equals("-")
+            return survivors.equals("-")
                     ? "no data is left: " + which
-                    : "the data of " + left + " is left: " + which;
+                    : "the data of " + survivors + " is left: " + which;
         }
     }
 
@@ -58,7 +58,7 @@ record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group>
     /** Returns the warning that is shown before the confirmation. */
     String warning(String node) {
         StringBuilder text = new StringBuilder(node + " and its disk are given up for good. "
-                + slots + " slots" + held()
+                + slots + " slots" + sizeText()
                 + " have lost a majority of their stores, and with it every write that only the "
                 + "lost stores had:\n");
         groups.forEach(group -> text.append("  ").append(group.text()).append('\n'));
@@ -68,22 +68,22 @@ record SlotsAtRisk(long slots, long bytes, long waiting, long epoch, List<Group>
                 .toString();
     }
 
-    private String held() {
+    private String sizeText() {
         return bytes == 0 ? "" : " with about " + Sizes.text(bytes);
     }
 
     /** Adds the slots to a report, as fields and as text. */
     void addedTo(Report report) {
-        report.fact("at-risk", slots).fact("at-risk-bytes", bytes).fact("waiting", waiting);
-        groups.forEach(group -> report.fact("left-" + group.left, group.slots));
+        report.fact("at-risk", slots).fact("at-risk-bytes", bytes).fact("waiting", blockedSlots);
+        groups.forEach(group -> report.fact("left-" + group.survivors, group.slots));
         report.draw(
                 slots == 0
                         ? "no slot loses its majority, so nothing that was acknowledged is lost"
-                        : slots + " slots" + held()
+                        : slots + " slots" + sizeText()
                                 + " may lose writes; --output json names them all");
         groups.forEach(group -> report.draw("  " + group.text()));
-        if (waiting > 0) {
-            report.draw(blocked(waiting) + ", which may lose writes that only those had");
+        if (blockedSlots > 0) {
+            report.draw(blocked(blockedSlots) + ", which may lose writes that only those had");
         }
     }
 

@@ -72,10 +72,10 @@ public final class UsersCommand extends InspectCommand {
         List<String> given = words == null ? List.of() : words;
         if (action == Action.set) {
             if (given.isEmpty()) {
-                throw unnamed("set app on ~app:* +@read");
+                throw missingUser("set app on ~app:* +@read");
             }
             List<String> rules = newPassword.addedTo(given, options(), this::warn);
-            tell(cluster.demand(request(Verb.SET_USER, rules)));
+            printWarnings(cluster.demand(request(Verb.SET_USER, rules)));
             if (options().streams().terminal()) {
                 warn("user " + given.get(0) + " is set; kv users shows the rules");
             }
@@ -84,10 +84,10 @@ public final class UsersCommand extends InspectCommand {
         newPassword.refuse();
         if (action == Action.delete) {
             if (given.isEmpty()) {
-                throw unnamed("delete app");
+                throw missingUser("delete app");
             }
             Reply deleted = cluster.demand(request(Verb.DELETE_USER, given));
-            tell(deleted);
+            printWarnings(deleted);
             if (deleted.longField("deleted", 0) < given.size()) {
                 warn("of " + given.size() + " users, " + deleted.field("deleted")
                         + " existed; kv users lists the others");
@@ -102,7 +102,7 @@ public final class UsersCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    private void tell(Reply changed) {
+    private void printWarnings(Reply changed) {
         if ("none".equals(changed.field("secret"))) {
             warn(Users.NOTICE_OF_NO_SECRET);
         }
@@ -113,7 +113,7 @@ public final class UsersCommand extends InspectCommand {
         }
     }
 
-    private static CommandException unnamed(String example) {
+    private static CommandException missingUser(String example) {
         return usage("no user is named; write: kv users " + example);
     }
 

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Starts or cancels the drain or removal of a node, and polls until the node's data has moved. */
-final class Departure {
+final class NodeDrain {
     private final NamedNode node;
     private long epoch;
 
     /** The node's state at one poll. */
-    record Seen(String node, String state, long slots, boolean calledOff, MovesLeft left)
+    record Snapshot(String node, String state, long slots, boolean cancelled, MovesLeft pendingMoves)
             implements Waiting.Progress {
         boolean removed() {
             return state.equals(NamedNode.REMOVED);
@@ -38,7 +38,7 @@ final class Departure {
         @Override
         public String text() {
             return node + ": " + slots + " slot replicas still on it; about "
-                    + Sizes.text(left.bytes()) + " to move" + left.still();
+                    + Sizes.text(pendingMoves.bytes()) + " to move" + pendingMoves.still();
         }
 
         Report report() {
@@ -46,7 +46,7 @@ final class Departure {
         }
     }
 
-    Departure(Cluster cluster, String id) {
+    NodeDrain(Cluster cluster, String id) {
         this.node = NamedNode.of(cluster, id);
     }
 
@@ -65,29 +65,29 @@ final class Departure {
         epoch = node.demand(request).longField("epoch", 0);
     }
 
-    Seen look() {
+    Snapshot poll() {
         Reply nodes = node.list();
         String state = node.stateIn(nodes);
-        MovesLeft left = node.movesLeft();
+        MovesLeft pendingMoves = node.movesLeft();
         // The responding server may not know of the request yet. After a cancellation, a DOWN node
         // stays DOWN, but is assigned slots again.
-        boolean isNews =
-                nodes.longField("epoch", 0) >= epoch && left.reply().longField("epoch", 0) >= epoch;
-        boolean calledOff = isNews && (state.equals("UP") || left.slotsFor(node.id()) > 0);
-        return new Seen(node.id(), state, left.slotsNeeding(node.id()), calledOff, left);
+        boolean isCurrent =
+                nodes.longField("epoch", 0) >= epoch && pendingMoves.reply().longField("epoch", 0) >= epoch;
+        boolean cancelled = isCurrent && (state.equals("UP") || pendingMoves.slotsFor(node.id()) > 0);
+        return new Snapshot(node.id(), state, pendingMoves.slotsNeeding(node.id()), cancelled, pendingMoves);
     }
 
     /**
      * Polls until the node is gone, and returns its state. Fails if another command cancels the operation meanwhile.
      */
-    Seen await(Waiting waiting, Predicate<Seen> gone) {
-        Seen seen = waiting.until(this::look, now -> gone.test(now) || now.calledOff());
-        if (seen.calledOff()) {
+    Snapshot await(Waiting waiting, Predicate<Snapshot> gone) {
+        Snapshot snapshot = waiting.until(this::poll, now -> gone.test(now) || now.cancelled());
+        if (snapshot.cancelled()) {
             throw new CommandException(
                     ExitCode.NOT_FOUND,
                     "another command has cancelled this: " + node.id()
                             + " stays in the cluster; see: kv nodes");
         }
-        return seen;
+        return snapshot;
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
  * The weight or the zone that {@code kv rebalance plan} assumes for one node, as if the node had been restarted with
  * it.
  */
-final class SupposedSite {
+final class WhatIfOptions {
     @Option(
             names = "--node",
             paramLabel = "NODE",
