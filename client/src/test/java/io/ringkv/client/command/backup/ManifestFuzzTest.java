@@ -35,7 +35,7 @@ class ManifestFuzzTest {
 
     /** Recomputes the checksum, which would otherwise keep every mutation from reaching the parser. */
     @Test
-    void aManifestWithTheRightChecksumIsRefusedOrComesBack() {
+    void aManifestWithTheRightChecksumIsRejectedOrRoundTrips() {
         String checksum = ",\"sha256\":\"";
         Fuzz.run(
                 2_000,
