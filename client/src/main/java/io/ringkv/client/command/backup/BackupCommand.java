@@ -92,30 +92,30 @@ public final class BackupCommand extends InspectCommand {
     private int create(Cluster cluster) {
         Transfer transfer = new Transfer(options(), "saved");
         // Create the folder first, so that writes are paused only if the backup can be stored.
-        try (NewBackup backup = new NewBackup(Path.of(path), this::warn);
+        try (BackupWriter backup = new BackupWriter(Path.of(path), this::warn);
                 Interruption interruption = new Interruption(() -> interrupted(backup));
-                FrozenCluster frozen = new FrozenCluster(options())) {
+                BackupSnapshot snapshot = new BackupSnapshot(options())) {
             Objects.requireNonNull(interruption);
-            frozen.forEach((database, keys) -> {
-                backup.take(database, keys);
+            snapshot.forEach((database, keys) -> {
+                backup.add(database, keys);
                 transfer.show(backup.keys());
             });
-            Manifest manifest = backup.finish(frozen.begun(), cluster.view().clusterId());
+            Manifest manifest = backup.finish(snapshot.beginReply(), cluster.view().clusterId());
             transfer.end(manifest.keys());
-            frozen.saved(this::warn);
-            tell(backup.path(), manifest);
+            snapshot.reportSaved(this::warn);
+            printSummary(backup.path(), manifest);
             return ExitCode.OK;
         }
     }
 
-    private void interrupted(NewBackup backup) {
+    private void interrupted(BackupWriter backup) {
         backup.close();
-        if (!backup.isWhole()) {
+        if (!backup.isComplete()) {
             warn("interrupted; there is no new backup");
         }
     }
 
-    private void tell(Path folder, Manifest manifest) {
+    private void printSummary(Path folder, Manifest manifest) {
         OutputFormat format = options().output(OutputFormat.raw);
         if (format == OutputFormat.raw) {
             options().streams().out().print(folder + "\n");
@@ -142,8 +142,8 @@ public final class BackupCommand extends InspectCommand {
         }
     }
 
-    private SavedFiles whole(Path folder, Manifest manifest) {
-        SavedFiles files = new SavedFiles(folder, manifest);
+    private BackupFiles verifiedFiles(Path folder, Manifest manifest) {
+        BackupFiles files = new BackupFiles(folder, manifest);
         List<String> problems = files.problems();
         problems.forEach(this::warn);
         if (!problems.isEmpty()) {
@@ -158,26 +158,26 @@ public final class BackupCommand extends InspectCommand {
     private int verify() {
         Path folder = Path.of(path);
         Manifest manifest = manifest(folder);
-        SavedFiles unused = whole(folder, manifest);
-        tell(folder, manifest);
+        BackupFiles unused = verifiedFiles(folder, manifest);
+        printSummary(folder, manifest);
         return ExitCode.OK;
     }
 
     private int restore(Cluster cluster) {
         Path folder = Path.of(path);
         Manifest manifest = manifest(folder);
-        Restoration restoration = new Restoration(options(), folder, whole(folder, manifest));
+        Restorer restorer = new Restorer(options(), folder, verifiedFiles(folder, manifest));
         if (!replace) {
-            restoration.requireEmpty(cluster);
+            restorer.requireEmpty(cluster);
         }
         if (!manifest.cluster().equals(cluster.view().clusterId())) {
-            NewVersions.begin(cluster, manifest.epoch(), options().time());
+            EpochBump.raiseEpoch(cluster, manifest.epoch(), options().time());
         }
-        restoration.write();
-        boolean isEqual = restoration.isEqual(this::write);
+        restorer.write();
+        boolean isEqual = restorer.matches(this::write);
         // Restore the users last, because that may revoke this command's own permissions.
         if (users) {
-            restoration.setUsers(cluster);
+            restorer.setUsers(cluster);
         }
         if (!isEqual) {
             warn(
@@ -200,7 +200,7 @@ public final class BackupCommand extends InspectCommand {
         folders.sort(null);
         for (Path folder : folders) {
             String name = String.valueOf(folder.getFileName());
-            if (name.endsWith(NewBackup.PARTIAL)) {
+            if (name.endsWith(BackupWriter.PARTIAL)) {
                 report.row(name, "-", 0, 0, false);
             } else if (Files.exists(folder.resolve(Manifest.NAME))) {
                 row(report, name, folder);
@@ -213,7 +213,7 @@ public final class BackupCommand extends InspectCommand {
     private void row(Report report, String name, Path folder) {
         try {
             Manifest manifest = Manifest.read(folder);
-            List<String> missing = new SavedFiles(folder, manifest).missing();
+            List<String> missing = new BackupFiles(folder, manifest).missing();
             missing.forEach(problem -> warn(name + ": " + problem));
             report.row(
                     name,

@@ -25,7 +25,7 @@ final class DataFileWriter implements AutoCloseable {
 
     private final Path file;
     private final int database;
-    private final Disk disk;
+    private final FileSink sink;
     private final PrintStream out;
     private final EntryWriter entries;
     private long keys;
@@ -33,9 +33,9 @@ final class DataFileWriter implements AutoCloseable {
     DataFileWriter(Path file, int database) throws IOException {
         this.file = file;
         this.database = database;
-        this.disk = new Disk(OwnerOnly.create(file));
+        this.sink = new FileSink(OwnerOnly.create(file));
         this.out = new PrintStream(
-                new BufferedOutputStream(new GZIPOutputStream(disk, BUFFER_BYTES), BUFFER_BYTES),
+                new BufferedOutputStream(new GZIPOutputStream(sink, BUFFER_BYTES), BUFFER_BYTES),
                 false,
                 StandardCharsets.UTF_8);
         this.entries = new EntryWriter(FileFormat.jsonl, out, true, false);
@@ -44,13 +44,13 @@ final class DataFileWriter implements AutoCloseable {
     /**
      * Counts and hashes the bytes written to the file, and records an IOException, which a PrintStream would swallow.
      */
-    private static final class Disk extends OutputStream {
+    private static final class FileSink extends OutputStream {
         private final FileChannel channel;
         private final MessageDigest digest = Sha256.create();
         private long bytes;
         private @Nullable IOException failure;
 
-        Disk(FileChannel channel) {
+        FileSink(FileChannel channel) {
             this.channel = channel;
         }
 
@@ -90,12 +90,12 @@ final class DataFileWriter implements AutoCloseable {
 
     /** Returns the size that the file has so far. */
     long bytes() {
-        return disk.bytes;
+        return sink.bytes;
     }
 
     /** Throws if something could not be written. */
     void check() throws IOException {
-        IOException failure = disk.failure;
+        IOException failure = sink.failure;
         if (failure != null) {
             throw failure;
         }
@@ -112,8 +112,8 @@ final class DataFileWriter implements AutoCloseable {
                 String.valueOf(file.getFileName()),
                 database,
                 keys,
-                disk.bytes,
-                HexFormat.of().formatHex(disk.digest.digest()));
+                sink.bytes,
+                HexFormat.of().formatHex(sink.digest.digest()));
     }
 
     @Override

@@ -81,8 +81,8 @@ record Manifest(
         }
         document.put("files", names);
         String text = Json.write(document);
-        String open = text.substring(0, text.length() - 1);
-        return (open + CHECKSUM + Sha256.of(open.getBytes(StandardCharsets.UTF_8)) + "\"}\n")
+        String unclosedJson = text.substring(0, text.length() - 1);
+        return (unclosedJson + CHECKSUM + Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8)) + "\"}\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -93,8 +93,8 @@ record Manifest(
 
     static Manifest decode(String text) throws IOException {
         int end = text.lastIndexOf(CHECKSUM);
-        String open = text.substring(0, Math.max(0, end));
-        String sum = Sha256.of(open.getBytes(StandardCharsets.UTF_8));
+        String unclosedJson = text.substring(0, Math.max(0, end));
+        String sum = Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8));
         if (end < 0 || !text.substring(end).equals(CHECKSUM + sum + "\"}\n")) {
             throw new IOException("it is damaged");
         }

@@ -30,15 +30,15 @@ import java.util.function.Supplier;
  * A point-in-time snapshot of all keys of a cluster. The nodes keep it until it is closed, or has been idle for a
  * minute.
  */
-final class FrozenCluster implements AutoCloseable {
+final class BackupSnapshot implements AutoCloseable {
     /** Receives the keys of a page, which all belong to one database. */
     @FunctionalInterface
-    interface Taker {
-        void take(int database, List<ListedKey> keys);
+    interface PageConsumer {
+        void accept(int database, List<ListedKey> keys);
     }
 
     /** A pending request for a node's next page. */
-    private record Part(
+    private record PendingPage(
             String node, HostAndPort address, CompletableFuture<Reply> page, long number) {}
 
     /** A page may hold a 64 MiB value, and memory use must not grow with the number of nodes. */
@@ -47,26 +47,26 @@ final class FrozenCluster implements AutoCloseable {
     private final RingKvClient client;
     private final Duration timeout;
     private final Duration pageTimeout;
-    private final Reply begun;
-    private final Deque<Part> left = new ArrayDeque<>();
-    private final Deque<Supplier<Part>> unsent = new ArrayDeque<>();
+    private final Reply beginReply;
+    private final Deque<PendingPage> inFlight = new ArrayDeque<>();
+    private final Deque<Supplier<PendingPage>> unsent = new ArrayDeque<>();
 
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
-    FrozenCluster(CommonOptions options) {
+    BackupSnapshot(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
             pageTimeout = LargeValues.timeout(options.time(), cluster);
         }
         client = options.connect("kv-backup");
         timeout = options.time();
         try {
-            begun = await(client.request(
+            beginReply = await(client.request(
                     Request.builder(Verb.BACKUP).argument("BEGIN").build(), timeout));
         } catch (RuntimeException e) {
             client.close();
             throw e;
         }
-        for (Item item : begun.items()) {
-            ask(item.word(1), HostAndPort.parse(item.word(2)), 0);
+        for (Item item : beginReply.items()) {
+            requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
         }
     }
 
@@ -79,31 +79,31 @@ final class FrozenCluster implements AutoCloseable {
     }
 
     /** Returns the reply to BACKUP BEGIN, which has the snapshot's time and epoch. */
-    Reply begun() {
-        return begun;
+    Reply beginReply() {
+        return beginReply;
     }
 
     /** Requests a page from a node, which prepares it while other pages are read. */
-    private void ask(String node, HostAndPort address, long page) {
+    private void requestPage(String node, HostAndPort address, long page) {
         Request read = Request.builder(Verb.BACKUP)
                 .option(Option.POS, page)
                 .argument("READ")
-                .argument(String.valueOf(begun.field("backup")))
+                .argument(String.valueOf(beginReply.field("backup")))
                 .build();
-        unsent.add(() -> new Part(node, address, client.request(read, address, pageTimeout), page));
+        unsent.add(() -> new PendingPage(node, address, client.request(read, address, pageTimeout), page));
         sendUnsent();
     }
 
     private void sendUnsent() {
-        while (!unsent.isEmpty() && left.size() < PAGES_IN_FLIGHT_MAX) {
-            left.add(unsent.remove().get());
+        while (!unsent.isEmpty() && inFlight.size() < PAGES_IN_FLIGHT_MAX) {
+            inFlight.add(unsent.remove().get());
         }
     }
 
     /** Reads pages from the nodes round-robin, so that no node is idle for long. */
-    void forEach(Taker taker) {
-        while (!left.isEmpty()) {
-            Part part = left.element();
+    void forEach(PageConsumer consumer) {
+        while (!inFlight.isEmpty()) {
+            PendingPage part = inFlight.element();
             Reply page;
             try {
                 page = await(part.page);
@@ -116,23 +116,23 @@ final class FrozenCluster implements AutoCloseable {
                                                 + " address; check these with: kv doctor"
                                         : ". Try again once kv status says HEALTHY"));
             }
-            left.remove();
+            inFlight.remove();
             sendUnsent();
             if (page.field("last") == null) {
-                ask(part.node, part.address, part.number + 1);
+                requestPage(part.node, part.address, part.number + 1);
             }
             byte[] block = page.block();
-            taker.take(
+            consumer.accept(
                     (int) page.longField("db", 0),
                     block == null ? List.of() : ListedKeys.decode(block));
         }
     }
 
     /** Reports to a node, for its metrics, that the backup is on disk. The backup is valid even if this fails. */
-    void saved(Consumer<String> warning) {
-        Request saved = Request.builder(Verb.BACKUP).argument("SAVED").build();
+    void reportSaved(Consumer<String> warning) {
+        Request reportSaved = Request.builder(Verb.BACKUP).argument("SAVED").build();
         try {
-            Reply unused = await(client.request(saved, timeout));
+            Reply unused = await(client.request(reportSaved, timeout));
         } catch (KvException e) {
             warning.accept(
                     "the backup is complete, but the metrics may not show it: " + e.getMessage());

@@ -29,15 +29,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Writes the keys of a backup into a cluster, and compares the two afterwards. */
-final class Restoration {
-    private static final String AGAIN =
+final class Restorer {
+    private static final String RETRY_HINT =
             "some keys may be written; the same command with --replace starts over";
 
     private final CommonOptions options;
     private final Path folder;
-    private final SavedFiles files;
+    private final BackupFiles files;
 
-    Restoration(CommonOptions options, Path folder, SavedFiles files) {
+    Restorer(CommonOptions options, Path folder, BackupFiles files) {
         this.options = options;
         this.folder = folder;
         this.files = files;
@@ -63,7 +63,7 @@ final class Restoration {
         Transfer transfer = new Transfer(options, "restored");
         long[] written = {0};
         long now = System.currentTimeMillis();
-        RequestsUnderWay underWay =
+        RequestsUnderWay pipeline =
                 new RequestsUnderWay(options.time(), new RequestsUnderWay.Taker() {
                     @Override
                     public void answered(Reply reply) {
@@ -80,23 +80,23 @@ final class Restoration {
 
                     private void end(int code, String why) {
                         transfer.interrupted();
-                        throw new CommandException(code, why + "; " + AGAIN);
+                        throw new CommandException(code, why + "; " + RETRY_HINT);
                     }
                 });
         try (RingKvClient client = options.connect("kv-restore");
                 Interruption interruption =
-                        new Interruption(() -> options.say("interrupted; " + AGAIN))) {
+                        new Interruption(() -> options.say("interrupted; " + RETRY_HINT))) {
             Objects.requireNonNull(interruption);
-            for (Manifest.DataFile file : files.ofKeys()) {
+            for (Manifest.DataFile file : files.dataFiles()) {
                 RingKvClient database = client.database(file.database());
                 files.forEach(file, entry -> {
-                    long expiryMs = SavedFiles.expiryMs(entry);
+                    long expiryMs = BackupFiles.expiryMs(entry);
                     if (expiryMs == Row.NEVER || expiryMs > now) {
-                        underWay.send(database, entry);
+                        pipeline.send(database, entry);
                     }
                 });
             }
-            underWay.finish();
+            pipeline.finish();
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -106,16 +106,16 @@ final class Restoration {
     private CommandException unreadable(IOException why) {
         return new CommandException(
                 ExitCode.REJECTED,
-                folder + " cannot be read any more: " + FileProblem.why(why) + "; " + AGAIN);
+                folder + " cannot be read any more: " + FileProblem.why(why) + "; " + RETRY_HINT);
     }
 
     /** Compares the cluster's keys with the backup's unexpired keys, and reports the result per database. */
-    boolean isEqual(Consumer<Report> reported) {
+    boolean matches(Consumer<Report> onReport) {
         Map<Integer, ContentDigest> found = new TreeMap<>();
         long atMs;
-        try (FrozenCluster frozen = new FrozenCluster(options)) {
-            atMs = frozen.begun().longField("at-ms", 0);
-            frozen.forEach((database, keys) -> {
+        try (BackupSnapshot snapshot = new BackupSnapshot(options)) {
+            atMs = snapshot.beginReply().longField("at-ms", 0);
+            snapshot.forEach((database, keys) -> {
                 ContentDigest digest = found.computeIfAbsent(database, any -> new ContentDigest());
                 keys.forEach(digest::add);
             });
@@ -127,18 +127,18 @@ final class Restoration {
             throw unreadable(e);
         }
         Report report = new Report("databases", List.of("database", "saved", "keys", "equal"));
-        boolean areEqual = true;
+        boolean allMatch = true;
         for (int database = 0; database < Slots.DATABASES; database++) {
-            ContentDigest there = found.getOrDefault(database, new ContentDigest());
-            ContentDigest here = saved.getOrDefault(database, new ContentDigest());
-            boolean isEqual = there.toString().equals(here.toString());
-            if (here.keys() + there.keys() > 0) {
-                report.row(database, here.keys(), there.keys(), isEqual);
+            ContentDigest inCluster = found.getOrDefault(database, new ContentDigest());
+            ContentDigest inBackup = saved.getOrDefault(database, new ContentDigest());
+            boolean matches = inCluster.toString().equals(inBackup.toString());
+            if (inBackup.keys() + inCluster.keys() > 0) {
+                report.row(database, inBackup.keys(), inCluster.keys(), matches);
             }
-            areEqual &= isEqual;
+            allMatch &= matches;
         }
-        reported.accept(report);
-        return areEqual;
+        onReport.accept(report);
+        return allMatch;
     }
 
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */
@@ -155,7 +155,7 @@ final class Restoration {
         }
         List<String> users = lines.subList(1, lines.size());
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
-        users.stream().filter(Restoration::isDefault).forEach(user -> set(cluster, user));
+        users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
         options.say("restored " + users.size() + " users");
     }
 

@@ -19,30 +19,30 @@ import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
 /** Reads the files of a backup, and verifies them against the manifest. */
-final class SavedFiles {
+final class BackupFiles {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path folder;
     private final Manifest manifest;
 
-    SavedFiles(Path folder, Manifest manifest) {
+    BackupFiles(Path folder, Manifest manifest) {
         this.folder = folder;
         this.manifest = manifest;
     }
 
-    List<Manifest.DataFile> ofKeys() {
+    List<Manifest.DataFile> dataFiles() {
         return manifest.files().stream()
                 .filter(file -> file.database() != Manifest.DataFile.USERS)
                 .toList();
     }
 
     /** Reads the entries of a file as PUT requests. */
-    void forEach(Manifest.DataFile file, Consumer<Request> taker) throws IOException {
+    void forEach(Manifest.DataFile file, Consumer<Request> consumer) throws IOException {
         try (InputStream in = Files.newInputStream(folder.resolve(file.name()))) {
             EntryReader entries = EntryReader.ofBackup(
                     new BufferedInputStream(new GZIPInputStream(in, BUFFER_BYTES), BUFFER_BYTES));
             for (Request next = entries.next(); next != null; next = entries.next()) {
-                taker.accept(next);
+                consumer.accept(next);
             }
         }
     }
@@ -54,7 +54,7 @@ final class SavedFiles {
     /** Computes each database's digest over the keys that have not expired at the given time. */
     Map<Integer, ContentDigest> digests(long atMs) throws IOException {
         Map<Integer, ContentDigest> digests = new TreeMap<>();
-        for (Manifest.DataFile file : ofKeys()) {
+        for (Manifest.DataFile file : dataFiles()) {
             ContentDigest digest =
                     digests.computeIfAbsent(file.database(), any -> new ContentDigest());
             forEach(file, entry -> {

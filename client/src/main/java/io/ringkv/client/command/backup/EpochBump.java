@@ -19,22 +19,22 @@ import java.util.concurrent.locks.LockSupport;
  * versions of the old cluster, including some from after the backup. If such a version recurred, a condition on it
  * would match a different value.
  */
-final class NewVersions {
+final class EpochBump {
     /** Larger than what a thousand coordinator restarts add to the epoch. */
-    private static final long LEAP = 1L << 30;
+    private static final long MIN_BUMP = 1L << 30;
 
     private static final long PAUSE_NANOS = 20_000_000;
 
-    private NewVersions() {}
+    private EpochBump() {}
 
     /** Raises the epoch, and returns once all nodes have the new terms. */
-    static void begin(Cluster cluster, long epochOfBackup, Duration patience) {
+    static void raiseEpoch(Cluster cluster, long epochOfBackup, Duration timeout) {
         // The random part separates two clusters that restore the same backup.
-        long wanted = epochOfBackup + ThreadLocalRandom.current().nextLong(LEAP, 2 * LEAP);
+        long wanted = epochOfBackup + ThreadLocalRandom.current().nextLong(MIN_BUMP, 2 * MIN_BUMP);
         Request raise = Request.builder(Verb.RAISE_EPOCH)
                 .argument(Long.toString(wanted))
                 .build();
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             long epoch = cluster.demandOfCoordinator(raise).longField("epoch", wanted);
             for (Member member : cluster.view().members()) {
@@ -49,8 +49,8 @@ final class NewVersions {
 
     private static void await(Cluster cluster, Member member, long epoch, long deadline) {
         HostAndPort address = new HostAndPort(member.host(), member.port());
-        Request question = Request.of(Verb.LIST_NODES);
-        while (Cluster.good(cluster.ask(question, address)).longField("epoch", 0) < epoch) {
+        Request request = Request.of(Verb.LIST_NODES);
+        while (Cluster.good(cluster.ask(request, address)).longField("epoch", 0) < epoch) {
             if (System.nanoTime() > deadline) {
                 throw new CommandException(
                         ExitCode.LEVEL_NOT_REACHABLE,

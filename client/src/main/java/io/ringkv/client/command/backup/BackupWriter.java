@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * Writes a backup folder. The folder has a temporary name until everything is synced, and is removed if the backup
  * fails. Ctrl-C may close it from another thread.
  */
-final class NewBackup implements AutoCloseable {
+final class BackupWriter implements AutoCloseable {
     static final String PARTIAL = ".partial";
     private static final String USERS = "users";
     private static final long FILE_BYTES_MAX = 64 << 20;
@@ -36,18 +36,18 @@ final class NewBackup implements AutoCloseable {
     private final Path parent;
     private final Path folder;
     private final Consumer<String> warn;
-    private final Map<Integer, DataFileWriter> open = new TreeMap<>();
+    private final Map<Integer, DataFileWriter> openFiles = new TreeMap<>();
     private final Map<Integer, ContentDigest> digests = new TreeMap<>();
     private final List<Manifest.DataFile> files = new ArrayList<>();
     private long keys;
-    private boolean isWhole;
+    private boolean isComplete;
 
     /**
      * Creates the folder, and its parent if that is missing.
      *
      * @param warn receives a message if a failed backup cannot be removed
      */
-    NewBackup(Path parent, Consumer<String> warn) {
+    BackupWriter(Path parent, Consumer<String> warn) {
         this.parent = parent;
         this.warn = warn;
         this.folder = parent.resolve(NAME.format(Instant.now()) + PARTIAL);
@@ -68,19 +68,19 @@ final class NewBackup implements AutoCloseable {
         return keys;
     }
 
-    synchronized boolean isWhole() {
-        return isWhole;
+    synchronized boolean isComplete() {
+        return isComplete;
     }
 
-    synchronized void take(int database, List<ListedKey> page) {
+    synchronized void add(int database, List<ListedKey> page) {
         if (page.isEmpty()) {
             return;
         }
         try {
-            DataFileWriter file = open.get(database);
+            DataFileWriter file = openFiles.get(database);
             if (file == null) {
-                file = new DataFileWriter(next(database), database);
-                open.put(database, file);
+                file = new DataFileWriter(nextFile(database), database);
+                openFiles.put(database, file);
             }
             ContentDigest digest = digests.computeIfAbsent(database, any -> new ContentDigest());
             file.write(page);
@@ -89,14 +89,14 @@ final class NewBackup implements AutoCloseable {
             file.check();
             if (file.bytes() > FILE_BYTES_MAX) {
                 files.add(file.finish());
-                open.remove(database);
+                openFiles.remove(database);
             }
         } catch (IOException e) {
             throw failed(e);
         }
     }
 
-    private Path next(int database) {
+    private Path nextFile(int database) {
         long before = files.stream().filter(file -> file.database() == database).count();
         return folder.resolve(
                 String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, before + 1));
@@ -112,15 +112,15 @@ final class NewBackup implements AutoCloseable {
     /**
      * Writes the manifest, and renames the folder to its final name.
      *
-     * @param begun the reply to BACKUP BEGIN
+     * @param beginReply the reply to BACKUP BEGIN
      */
-    synchronized Manifest finish(Reply begun, String cluster) {
+    synchronized Manifest finish(Reply beginReply, String cluster) {
         try {
-            for (DataFileWriter file : open.values()) {
+            for (DataFileWriter file : openFiles.values()) {
                 files.add(file.finish());
             }
-            open.clear();
-            byte[] users = begun.block();
+            openFiles.clear();
+            byte[] users = beginReply.block();
             if (users != null) {
                 OwnerOnly.write(folder.resolve(USERS), users);
                 files.add(new Manifest.DataFile(
@@ -132,15 +132,15 @@ final class NewBackup implements AutoCloseable {
             Manifest manifest = new Manifest(
                     Version.number(),
                     cluster,
-                    begun.longField("epoch", 0),
-                    begun.longField("at-ms", 0),
-                    begun.longField("held-us", 0),
+                    beginReply.longField("epoch", 0),
+                    beginReply.longField("at-ms", 0),
+                    beginReply.longField("held-us", 0),
                     databases,
                     files);
             OwnerOnly.write(folder.resolve(Manifest.NAME), manifest.encode());
             OwnerOnly.sync(folder);
             Path unused = Files.move(folder, path());
-            isWhole = true;
+            isComplete = true;
             OwnerOnly.sync(parent);
             return manifest;
         } catch (IOException e) {
@@ -157,10 +157,10 @@ final class NewBackup implements AutoCloseable {
     /** Removes the folder if the backup is incomplete. */
     @Override
     public synchronized void close() {
-        if (isWhole) {
+        if (isComplete) {
             return;
         }
-        open.values().forEach(DataFileWriter::close);
+        openFiles.values().forEach(DataFileWriter::close);
         try {
             try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
                 for (Path file : all) {
