@@ -90,13 +90,13 @@ class EntryReaderTest {
                 "{\"b64\":\"?\",\"n\":1.50}",
                 "{\"b64\":[1.0]}"
             })
-    void otherJsonThanStringsKeepsItsText(String value) throws IOException {
+    void nonStringJsonValuesKeepTheirText(String value) throws IOException {
         assertThat(read(FileFormat.jsonl, "{\"value\":" + value + ",\"key\":\"a\"}"))
                 .containsExactly("a=" + value);
     }
 
     @Test
-    void otherFieldsAreAppliedOrNamedOnce() throws IOException {
+    void otherFieldsAreAppliedOrWarnedAboutOnce() throws IOException {
         String file = """
                 [{"key":"a","value":"aGk=","base64":true,"owner":"x","db":0,"type":"string"},
                  {"key":"b","value":"aGk=","owner":{"key":"y"},"ttl":-1,"until-ms":null}]""";
@@ -157,7 +157,7 @@ class EntryReaderTest {
 
     @ParameterizedTest
     @MethodSource("refusedFiles")
-    void whatWouldBeMisreadIsRefusedWithItsLine(FileFormat format, String file, String message) {
+    void ambiguousInputIsRejectedWithItsLineNumber(FileFormat format, String file, String message) {
         assertThatThrownBy(() -> read(format, file))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(message);

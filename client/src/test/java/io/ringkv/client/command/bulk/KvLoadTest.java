@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /** {@code kv load} and {@code kv export} against a node with scripted replies. */
 class KvLoadTest extends InProcessKv {
-    private static final String LOUD = "\u001b]0;title\u0007";
+    private static final String ESCAPE_SEQUENCE = "\u001b]0;title\u0007";
 
     @TempDir
     private Path dir;
@@ -84,7 +84,7 @@ class KvLoadTest extends InProcessKv {
     }
 
     @Test
-    void commandsKeepTheirOrderWhenOneIsRepeated() throws IOException {
+    void commandsKeepTheirOrderWhenOneIsRetried() throws IOException {
         refusesNext.set(true);
         assertThat(load("a.resp", "SET old 1\nFLUSHDB\nSET new 1\nPING"))
                 .as(err())
@@ -94,7 +94,7 @@ class KvLoadTest extends InProcessKv {
     }
 
     @Test
-    void theLastEntryOfAKeyWinsWhenOneIsRepeated() throws IOException {
+    void theLastEntryOfAKeyWinsWhenOneIsRetried() throws IOException {
         refusesNext.set(true);
         assertThat(load("a.txt", "k first\nk last\n")).as(err()).isZero();
         assertThat(applied).containsExactly("PUT k=first", "PUT k=last");
@@ -126,7 +126,7 @@ class KvLoadTest extends InProcessKv {
                         "WATCH a\nSET a 1\nMULTI\nSET a 2\nEXEC\n",
                         "command 5: a watched key has changed",
                         1),
-                arguments("a.resp", "HSET k" + LOUD + " f 1\nSET a 1\n", "k\\x1b]0;title\\x07", 0),
+                arguments("a.resp", "HSET k" + ESCAPE_SEQUENCE + " f 1\nSET a 1\n", "k\\x1b]0;title\\x07", 0),
                 arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),
                 arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),
                 arguments(
@@ -147,7 +147,7 @@ class KvLoadTest extends InProcessKv {
     }
 
     @Test
-    void expiredKeysAreCountedApart() throws IOException {
+    void expiredKeysAreCountedSeparately() throws IOException {
         String file = "key,value,until-ms,ttl\na,1,1500000000000,5\nb,2,,5\n";
         assertThat(load("a.csv", file, "--ignore-fields=TTL")).as(err()).isZero();
         assertThat(err()).contains("loaded 1 keys", "1 keys had already expired");
@@ -159,7 +159,7 @@ class KvLoadTest extends InProcessKv {
         "x.txt.zst, zstdcat x.txt.zst | kv load - --format=lines",
         "dump.rdb, kv load --from-redis"
     })
-    void theNameOfAFileGivesTheAdvice(String name, String advice) {
+    void anUnsupportedFileExtensionYieldsAdvice(String name, String advice) {
         assertThat(kv("load", name)).isEqualTo(2);
         assertThat(err()).contains(advice);
     }
@@ -174,9 +174,9 @@ class KvLoadTest extends InProcessKv {
                 "scan --output=raw"
             })
     void aTerminalGetsNoEscapeSequence(String command) throws IOException {
-        byte[] loud = LOUD.getBytes(UTF_8);
+        byte[] escapeBytes = ESCAPE_SEQUENCE.getBytes(UTF_8);
         Reply page = Reply.value(
-                ListedKeys.encode(List.of(new ListedKey(loud, Version.NONE, Row.NEVER, loud))));
+                ListedKeys.encode(List.of(new ListedKey(escapeBytes, Version.NONE, Row.NEVER, escapeBytes))));
         terminal = true;
         assertThat(kvAgainst(request -> page, command.split(" "))).as(err()).isZero();
         assertThat(out()).contains("\\x1b]0;title\\x07").doesNotContain("\u001b");

@@ -171,7 +171,7 @@ class RoundTripTest extends InProcessKv {
     }
 
     @Test
-    void aLineIsRefusedOrComesBackAndALostExpiryIsNamed() throws IOException {
+    void theLinesFormatRejectsOrRoundTripsAnEntryAndWarnsOfALostExpiry() throws IOException {
         int written = 0;
         for (int i = 0; i < 2_000; i++) {
             ListedKey entry = entry();
