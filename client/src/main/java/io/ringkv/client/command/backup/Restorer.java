@@ -2,7 +2,7 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.command.bulk.RequestsUnderWay;
+import io.ringkv.client.command.bulk.RequestPipeline;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -63,10 +63,10 @@ final class Restorer {
         Transfer transfer = new Transfer(options, "restored");
         long[] written = {0};
         long now = System.currentTimeMillis();
-        RequestsUnderWay pipeline =
-                new RequestsUnderWay(options.time(), new RequestsUnderWay.Taker() {
+        RequestPipeline pipeline =
+                new RequestPipeline(options.time(), new RequestPipeline.ReplyHandler() {
                     @Override
-                    public void answered(Reply reply) {
+                    public void onReply(Reply reply) {
                         if (reply.isError()) {
                             end(ExitCode.of(reply), reply.text());
                         }
@@ -74,7 +74,7 @@ final class Restorer {
                     }
 
                     @Override
-                    public void failed(KvException why) {
+                    public void onFailure(KvException why) {
                         end(ExitCode.of(why), Problem.text(why));
                     }
 

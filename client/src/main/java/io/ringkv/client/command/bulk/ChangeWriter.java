@@ -31,7 +31,7 @@ final class ChangeWriter {
         this.format = format;
         this.out = out;
         if (format == OutputFormat.csv) {
-            out.print(EVENT + "," + EntryWriter.CSV_HEAD + "\n");
+            out.print(EVENT + "," + EntryWriter.CSV_HEADER + "\n");
         }
     }
 
@@ -59,8 +59,8 @@ final class ChangeWriter {
         String event = push.event().toLowerCase(Locale.ROOT);
         switch (format) {
             case table ->
-                out.print(push.event() + " " + shown(key)
-                        + (value == null ? "" : " " + shown(value)) + "\n");
+                out.print(push.event() + " " + displayText(key)
+                        + (value == null ? "" : " " + displayText(value)) + "\n");
             case raw -> {
                 out.writeBytes(Visible.on(screen, key));
                 out.print("\n");
@@ -91,7 +91,7 @@ final class ChangeWriter {
         return Json.write(document);
     }
 
-    private static String shown(byte[] bytes) {
+    private static String displayText(byte[] bytes) {
         return Visible.key(new String(bytes, StandardCharsets.UTF_8));
     }
 }

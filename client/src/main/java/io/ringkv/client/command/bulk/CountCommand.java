@@ -21,16 +21,16 @@ import java.util.List;
         footer = {"", "Examples:", "  kv count", "  kv count user:"})
 public final class CountCommand extends InspectCommand {
     @Mixin
-    private KeyChoice choice = new KeyChoice();
+    private KeySelection selection = new KeySelection();
 
     @Override
     public int inspect(Cluster cluster) {
         long keys;
-        Request.Builder scan = choice.scan();
-        if (choice.isEverything()) {
+        Request.Builder scan = selection.scan();
+        if (selection.isEverything()) {
             keys = cluster.demand(Request.of(Verb.COUNT)).longField("keys", 0);
         } else {
-            KeyPages pages = new KeyPages(cluster, scan, choice.cursor(), "--after ");
+            KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
             Transfer transfer = new Transfer(options(), "counted");
             pages.forEach(Long.MAX_VALUE, page -> transfer.show(pages.count()));
             transfer.interrupted();

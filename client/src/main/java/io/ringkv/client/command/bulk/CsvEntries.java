@@ -62,7 +62,7 @@ final class CsvEntries implements EntryReader {
             throw new IOException(
                     "the first row must be a header with one column key and one column"
                             + " value, but it has: "
-                            + EntryFields.shown(String.join(", ", header)));
+                            + EntryFields.excerpt(String.join(", ", header)));
         }
         return column;
     }

@@ -35,10 +35,10 @@ final class CsvRows {
      * A sentinel line appended to the input, because the parser accepts an unclosed quote. Its byte never occurs in
      * UTF-8, so a cell that ends with it has an unclosed quote.
      */
-    private static final byte[] END = {'\n', -1};
+    private static final byte[] END_SENTINEL = {'\n', -1};
 
     /** Excel reads the separator from such a first line. */
-    private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
+    private static final Pattern SEPARATOR_DECLARATION = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
 
     private static final Pattern FIRST_SEPARATOR =
             Pattern.compile("(?:\"[^\"]*+\"|[^\",;\t]++)*+([,;\t])( ?)");
@@ -54,7 +54,7 @@ final class CsvRows {
         text.mark(PEEKED_BYTES);
         String start = new String(text.readNBytes(PEEKED_BYTES), StandardCharsets.ISO_8859_1);
         text.reset();
-        Matcher declaration = DECLARED.matcher(start);
+        Matcher declaration = SEPARATOR_DECLARATION.matcher(start);
         declared = declaration.lookingAt();
         Matcher first = FIRST_SEPARATOR.matcher(
                 start.substring(declared ? declaration.end() : 0).strip());
@@ -71,7 +71,7 @@ final class CsvRows {
                 .maxBufferSize(ROW_BYTES_MAX)
                 .build(
                         cells,
-                        new SequenceInputStream(text, new ByteArrayInputStream(END)),
+                        new SequenceInputStream(text, new ByteArrayInputStream(END_SENTINEL)),
                         StandardCharsets.ISO_8859_1)
                 .iterator();
     }
@@ -118,7 +118,7 @@ final class CsvRows {
     }
 
     private static boolean isEnd(List<byte[]> row) {
-        return row.size() == 1 && row.get(0).length == 1 && row.get(0)[0] == END[1];
+        return row.size() == 1 && row.get(0).length == 1 && row.get(0)[0] == END_SENTINEL[1];
     }
 
     private static boolean isEmpty(List<byte[]> row) {
@@ -131,9 +131,9 @@ final class CsvRows {
         if (Utf8.isValid(cell)) {
             return;
         }
-        int from = Math.max(0, cell.length - END.length);
+        int from = Math.max(0, cell.length - END_SENTINEL.length);
         throw new IOException(
-                Arrays.equals(cell, from, cell.length, END, 0, END.length)
+                Arrays.equals(cell, from, cell.length, END_SENTINEL, 0, END_SENTINEL.length)
                         ? "a quote is never closed; close it, and write a quote inside a cell as \"\""
                         : "a cell " + Utf8.problem(cell));
     }

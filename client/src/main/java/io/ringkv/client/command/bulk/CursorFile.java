@@ -32,7 +32,7 @@ final class CursorFile {
             }
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw refused("read", e);
+            throw ioError("read", e);
         }
     }
 
@@ -40,11 +40,11 @@ final class CursorFile {
         try {
             AtomicFile.write(file, cursor);
         } catch (IOException e) {
-            throw refused("written", e);
+            throw ioError("written", e);
         }
     }
 
-    private CommandException refused(String how, IOException cause) {
+    private CommandException ioError(String how, IOException cause) {
         return new CommandException(
                 ExitCode.USAGE,
                 "--cursor-file=" + file + " cannot be " + how + ": " + FileProblem.why(cause)

@@ -41,7 +41,7 @@ public final class DeleteAllCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         String given = prefix;
-        KeyChoice.refuseEmpty("PREFIX", given);
+        KeySelection.refuseEmpty("PREFIX", given);
         int database = options().database();
         new Confirmation(options().setting().person())
                 .demand(

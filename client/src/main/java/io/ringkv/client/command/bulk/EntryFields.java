@@ -23,24 +23,24 @@ import java.util.regex.Pattern;
 final class EntryFields {
     static final String IGNORE = "--ignore-fields";
 
-    private static final int NAMED_MAX = 20;
+    private static final int WARNINGS_MAX = 20;
     private static final int SHOWN_CHARS_MAX = 60;
 
     private static final Pattern EXPIRY =
-            anyCase("p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
-    private static final Pattern NO_EXPIRY = anyCase("-1|0|null");
-    private static final Pattern DATABASE = anyCase("db|database");
-    private static final Pattern NUMBER = anyCase("[0-9]{1,9}");
-    private static final Pattern OTHER_TYPE = anyCase("hash|list|z?set|sortedset|stream|ReJSON-RL");
+            caseInsensitive("p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
+    private static final Pattern NO_EXPIRY = caseInsensitive("-1|0|null");
+    private static final Pattern DATABASE = caseInsensitive("db|database");
+    private static final Pattern NUMBER = caseInsensitive("[0-9]{1,9}");
+    private static final Pattern OTHER_TYPE = caseInsensitive("hash|list|z?set|sortedset|stream|ReJSON-RL");
     /** The last four are Redis object encodings, which say nothing about the file's encoding. */
-    private static final Pattern PLAIN = anyCase("utf-?8|text|string|raw|embstr|int");
+    private static final Pattern PLAIN = caseInsensitive("utf-?8|text|string|raw|embstr|int");
     /** Events written by kv follow that are not writes. */
-    private static final Pattern NO_WRITE = anyCase("deleted|gap");
+    private static final Pattern NON_WRITE_EVENT = caseInsensitive("deleted|gap");
 
     private final int database;
     private final List<String> ignored;
     private final Consumer<String> warn;
-    private final Set<String> named = new HashSet<>();
+    private final Set<String> warnedFields = new HashSet<>();
 
     private String untilMs = "";
     private boolean keyEncoded;
@@ -56,7 +56,7 @@ final class EntryFields {
         this.warn = warn;
     }
 
-    private static Pattern anyCase(String regex) {
+    private static Pattern caseInsensitive(String regex) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
     }
 
@@ -72,9 +72,9 @@ final class EntryFields {
         String field = name.toLowerCase(Locale.ROOT);
         if (!ignored.contains(field)
                 && !apply(field, text.strip())
-                && named.size() < NAMED_MAX
-                && named.add(field)) {
-            warn.accept("the field " + shown(name) + " is ignored");
+                && warnedFields.size() < WARNINGS_MAX
+                && warnedFields.add(field)) {
+            warn.accept("the field " + excerpt(name) + " is ignored");
         }
     }
 
@@ -108,14 +108,14 @@ final class EntryFields {
                 valueEncoded |= text.equalsIgnoreCase("true");
             }
             default -> {
-                refuseOtherMeaning(field, text);
+                rejectUnsupported(field, text);
                 return false;
             }
         }
         return true;
     }
 
-    private void refuseOtherMeaning(String field, String text) throws IOException {
+    private void rejectUnsupported(String field, String text) throws IOException {
         if (field.equals("type")) {
             require(
                     !OTHER_TYPE.matcher(text).matches(),
@@ -124,7 +124,7 @@ final class EntryFields {
                     "but RingKV has only strings; remove such entries");
         } else if (field.equals("event")) {
             require(
-                    !NO_WRITE.matcher(text).matches(),
+                    !NON_WRITE_EVENT.matcher(text).matches(),
                     field,
                     text,
                     "but kv load only writes keys; remove such entries");
@@ -149,13 +149,13 @@ final class EntryFields {
     private static void require(boolean holds, String field, String text, String problem)
             throws IOException {
         if (!holds) {
-            throw new IOException(shown(field) + " is " + shown(text) + ", " + problem + ", or add "
-                    + IGNORE + "=" + shown(field));
+            throw new IOException(excerpt(field) + " is " + excerpt(text) + ", " + problem + ", or add "
+                    + IGNORE + "=" + excerpt(field));
         }
     }
 
     /** Truncates and escapes a text from the file, for use in a message. */
-    static String shown(String text) {
+    static String excerpt(String text) {
         return Visible.key(
                 text.length() > SHOWN_CHARS_MAX
                         ? text.substring(0, SHOWN_CHARS_MAX) + "..."

@@ -34,7 +34,7 @@ public final class EntryWriter {
     static final String BASE64 = "b64";
 
     /** The names of the columns. */
-    static final String CSV_HEAD = Csv.line(List.of(KEY, VALUE, UNTIL, ENCODING));
+    static final String CSV_HEADER = Csv.line(List.of(KEY, VALUE, UNTIL, ENCODING));
 
     private static final byte[] NO_VALUE = {};
 
@@ -46,16 +46,16 @@ public final class EntryWriter {
     private long lostExpiries;
 
     /**
-     * @param starts whether the output is a new file, rather than a resumed export
+     * @param isNewFile whether the output is a new file, rather than a resumed export
      * @param screen whether the output goes to a terminal
      */
-    public EntryWriter(FileFormat format, PrintStream out, boolean starts, boolean screen) {
+    public EntryWriter(FileFormat format, PrintStream out, boolean isNewFile, boolean screen) {
         this.format = format;
         this.out = out;
         this.text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
         this.screen = screen;
-        if (starts && format == FileFormat.csv) {
-            out.print(CSV_HEAD + "\n");
+        if (isNewFile && format == FileFormat.csv) {
+            out.print(CSV_HEADER + "\n");
         }
     }
 
@@ -66,9 +66,9 @@ public final class EntryWriter {
                 byte[] value = Objects.requireNonNullElse(entry.value(), NO_VALUE);
                 switch (format) {
                     case jsonl -> json(entry.key(), value, entry.expiryMs());
-                    case csv -> csv(shown(entry.key()), shown(value), entry.expiryMs());
+                    case csv -> csv(escapeForTerminal(entry.key()), escapeForTerminal(value), entry.expiryMs());
                     case lines -> line(entry.key(), value, entry.expiryMs());
-                    case resp -> command(shown(entry.key()), shown(value), entry.expiryMs());
+                    case resp -> command(escapeForTerminal(entry.key()), escapeForTerminal(value), entry.expiryMs());
                 }
             }
             text.flush();
@@ -90,7 +90,7 @@ public final class EntryWriter {
                                 + " keys have an expiry, which this format leaves out; use --format=jsonl to keep it");
     }
 
-    private byte[] shown(byte[] bytes) {
+    private byte[] escapeForTerminal(byte[] bytes) {
         return Visible.on(screen, bytes);
     }
 
@@ -137,9 +137,9 @@ public final class EntryWriter {
         if (expiryMs != Row.NEVER) {
             lostExpiries++;
         }
-        out.writeBytes(shown(key));
+        out.writeBytes(escapeForTerminal(key));
         out.write(' ');
-        out.writeBytes(shown(value));
+        out.writeBytes(escapeForTerminal(value));
         out.write('\n');
     }
 

@@ -31,7 +31,7 @@ import java.util.Objects;
         })
 public final class ExportCommand extends InspectCommand {
     @Mixin
-    private KeyChoice choice = new KeyChoice();
+    private KeySelection selection = new KeySelection();
 
     @picocli.CommandLine.Option(
             names = "--format",
@@ -44,11 +44,11 @@ public final class ExportCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         PrintStream out = options().streams().out();
         EntryWriter writer = new EntryWriter(
-                fileFormat, out, choice.cursor().isEmpty(), options().setting().screen());
-        Request.Builder scan = choice.scan().option(Option.VALUES);
+                fileFormat, out, selection.cursor().isEmpty(), options().setting().screen());
+        Request.Builder scan = selection.scan().option(Option.VALUES);
         scan.option(
                 Option.TIMEOUT, LargeValues.timeout(options().time(), cluster).toMillis() + "ms");
-        KeyPages pages = new KeyPages(cluster, scan, choice.cursor(), "--after ");
+        KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         Transfer transfer = new Transfer(options(), "exported");
         try (Interruption interruption =
                 new Interruption(() -> options().say("interrupted; " + pages.interrupted()))) {

@@ -76,7 +76,7 @@ public enum FileFormat {
     }
 
     /** Rejects an RDB or compressed file, recognized by its magic number. The stream must support marks. */
-    void refuseOtherContent(InputStream in) throws IOException {
+    void rejectBinaryFile(InputStream in) throws IOException {
         in.mark(SIGNATURE_BYTES);
         String start = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
         in.reset();

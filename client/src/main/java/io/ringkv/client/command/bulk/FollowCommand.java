@@ -58,7 +58,7 @@ public final class FollowCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        KeyChoice.refuseEmpty("PREFIX", prefix);
+        KeySelection.refuseEmpty("PREFIX", prefix);
         byte[] cursor = null;
         if (path != null) {
             file = new CursorFile(path);
@@ -71,58 +71,58 @@ public final class FollowCommand extends InspectCommand {
         if (prefix != null) {
             follow.argument(prefix);
         }
-        Printed printed = new Printed(cursor != null);
-        ChangeFollower follower = new ChangeFollower(
+        PrintingListener listener = new PrintingListener(cursor != null);
+        ChangeFollower subscriber = new ChangeFollower(
                 ClientSettings.of("kv", options().servers())
                         .withLogin(credentials == null ? null : credentials.auth()),
                 cluster.network(),
                 new SplittableRandom(),
                 follow.build().in(options().database()),
                 cursor,
-                printed);
-        cluster.lend(follower, () -> printed.failure != null || printed.out.checkError());
-        follower.close();
-        if (printed.failure != null) {
-            throw printed.failure;
+                listener);
+        cluster.lend(subscriber, () -> listener.failure != null || listener.out.checkError());
+        subscriber.close();
+        if (listener.failure != null) {
+            throw listener.failure;
         }
         return ExitCode.OK;
     }
 
     /** Prints the events, and reports disconnects and reconnects. */
-    private final class Printed implements ChangeFollower.Listener {
+    private final class PrintingListener implements ChangeFollower.Listener {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
                 new ChangeWriter(format(), out, options().setting().screen());
-        private final long patienceEnds = System.nanoTime() + options().time().toNanos();
+        private final long startDeadline = System.nanoTime() + options().time().toNanos();
         private boolean hasCursor;
         /**
          * Whether a node has accepted the subscription and there is a cursor. Without a cursor, another node could not
          * resume it.
          */
-        private boolean hasBegun;
+        private boolean isEstablished;
 
-        private boolean isLost;
+        private boolean isDisconnected;
         private @Nullable KvException failure;
 
-        Printed(boolean hasCursor) {
+        PrintingListener(boolean hasCursor) {
             this.hasCursor = hasCursor;
         }
 
         @Override
         public void follows(String node) {
-            if (isLost) {
+            if (isDisconnected) {
                 warn("follows " + node);
             }
-            isLost = false;
-            hasBegun = hasCursor;
+            isDisconnected = false;
+            isEstablished = hasCursor;
         }
 
         @Override
         public void failed(String why) {
-            if (hasBegun && !isLost) {
+            if (isEstablished && !isDisconnected) {
                 warn(why + "; resuming at another node");
             }
-            isLost = true;
+            isDisconnected = true;
             failed(new KvException(ErrorClass.RETRY, "", why + "; see the nodes with: kv status"));
         }
 
@@ -139,7 +139,7 @@ public final class FollowCommand extends InspectCommand {
         private void failed(KvException why) {
             boolean isFinal =
                     why.errorClass() == ErrorClass.AUTH || why.errorClass() == ErrorClass.FATAL;
-            boolean isTooLate = !hasBegun && System.nanoTime() > patienceEnds;
+            boolean isTooLate = !isEstablished && System.nanoTime() > startDeadline;
             if (isFinal || isTooLate) {
                 failure = why;
             }
@@ -155,7 +155,7 @@ public final class FollowCommand extends InspectCommand {
                         warn("deletes may be missing in slots " + push.field("slots"));
                     }
                 }
-                case "CURSOR" -> keep(push.block());
+                case "CURSOR" -> saveCursor(push.block());
                 default -> {
                     // A later version may have more events.
                 }
@@ -163,10 +163,10 @@ public final class FollowCommand extends InspectCommand {
         }
 
         /** Saves the cursor. The file may lag behind the printed output, but is never ahead of it. */
-        private void keep(byte @Nullable [] reached) {
+        private void saveCursor(byte @Nullable [] reached) {
             if (reached != null && !out.checkError()) {
                 hasCursor = true;
-                hasBegun = true;
+                isEstablished = true;
                 if (file != null) {
                     file.write(reached);
                 }

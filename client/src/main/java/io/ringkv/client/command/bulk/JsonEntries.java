@@ -82,8 +82,8 @@ final class JsonEntries implements EntryReader {
             String name = in.currentName();
             in.nextToken();
             switch (name) {
-                case EntryWriter.KEY -> key = once(name, key);
-                case EntryWriter.VALUE -> value = once(name, value);
+                case EntryWriter.KEY -> key = readUniqueField(name, key);
+                case EntryWriter.VALUE -> value = readUniqueField(name, value);
                 default -> {
                     fields.add(name, in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getText());
                     in.skipChildren();
@@ -96,7 +96,7 @@ final class JsonEntries implements EntryReader {
         return fields.put(key, value);
     }
 
-    private byte[] once(String name, byte @Nullable [] earlier) throws IOException {
+    private byte[] readUniqueField(String name, byte @Nullable [] earlier) throws IOException {
         if (earlier != null) {
             throw new IOException("a document has \"" + name + "\" twice");
         }
@@ -106,11 +106,11 @@ final class JsonEntries implements EntryReader {
         return in.currentToken() == JsonToken.VALUE_STRING
                 ? encode(CharBuffer.wrap(
                         in.getTextCharacters(), in.getTextOffset(), in.getTextLength()))
-                : structure();
+                : readNonString();
     }
 
     /** Reads a non-string value: decodes {@code {"b64": ...}}, and returns any other value as JSON text. */
-    private byte[] structure() throws IOException {
+    private byte[] readNonString() throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator copy = JSON.createGenerator(text)) {
             if (in.isExpectedStartObjectToken()) {

@@ -19,25 +19,25 @@ import java.util.function.Consumer;
 /** Scans keys page by page, so that neither client nor server holds more than one page. */
 final class KeyPages {
     private static final int PAGE_KEYS = 1_000;
-    private static final int PATIENCE_SECONDS = 2;
+    private static final int LOCK_TIMEOUT_SECONDS = 2;
 
     private final Cluster cluster;
     private final Request.Builder scan;
-    private final String goOn;
+    private final String resumeOption;
     private String cursor;
     private long count;
     /** Held while a page is processed, so that an interrupted command stops at a page boundary. */
-    private final ReentrantLock page = new ReentrantLock();
+    private final ReentrantLock pageLock = new ReentrantLock();
 
     /**
      * @param cursor where to start; empty for the first key
-     * @param goOn the option with which a command resumes; the cursor is appended to it
+     * @param resumeOption the option with which a command resumes; the cursor is appended to it
      */
-    KeyPages(Cluster cluster, Request.Builder scan, String cursor, String goOn) {
+    KeyPages(Cluster cluster, Request.Builder scan, String cursor, String resumeOption) {
         this.cluster = cluster;
         this.scan = scan;
         this.cursor = cursor;
-        this.goOn = goOn;
+        this.resumeOption = resumeOption;
     }
 
     /** Returns the number of keys read so far. */
@@ -51,49 +51,49 @@ final class KeyPages {
      */
     String interrupted() {
         try {
-            if (!page.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!pageLock.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return "the last lines may be cut off; start over";
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return whatNext();
+        return resumeHint();
     }
 
-    private String whatNext() {
+    private String resumeHint() {
         return cursor.isEmpty()
                 ? "nothing was read"
-                : count + " keys were read; resume with " + goOn + cursor;
+                : count + " keys were read; resume with " + resumeOption + cursor;
     }
 
     /** @param limit the maximum number of keys */
-    void forEach(long limit, Consumer<List<ListedKey>> taker) {
+    void forEach(long limit, Consumer<List<ListedKey>> consumer) {
         boolean more = limit > 0;
         while (more) {
-            Reply reply = ask(Math.min(PAGE_KEYS, limit - count));
+            Reply reply = fetchPage(Math.min(PAGE_KEYS, limit - count));
             byte[] block = reply.block();
             List<ListedKey> keys = block == null ? List.of() : ListedKeys.decode(block);
-            page.lock();
+            pageLock.lock();
             try {
-                taker.accept(keys);
+                consumer.accept(keys);
                 count += keys.size();
                 String next = reply.field("cursor");
                 more = next != null && count < limit;
                 cursor = next == null ? cursor : next;
             } finally {
-                page.unlock();
+                pageLock.unlock();
             }
         }
     }
 
-    private Reply ask(long keys) {
+    private Reply fetchPage(long keys) {
         try {
             return cluster.demand(scan.option(Option.CURSOR, cursor)
                     .option(Option.LIMIT, keys)
                     .build());
         } catch (KvException e) {
             throw new CommandException(
-                    ExitCode.of(e), Problem.text(e) + (count == 0 ? "" : "; " + whatNext()));
+                    ExitCode.of(e), Problem.text(e) + (count == 0 ? "" : "; " + resumeHint()));
         }
     }
 }

@@ -65,7 +65,7 @@ public final class LoadCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "jsonl|csv|lines|resp",
             description = "Format of the file (default: by its extension).")
-    private @Nullable FileFormat given;
+    private @Nullable FileFormat givenFormat;
 
     @Option(
             names = "--skip",
@@ -116,9 +116,9 @@ public final class LoadCommand implements Callable<Integer> {
         try (InputStream in = new BufferedInputStream(input());
                 RingKvClient client = options().connect("kv-load");
                 Interruption interruption = new Interruption(
-                        () -> options().say("interrupted; " + progress.whatNext()))) {
+                        () -> options().say("interrupted; " + progress.resumeHint()))) {
             Objects.requireNonNull(interruption);
-            format.refuseOtherContent(in);
+            format.rejectBinaryFile(in);
             load(in, client.database(options().database()), names, progress);
         } catch (IOException e) {
             throw progress.failure(
@@ -137,25 +137,25 @@ public final class LoadCommand implements Callable<Integer> {
     private void load(
             InputStream in, RingKvClient client, List<String> names, LoadProgress progress)
             throws IOException {
-        EntryLoad entries = new EntryLoad(client, options().time(), progress);
+        EntryLoader entries = new EntryLoader(client, options().time(), progress);
         EntryFields fields = new EntryFields(options().database(), names, progress::warnOnce);
         switch (format()) {
             case jsonl -> entries.load(new JsonEntries(in, fields), skip);
             case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
-            case lines -> entries.load(new LineEntries(in, given == null), skip);
-            case resp -> new RedisCommands(client, options().time(), progress).load(in);
+            case lines -> entries.load(new LineEntries(in, givenFormat == null), skip);
+            case resp -> new RespLoader(client, options().time(), progress).load(in);
         }
     }
 
     private FileFormat format() {
-        FileFormat format = given;
+        FileFormat format = givenFormat;
         return format == null ? FileFormat.ofName(file) : format;
     }
 
     /** Whether the source is a Redis server. That excludes a file, and the options that describe a file. */
     private boolean fromRedis() {
         boolean chosen =
-                redis.chosen(!file.isEmpty() || given != null || skip != 0 || ignored != null);
+                redis.chosen(!file.isEmpty() || givenFormat != null || skip != 0 || ignored != null);
         if (!chosen && file.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -69,14 +69,14 @@ final class LoadProgress {
         transfer.interrupted();
         return new CommandException(
                 exitCode,
-                (commands ? "command " : "entry ") + number + ": " + problem + "; " + whatNext());
+                (commands ? "command " : "entry ") + number + ": " + problem + "; " + resumeHint());
     }
 
     /**
      * Describes what was written and how to resume. Requests are pipelined, so some after the first unfinished one may
      * be written too.
      */
-    String whatNext() {
+    String resumeHint() {
         long finished = done();
         if (sent.get() == 0) {
             return "nothing is written";

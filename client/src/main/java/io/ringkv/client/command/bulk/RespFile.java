@@ -72,7 +72,7 @@ final class RespFile {
         Matcher header = HEADER.matcher(line);
         if (!header.matches() || !header.group(1).equals(mark)) {
             throw new IOException("expected " + mark + " and a number, but found "
-                    + EntryFields.shown(line.replaceFirst("\r?\n", "")));
+                    + EntryFields.excerpt(line.replaceFirst("\r?\n", "")));
         }
         command.writeBytes(bytes(line));
         return Long.parseLong(header.group(2));

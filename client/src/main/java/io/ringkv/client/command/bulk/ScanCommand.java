@@ -36,7 +36,7 @@ import java.util.Map;
         })
 public final class ScanCommand extends InspectCommand {
     @Mixin
-    private KeyChoice choice = new KeyChoice();
+    private KeySelection selection = new KeySelection();
 
     @picocli.CommandLine.Option(names = "--reverse", description = "Lists in reverse order.")
     private boolean reverse;
@@ -50,11 +50,11 @@ public final class ScanCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         Bounds.number("--limit", limit, 1, Integer.MAX_VALUE);
-        Request.Builder scan = choice.scan();
+        Request.Builder scan = selection.scan();
         if (reverse) {
             scan.option(Option.REVERSE);
         }
-        KeyPages pages = new KeyPages(cluster, scan, choice.cursor(), "--after ");
+        KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         PrintStream out = options().streams().out();
         OutputFormat format = format();
         String separator = format == OutputFormat.json ? "[" : "";

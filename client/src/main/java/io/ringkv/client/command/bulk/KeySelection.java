@@ -14,7 +14,7 @@ import picocli.CommandLine;
 import java.nio.charset.StandardCharsets;
 
 /** The options that select keys: by prefix, pattern or range. */
-final class KeyChoice {
+final class KeySelection {
     @CommandLine.Parameters(
             index = "0",
             arity = "0..1",

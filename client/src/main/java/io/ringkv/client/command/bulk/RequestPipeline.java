@@ -20,30 +20,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Pipelines requests, and delivers their replies in request order. */
-public final class RequestsUnderWay {
-    private static final int OPEN_MAX = 1_000;
-    private static final long OPEN_BYTES_MAX = 16 << 20;
+public final class RequestPipeline {
+    private static final int IN_FLIGHT_MAX = 1_000;
+    private static final long IN_FLIGHT_BYTES_MAX = 16 << 20;
 
     private record Sent(CompletableFuture<Reply> reply, long bytes, List<ByteBuffer> keys) {}
 
     /** Receives the outcomes. Either method may throw to abort the command. */
-    public interface Taker {
+    public interface ReplyHandler {
         /** Receives a reply, which may be an error reply. */
-        void answered(Reply reply);
+        void onReply(Reply reply);
 
         /** Called when a request got no reply. */
-        void failed(KvException why);
+        void onFailure(KvException why);
     }
 
     private final Duration timeout;
-    private final Taker taker;
-    private final Deque<Sent> open = new ArrayDeque<>();
-    private final Set<ByteBuffer> openKeys = new HashSet<>();
-    private long openBytes;
+    private final ReplyHandler handler;
+    private final Deque<Sent> inFlight = new ArrayDeque<>();
+    private final Set<ByteBuffer> inFlightKeys = new HashSet<>();
+    private long inFlightBytes;
 
-    public RequestsUnderWay(Duration timeout, Taker taker) {
+    public RequestPipeline(Duration timeout, ReplyHandler handler) {
         this.timeout = timeout;
-        this.taker = taker;
+        this.handler = handler;
     }
 
     /**
@@ -51,43 +51,43 @@ public final class RequestsUnderWay {
      * flight together, because a retry of the earlier one could reorder them.
      */
     public void send(RingKvClient client, Request request) {
-        boolean aboutAnyKey = !request.hasKey() || request.verb() == Verb.EVAL;
+        boolean isBarrier = !request.hasKey() || request.verb() == Verb.EVAL;
         List<ByteBuffer> keys = request.keys().stream().map(ByteBuffer::wrap).toList();
-        while (aboutAnyKey ? !open.isEmpty() : !Collections.disjoint(openKeys, keys)) {
-            takeOldest();
+        while (isBarrier ? !inFlight.isEmpty() : !Collections.disjoint(inFlightKeys, keys)) {
+            awaitOldest();
         }
-        openBytes += request.valueBytes();
-        Duration allowed = LargeValues.timeout(timeout, openBytes);
-        open.add(new Sent(client.request(request, allowed), request.valueBytes(), keys));
-        openKeys.addAll(keys);
-        while (aboutAnyKey
-                ? !open.isEmpty()
-                : open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
-            takeOldest();
+        inFlightBytes += request.valueBytes();
+        Duration allowed = LargeValues.timeout(timeout, inFlightBytes);
+        inFlight.add(new Sent(client.request(request, allowed), request.valueBytes(), keys));
+        inFlightKeys.addAll(keys);
+        while (isBarrier
+                ? !inFlight.isEmpty()
+                : inFlight.size() >= IN_FLIGHT_MAX || inFlightBytes >= IN_FLIGHT_BYTES_MAX) {
+            awaitOldest();
         }
     }
 
     /** Waits for all replies. */
     public void finish() {
-        while (!open.isEmpty()) {
-            takeOldest();
+        while (!inFlight.isEmpty()) {
+            awaitOldest();
         }
     }
 
-    private void takeOldest() {
-        Sent oldest = open.remove();
-        openBytes -= oldest.bytes;
-        oldest.keys.forEach(openKeys::remove);
+    private void awaitOldest() {
+        Sent oldest = inFlight.remove();
+        inFlightBytes -= oldest.bytes;
+        oldest.keys.forEach(inFlightKeys::remove);
         Reply reply;
         try {
             reply = oldest.reply.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof KvException failure) {
-                taker.failed(failure);
+                handler.onFailure(failure);
                 return;
             }
             throw e;
         }
-        taker.answered(reply);
+        handler.onReply(reply);
     }
 }

@@ -13,18 +13,18 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Writes the entries of a file to the cluster. */
-final class EntryLoad implements RequestsUnderWay.Taker {
+final class EntryLoader implements RequestPipeline.ReplyHandler {
     /** A time in 1973. Any current timestamp in seconds is smaller, and would make its key expire at once. */
     private static final long UNTIL_MS_MIN = 100_000_000_000L;
 
     private final RingKvClient client;
     private final LoadProgress progress;
-    private final RequestsUnderWay inFlight;
+    private final RequestPipeline inFlight;
 
-    EntryLoad(RingKvClient client, Duration timeout, LoadProgress progress) {
+    EntryLoader(RingKvClient client, Duration timeout, LoadProgress progress) {
         this.client = client;
         this.progress = progress;
-        this.inFlight = new RequestsUnderWay(timeout, this);
+        this.inFlight = new RequestPipeline(timeout, this);
     }
 
     void load(EntryReader reader, long skip) throws IOException {
@@ -58,7 +58,7 @@ final class EntryLoad implements RequestsUnderWay.Taker {
     }
 
     @Override
-    public void answered(Reply reply) {
+    public void onReply(Reply reply) {
         long number = progress.done() + 1;
         if (reply.isError()) {
             throw progress.failure(number, ExitCode.of(reply), reply.text());
@@ -67,7 +67,7 @@ final class EntryLoad implements RequestsUnderWay.Taker {
     }
 
     @Override
-    public void failed(KvException why) {
+    public void onFailure(KvException why) {
         throw progress.failure(progress.done() + 1, ExitCode.of(why), Problem.text(why));
     }
 }

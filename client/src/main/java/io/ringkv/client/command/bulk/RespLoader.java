@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * Loads a file of Redis commands in RESP, as {@code redis-cli --pipe} does. The server's own codec translates the
  * commands into requests.
  */
-final class RedisCommands implements RequestsUnderWay.Taker {
+final class RespLoader implements RequestPipeline.ReplyHandler {
     private static final String ABORTED = "*-1\r\n";
     private static final String QUEUED = "+QUEUED\r\n";
     /** The errors with which the codec rejects a transaction that cannot be executed atomically. */
@@ -40,16 +40,16 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     private final RespCodec codec = RespCodec.forClient(Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING), System::currentTimeMillis);
     private final RingKvClient client;
     private final LoadProgress progress;
-    private final RequestsUnderWay inFlight;
+    private final RequestPipeline inFlight;
     /** For each request in flight, the number of its command in the file. */
-    private final Deque<Long> numbers = new ArrayDeque<>();
+    private final Deque<Long> commandNumbers = new ArrayDeque<>();
     /** The commands queued since MULTI. The codec limits their number and size. */
     private final List<byte[]> queued = new ArrayList<>();
 
-    RedisCommands(RingKvClient client, Duration timeout, LoadProgress progress) {
+    RespLoader(RingKvClient client, Duration timeout, LoadProgress progress) {
         this.client = client;
         this.progress = progress;
-        this.inFlight = new RequestsUnderWay(timeout, this);
+        this.inFlight = new RequestPipeline(timeout, this);
     }
 
     void load(InputStream in) throws IOException {
@@ -79,13 +79,13 @@ final class RedisCommands implements RequestsUnderWay.Taker {
         for (Inbound next = codec.next(bytes); next != null; next = codec.next(bytes)) {
             if (next instanceof Request request) {
                 queued.clear();
-                numbers.add(number);
+                commandNumbers.add(number);
                 progress.sending(request);
                 inFlight.send(client, request);
             } else if (next instanceof Refusal local) {
                 // The codec translates replies in the order of the commands.
                 inFlight.finish();
-                answerLocally(command, number, local);
+                handleLocalReply(command, number, local);
             }
             if (codec.waits()) {
                 inFlight.finish();
@@ -93,7 +93,7 @@ final class RedisCommands implements RequestsUnderWay.Taker {
         }
     }
 
-    private void answerLocally(byte[] command, long number, Refusal local) {
+    private void handleLocalReply(byte[] command, long number, Refusal local) {
         Reply placeholder = local.reply();
         if (placeholder == null) {
             throw progress.failure(
@@ -123,8 +123,8 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     }
 
     @Override
-    public void answered(Reply reply) {
-        long number = numbers.remove();
+    public void onReply(Reply reply) {
+        long number = commandNumbers.remove();
         String translated = translate(reply);
         // A command that was split into several requests has a reply only after the last of them.
         if (!translated.isEmpty()) {
@@ -133,8 +133,8 @@ final class RedisCommands implements RequestsUnderWay.Taker {
     }
 
     @Override
-    public void failed(KvException why) {
-        throw progress.failure(numbers.remove(), ExitCode.of(why), Problem.text(why));
+    public void onFailure(KvException cause) {
+        throw progress.failure(commandNumbers.remove(), ExitCode.of(cause), Problem.text(cause));
     }
 
     private void complete(long number, String reply, int exitCode) {
