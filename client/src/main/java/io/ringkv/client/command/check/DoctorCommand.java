@@ -21,19 +21,19 @@ public final class DoctorCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         List<HostAndPort> servers = options().servers();
-        Examination examination = new Examination(cluster);
-        examination.run(servers, !options().setting().known().get().isEmpty());
+        DoctorChecks checks = new DoctorChecks(cluster);
+        checks.run(servers, !options().setting().known().get().isEmpty());
         Report report = new Report("findings", List.of("level", "about", "finding", "fix"));
-        report.fact("checked", examination.checked());
-        report.fact("wrong", examination.wrong());
-        for (Finding finding : examination.findings()) {
-            report.row(finding.level().name(), finding.about(), finding.text(), finding.fix());
+        report.fact("checked", checks.checked());
+        report.fact("wrong", checks.problemCount());
+        for (Finding finding : checks.findings()) {
+            report.row(finding.level().name(), finding.subject(), finding.text(), finding.fix());
         }
         if (format() == OutputFormat.table) {
-            new FindingsForPeople(options().streams().out()).write(examination);
+            new FindingsPrinter(options().streams().out()).write(checks);
         } else {
             write(report);
         }
-        return examination.wrong() == 0 ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
+        return checks.problemCount() == 0 ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 }

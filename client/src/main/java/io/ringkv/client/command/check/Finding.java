@@ -3,10 +3,10 @@ package io.ringkv.client.command.check;
 /**
  * One result of {@code kv doctor}.
  *
- * @param about the server or topic that was checked
+ * @param subject the server or topic that was checked
  * @param fix the suggested fix; empty if there is no problem
  */
-record Finding(Level level, String about, String text, String fix) {
+record Finding(Level level, String subject, String text, String fix) {
     enum Level {
         FINE,
         /** Informational; nothing to fix. */
@@ -14,15 +14,15 @@ record Finding(Level level, String about, String text, String fix) {
         WRONG
     }
 
-    static Finding fine(String about, String text) {
-        return new Finding(Level.FINE, about, text, "");
+    static Finding fine(String subject, String text) {
+        return new Finding(Level.FINE, subject, text, "");
     }
 
-    static Finding note(String about, String text) {
-        return new Finding(Level.NOTE, about, text, "");
+    static Finding note(String subject, String text) {
+        return new Finding(Level.NOTE, subject, text, "");
     }
 
-    static Finding wrong(String about, String text, String fix) {
-        return new Finding(Level.WRONG, about, text, fix);
+    static Finding wrong(String subject, String text, String fix) {
+        return new Finding(Level.WRONG, subject, text, fix);
     }
 }

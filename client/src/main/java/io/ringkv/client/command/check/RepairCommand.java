@@ -52,27 +52,27 @@ public final class RepairCommand extends InspectCommand {
                     ExitCode.USAGE,
                     "--wait goes with start, and does nothing for status; leave one of the two out");
         }
-        Sweeps sweeps = Sweeps.of(cluster);
+        ClusterScrub scrubs = ClusterScrub.of(cluster);
         List<String> refused = List.of();
         if (action == Action.status) {
-            sweeps.look();
+            scrubs.poll();
         } else {
-            refused = sweeps.start();
+            refused = scrubs.start();
         }
         if (wait) {
-            sweeps.joinRunning();
-            sweeps = new Waiting(
+            scrubs.joinRunning();
+            scrubs = new Waiting(
                             options(), "the sweeps go on; kv repair status shows their progress")
-                    .until(sweeps::advance, Sweeps::over);
+                    .until(scrubs::advance, ClusterScrub::finished);
         } else {
             refused.forEach(this::warn);
         }
-        sweeps.unreached().forEach(this::warn);
-        write(sweeps.report()
-                .fact("read-match", sweeps.total("read-match"))
-                .fact("read-repaired", sweeps.total("read-repaired"))
-                .fact("read-not-comparable", sweeps.total("read-not-comparable")));
-        if (!sweeps.unreached().isEmpty()) {
+        scrubs.unreachable().forEach(this::warn);
+        write(scrubs.report()
+                .fact("read-match", scrubs.total("read-match"))
+                .fact("read-repaired", scrubs.total("read-repaired"))
+                .fact("read-not-comparable", scrubs.total("read-not-comparable")));
+        if (!scrubs.unreachable().isEmpty()) {
             return ExitCode.CANNOT_CONNECT;
         }
         return refused.isEmpty() || wait ? ExitCode.OK : ExitCode.REJECTED;

@@ -33,24 +33,24 @@ public final class VerifyCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         long repaired = 0;
-        Sweeps sweeps = sweep(cluster);
-        for (int round = 1; round < ROUNDS_MAX && isWorthAnother(sweeps); round++) {
-            repaired += sweeps.total("repaired");
+        ClusterScrub scrub = runScrub(cluster);
+        for (int round = 1; round < ROUNDS_MAX && shouldRetry(scrub); round++) {
+            repaired += scrub.total("repaired");
             warn("not every slot could be compared with all of its replicas; trying again");
-            sweeps = sweep(cluster);
+            scrub = runScrub(cluster);
         }
-        repaired += sweeps.total("repaired");
-        CoordinatorStatus word = CoordinatorStatus.ask(cluster);
-        long under = word.status().longField("under-replicated", 0);
-        Report report = sweeps.report();
-        report.fact("slots", sweeps.total("checked"))
-                .fact("match", sweeps.total("match"))
+        repaired += scrub.total("repaired");
+        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster);
+        long underReplicated = coordinator.status().longField("under-replicated", 0);
+        Report report = scrub.report();
+        report.fact("slots", scrub.total("checked"))
+                .fact("match", scrub.total("match"))
                 .fact("repaired", repaired)
-                .fact("not-comparable", sweeps.total("not-comparable"))
-                .fact("under-replicated", under);
-        long left = leftBehind(cluster);
-        report.fact("orphaned", left);
-        List<String> problems = problems(sweeps, repaired, under, left);
+                .fact("not-comparable", scrub.total("not-comparable"))
+                .fact("under-replicated", underReplicated);
+        long orphans = awaitOrphans(cluster);
+        report.fact("orphaned", orphans);
+        List<String> problems = problems(scrub, repaired, underReplicated, orphans);
         if (problems.isEmpty()) {
             report.draw("every slot was compared with all of its replicas, and all of them match");
         }
@@ -59,58 +59,58 @@ public final class VerifyCommand extends InspectCommand {
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 
-    private Sweeps sweep(Cluster cluster) {
-        Sweeps sweeps = Sweeps.of(cluster);
-        List<String> unused = sweeps.start();
+    private ClusterScrub runScrub(Cluster cluster) {
+        ClusterScrub scrub = ClusterScrub.of(cluster);
+        List<String> unused = scrub.start();
         return new Waiting(options(), "the sweeps go on; kv repair status shows their progress")
-                .until(sweeps::advance, Sweeps::over);
+                .until(scrub::advance, ClusterScrub::finished);
     }
 
     /** Waits for orphaned replicas to be dropped while their number falls, and returns how many remain. */
-    private long leftBehind(Cluster cluster) {
-        OrphanedCopies orphaned = new OrphanedCopies(cluster);
+    private long awaitOrphans(Cluster cluster) {
+        OrphanedReplicas orphaned = new OrphanedReplicas(cluster);
         return new Waiting(options(), "the nodes keep dropping old replicas")
-                .until(orphaned::look, OrphanedCopies::over)
-                .left();
+                .until(orphaned::poll, OrphanedReplicas::isDone)
+                .stuckCount();
     }
 
-    private static boolean isWhole(Sweeps sweeps) {
-        return sweeps.total("checked") == sweeps.slots()
-                && sweeps.total("not-comparable") == 0
-                && sweeps.brokenOff().isEmpty();
+    private static boolean isComplete(ClusterScrub scrub) {
+        return scrub.total("checked") == scrub.slots()
+                && scrub.total("not-comparable") == 0
+                && scrub.aborted().isEmpty();
     }
 
     /** Another round may succeed once moves have finished. It does not help while a node is unreachable. */
-    private static boolean isWorthAnother(Sweeps sweeps) {
-        return !isWhole(sweeps) && sweeps.unreached().isEmpty();
+    private static boolean shouldRetry(ClusterScrub scrub) {
+        return !isComplete(scrub) && scrub.unreachable().isEmpty();
     }
 
-    private static List<String> problems(Sweeps sweeps, long repaired, long under, long left) {
+    private static List<String> problems(ClusterScrub scrub, long repaired, long underReplicated, long orphans) {
         List<String> problems = new ArrayList<>();
-        if (under > 0) {
-            problems.add("slots with fewer replicas than they should have: " + under
+        if (underReplicated > 0) {
+            problems.add("slots with fewer replicas than they should have: " + underReplicated
                     + "; see: kv status");
         }
-        sweeps.unreached().forEach(node -> problems.add("not reached: " + node));
-        sweeps.brokenOff()
+        scrub.unreachable().forEach(node -> problems.add("not reached: " + node));
+        scrub.aborted()
                 .forEach(node ->
                         problems.add("the sweep of " + node + " did not finish; see its log"));
-        long compared = sweeps.total("checked");
-        if (compared != sweeps.slots()) {
-            problems.add("slots that were compared: " + compared + " of " + sweeps.slots()
+        long compared = scrub.total("checked");
+        if (compared != scrub.slots()) {
+            problems.add("slots that were compared: " + compared + " of " + scrub.slots()
                     + "; primaries are down or have changed meanwhile");
         }
-        long not = sweeps.total("not-comparable");
-        if (not > 0) {
-            problems.add("replicas that could not be compared: " + not + "; they are down, out of"
+        long notComparable = scrub.total("not-comparable");
+        if (notComparable > 0) {
+            problems.add("replicas that could not be compared: " + notComparable + "; they are down, out of"
                     + " sync, or have changed their primary meanwhile");
         }
         if (repaired > 0) {
             problems.add("replicas that held other rows than their primary, and got a copy: "
                     + repaired + "; the log of the primary names them: look at their disks");
         }
-        if (left > 0) {
-            problems.add("replicas of moved slots that are not dropped: " + left
+        if (orphans > 0) {
+            problems.add("replicas of moved slots that are not dropped: " + orphans
                     + "; the logs of the nodes say why");
         }
         return problems;

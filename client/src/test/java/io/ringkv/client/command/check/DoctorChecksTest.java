@@ -17,37 +17,37 @@ import java.time.Duration;
 import java.util.List;
 
 /** The findings that {@code kv doctor} derives from the servers' replies. */
-class ExaminationTest {
+class DoctorChecksTest {
     private static final long NOW = 1_700_000_000_000L;
 
     private final Cluster cluster =
             new Cluster(List.of(new HostAndPort("127.0.0.1", 1)), Duration.ofSeconds(1));
-    private final Examination examination = new Examination(cluster);
+    private final DoctorChecks examination = new DoctorChecks(cluster);
 
     @AfterEach
     void close() {
         cluster.close();
     }
 
-    private static ProcessFacts facts(String version, long clock, long filesMax) {
-        return new ProcessFacts(version, "Some 17", "4s", clock, filesMax);
+    private static ServerProcessInfo facts(String version, long clock, long filesMax) {
+        return new ServerProcessInfo(version, "Some 17", "4s", clock, filesMax);
     }
 
     private List<String> wrong() {
         return examination.findings().stream()
                 .filter(finding -> finding.level() == Finding.Level.WRONG)
-                .map(finding -> finding.about() + ": " + finding.text())
+                .map(finding -> finding.subject() + ": " + finding.text())
                 .toList();
     }
 
     @Test
     void aClockMayDifferByWhatTheQuestionTook() {
-        examination.judge("slow", facts("1", NOW + 9_000, -1), NOW, NOW + 10_000);
-        examination.judge("near", facts("1", NOW - 500, -1), NOW, NOW);
-        examination.judge("unknown", facts("1", -1, -1), NOW, NOW);
+        examination.checkProcess("slow", facts("1", NOW + 9_000, -1), NOW, NOW + 10_000);
+        examination.checkProcess("near", facts("1", NOW - 500, -1), NOW, NOW);
+        examination.checkProcess("unknown", facts("1", -1, -1), NOW, NOW);
         assertThat(wrong()).isEmpty();
-        examination.judge("late", facts("1", NOW - 501, -1), NOW, NOW + 10);
-        examination.judge("early", facts("1", NOW + 700, -1), NOW, NOW + 10);
+        examination.checkProcess("late", facts("1", NOW - 501, -1), NOW, NOW + 10);
+        examination.checkProcess("early", facts("1", NOW + 700, -1), NOW, NOW + 10);
         assertThat(wrong())
                 .containsExactly(
                         "late: its clock differs from this machine's by 501 ms",
@@ -56,16 +56,16 @@ class ExaminationTest {
 
     @Test
     void fewFilesAreTooFew() {
-        examination.judge("many", facts("1", NOW, 16_384), NOW, NOW);
+        examination.checkProcess("many", facts("1", NOW, 16_384), NOW, NOW);
         assertThat(wrong()).isEmpty();
-        examination.judge("few", facts("1", NOW, 1_024), NOW, NOW);
+        examination.checkProcess("few", facts("1", NOW, 1_024), NOW, NOW);
         assertThat(wrong()).containsExactly("few: it may open 1024 files and sockets");
     }
 
     @Test
     void whatIsFineIsSaidToo() {
-        examination.judge("n1", facts("1", NOW - 120, 20_000), NOW, NOW);
-        examination.judge("n2", facts("1", NOW, 1_048_576), NOW, NOW);
+        examination.checkProcess("n1", facts("1", NOW - 120, 20_000), NOW, NOW);
+        examination.checkProcess("n2", facts("1", NOW, 1_048_576), NOW, NOW);
         examination.compare();
         assertThat(examination.findings())
                 .contains(
@@ -84,16 +84,16 @@ class ExaminationTest {
 
     @Test
     void aDiskThatSyncsSlowlyIsWrongAndHasAFix() {
-        assertThat(SyncExamination.of("n1", stats(100, 1_200, 50_000)))
+        assertThat(FsyncCheck.of("n1", stats(100, 1_200, 50_000)))
                 .isEqualTo(Finding.fine(
                         "n1",
                         "a sync of its disk takes 1.200 ms (p50), 50.000 ms (p99);"
                                 + " up to 50.000 ms (p99) is fine"));
-        Finding slow = SyncExamination.of("n1", stats(100, 1_200, 50_001));
+        Finding slow = FsyncCheck.of("n1", stats(100, 1_200, 50_001));
         assertThat(slow).isNotNull();
         assertThat(slow.level()).isEqualTo(Finding.Level.WRONG);
         assertThat(slow.fix()).contains("--data-dir");
-        Finding early = SyncExamination.of("n1", stats(99, 1_200, 90_000));
+        Finding early = FsyncCheck.of("n1", stats(99, 1_200, 90_000));
         assertThat(early).isNotNull();
         assertThat(early.level()).as("one slow start").isEqualTo(Finding.Level.FINE);
         assertThat(early.text())
@@ -102,18 +102,18 @@ class ExaminationTest {
 
     @Test
     void aDiskThatSyncedNothingIsNotJudged() {
-        assertThat(SyncExamination.of("n1", stats(0, 0, 0))).isNull();
-        assertThat(SyncExamination.of("n1", Reply.ok())).isNull();
+        assertThat(FsyncCheck.of("n1", stats(0, 0, 0))).isNull();
+        assertThat(FsyncCheck.of("n1", Reply.ok())).isNull();
     }
 
     @Test
     void versionsAreComparedAmongThoseWhoAnswered() {
-        examination.judge("n1", facts("1.0", NOW, -1), NOW, NOW);
-        examination.judge("n2", facts("1.1", NOW, -1), NOW, NOW);
+        examination.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
+        examination.checkProcess("n2", facts("1.1", NOW, -1), NOW, NOW);
         examination.compare();
         assertThat(wrong()).containsExactly("version: differs: {1.0=[n1], 1.1=[n2]}");
         assertThat(examination.findings()).contains(Finding.fine("Java", "Some 17"));
-        assertThat(examination.wrong()).isEqualTo(1);
+        assertThat(examination.problemCount()).isEqualTo(1);
     }
 
     private static Reply hello(String valueBytesMax) {
@@ -122,12 +122,12 @@ class ExaminationTest {
 
     @Test
     void nodesThatTakeDifferentValuesAreNamed() {
-        examination.judge("n1", facts("1.0", NOW, -1), NOW, NOW);
-        examination.limits("n1", hello("1048576"));
-        examination.limits("old", Reply.ok());
+        examination.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
+        examination.recordValueLimit("n1", hello("1048576"));
+        examination.recordValueLimit("old", Reply.ok());
         examination.compare();
         assertThat(wrong()).isEmpty();
-        examination.limits("n2", hello("4096"));
+        examination.recordValueLimit("n2", hello("4096"));
         examination.compare();
         assertThat(wrong())
                 .containsExactly("--max-value-bytes: differs: {1048576=[n1], 4096=[n2]}");

@@ -19,43 +19,43 @@ import java.util.Set;
  * Counts slot replicas left on nodes that are no longer in the replica set. Nodes drop them in the background, slowly
  * when busy. They are considered stuck once their number stops falling.
  */
-final class OrphanedCopies implements Waiting.Progress {
+final class OrphanedReplicas implements Waiting.Progress {
     private static final Set<String> HELD = Set.of("slots-held", "databases-held");
-    private static final int LOOKS_ALIKE_MAX = 15;
+    private static final int STALLED_POLLS_MAX = 15;
 
     private final Cluster cluster;
     private long count;
-    private boolean slotsMove;
-    private int looksAlike;
+    private boolean movesPending;
+    private int stalledPolls;
 
-    OrphanedCopies(Cluster cluster) {
+    OrphanedReplicas(Cluster cluster) {
         this.cluster = cluster;
     }
 
     /** Counts the orphaned replicas on all reachable nodes. */
-    OrphanedCopies look() {
+    OrphanedReplicas poll() {
         View view = cluster.view();
         long before = count;
         count = 0;
         for (Member member : view.members()) {
             if (member.state() != MemberState.REMOVED) {
-                count += Math.max(0, held(cluster, member) - due(view, member.disk()));
+                count += Math.max(0, storedSlots(cluster, member) - assignedSlots(view, member.disk()));
             }
         }
-        looksAlike = count < before ? 0 : looksAlike + 1;
-        slotsMove = view.shares().stream()
+        stalledPolls = count < before ? 0 : stalledPolls + 1;
+        movesPending = view.shares().stream()
                 .anyMatch(share -> !share.assignment().next().isEmpty());
         return this;
     }
 
     /** Whether to stop waiting. While slots move, there are always some orphaned replicas. */
-    boolean over() {
-        return count == 0 || slotsMove || looksAlike > LOOKS_ALIKE_MAX;
+    boolean isDone() {
+        return count == 0 || movesPending || stalledPolls > STALLED_POLLS_MAX;
     }
 
     /** Returns the number of stuck replicas. */
-    long left() {
-        return slotsMove ? 0 : count;
+    long stuckCount() {
+        return movesPending ? 0 : count;
     }
 
     @Override
@@ -68,20 +68,20 @@ final class OrphanedCopies implements Waiting.Progress {
         return count + " replicas of moved slots are being dropped";
     }
 
-    private static long due(View view, Disk disk) {
+    private static long assignedSlots(View view, Disk disk) {
         return view.shares().stream()
                 .filter(share -> share.assignment().holds(disk))
                 .mapToLong(share -> share.slots().size())
                 .sum();
     }
 
-    private static long held(Cluster cluster, Member member) {
+    private static long storedSlots(Cluster cluster, Member member) {
         try {
             HostAndPort address = new HostAndPort(member.host(), member.port());
             Reply stats = Cluster.good(cluster.ask(Request.of(Verb.STATS), address));
             return stats.items().stream()
                     .filter(item -> HELD.contains(item.word(0)))
-                    .mapToLong(OrphanedCopies::number)
+                    .mapToLong(OrphanedReplicas::number)
                     .sum();
         } catch (KvException e) {
             // The scrub has already reported this node as unreachable.

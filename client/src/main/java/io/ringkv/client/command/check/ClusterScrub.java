@@ -24,49 +24,49 @@ import java.util.List;
  * Runs and tracks the scrubs of all nodes with {@code REPAIR}. In a scrub ({@code sweep} in replies), a node compares
  * its primary slots with their replicas. A node that once failed to respond is not contacted again.
  */
-final class Sweeps implements Waiting.Progress {
+final class ClusterScrub implements Waiting.Progress {
     private static final List<String> COUNTS =
             List.of("slots", "checked", "match", "repaired", "not-comparable", "rows");
 
     /** One node with its last reply. */
-    private static final class OfNode {
+    private static final class NodeScrub {
         final Member member;
 
         @Nullable
-        Reply seen;
+        Reply lastReply;
         /** The number of the awaited scrub; -1 until it has started. */
         long number = -1;
 
-        String lacks = "";
-        boolean over;
+        String error = "";
+        boolean finished;
 
-        OfNode(Member member) {
+        NodeScrub(Member member) {
             this.member = member;
         }
 
         long count(String name) {
-            return seen == null ? 0 : seen.longField(name, 0) + databases(name);
+            return lastReply == null ? 0 : lastReply.longField(name, 0) + databases(name);
         }
 
         /** Nodes count databases 1–15 separately from the other slots. */
         private long databases(String name) {
-            String apart = name.equals("slots")
+            String databaseField = name.equals("slots")
                     ? "databases"
                     : name.equals("checked") ? "databases-checked" : "";
-            return seen == null ? 0 : seen.longField(apart, 0);
+            return lastReply == null ? 0 : lastReply.longField(databaseField, 0);
         }
 
         String word(String name) {
-            String value = seen == null ? null : seen.field(name);
+            String value = lastReply == null ? null : lastReply.field(name);
             return value == null ? "-" : value;
         }
     }
 
     private final Cluster cluster;
     private final int slots;
-    private final List<OfNode> nodes = new ArrayList<>();
+    private final List<NodeScrub> nodes = new ArrayList<>();
 
-    private Sweeps(Cluster cluster, int slots) {
+    private ClusterScrub(Cluster cluster, int slots) {
         this.cluster = cluster;
         this.slots = slots;
     }
@@ -77,21 +77,21 @@ final class Sweeps implements Waiting.Progress {
     }
 
     /** Creates the state for all members, without contacting them yet. */
-    static Sweeps of(Cluster cluster) {
+    static ClusterScrub of(Cluster cluster) {
         View view = cluster.view();
-        Sweeps sweeps = new Sweeps(cluster, view.slots().size());
+        ClusterScrub scrub = new ClusterScrub(cluster, view.slots().size());
         for (Member member : view.members()) {
             if (member.state() != MemberState.REMOVED) {
-                sweeps.nodes.add(new OfNode(member));
+                scrub.nodes.add(new NodeScrub(member));
             }
         }
-        return sweeps;
+        return scrub;
     }
 
     /** Polls each node for its progress. */
-    Sweeps look() {
-        nodes.forEach(node -> ask(node, "STATUS"));
-        return requireAny();
+    ClusterScrub poll() {
+        nodes.forEach(node -> send(node, "STATUS"));
+        return requireReachableNode();
     }
 
     /**
@@ -100,71 +100,71 @@ final class Sweeps implements Waiting.Progress {
      */
     List<String> start() {
         List<String> refused = new ArrayList<>();
-        for (OfNode node : nodes) {
+        for (NodeScrub node : nodes) {
             String refusal = start(node);
             if (!refusal.isEmpty()) {
                 refused.add(node.member.id() + ": " + refusal);
             }
         }
-        requireAny();
+        requireReachableNode();
         return refused;
     }
 
     /** Polls the nodes whose scrub has not finished. If another scrub is running, the awaited one starts after it. */
-    Sweeps advance() {
-        for (OfNode node : nodes) {
-            if (!node.over && node.number < 0) {
+    ClusterScrub advance() {
+        for (NodeScrub node : nodes) {
+            if (!node.finished && node.number < 0) {
                 start(node);
-            } else if (!node.over) {
-                ask(node, "STATUS");
-                node.over |=
+            } else if (!node.finished) {
+                send(node, "STATUS");
+                node.finished |=
                         node.count("sweep") != node.number || !"full".equals(node.word("pace"));
             }
         }
-        return requireAny();
+        return requireReachableNode();
     }
 
     /** Makes the running scrubs the awaited ones, instead of starting new scrubs after them. */
     void joinRunning() {
-        look();
+        poll();
         nodes.forEach(node -> node.number = node.count("sweep"));
     }
 
-    private String start(OfNode node) {
-        String refusal = ask(node, "START");
+    private String start(NodeScrub node) {
+        String refusal = send(node, "START");
         node.number = refusal.isEmpty() ? node.count("sweep") : -1;
         return refusal;
     }
 
     /** Sends a REPAIR action. Returns the node's refusal; empty if it accepted or is unreachable. */
-    private String ask(OfNode node, String action) {
-        if (!node.lacks.isEmpty()) {
+    private String send(NodeScrub node, String action) {
+        if (!node.error.isEmpty()) {
             return "";
         }
         try {
             HostAndPort address = new HostAndPort(node.member.host(), node.member.port());
             Request request = Request.builder(Verb.REPAIR).argument(action).build();
-            node.seen = Cluster.good(cluster.ask(request, address));
+            node.lastReply = Cluster.good(cluster.ask(request, address));
         } catch (KvException e) {
             if (e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                 return String.valueOf(e.getMessage());
             }
-            node.lacks = String.valueOf(e.getMessage());
-            node.over = true;
+            node.error = String.valueOf(e.getMessage());
+            node.finished = true;
         }
         return "";
     }
 
-    private Sweeps requireAny() {
-        if (nodes.stream().allMatch(node -> !node.lacks.isEmpty())) {
+    private ClusterScrub requireReachableNode() {
+        if (nodes.stream().allMatch(node -> !node.error.isEmpty())) {
             throw new CommandException(
                     ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
         }
         return this;
     }
 
-    boolean over() {
-        return nodes.stream().allMatch(node -> node.over);
+    boolean finished() {
+        return nodes.stream().allMatch(node -> node.finished);
     }
 
     /** Returns the sum over all nodes. */
@@ -173,9 +173,9 @@ final class Sweeps implements Waiting.Progress {
     }
 
     /** Returns the ids of the nodes whose scrub did not finish, because they stopped or restarted. */
-    List<String> brokenOff() {
+    List<String> aborted() {
         return nodes.stream()
-                .filter(node -> node.lacks.isEmpty()
+                .filter(node -> node.error.isEmpty()
                         && (node.count("sweep") != node.number
                                 || !node.word("state").equals("idle")))
                 .map(node -> node.member.id())
@@ -183,10 +183,10 @@ final class Sweeps implements Waiting.Progress {
     }
 
     /** Returns the error of each unreachable node, prefixed with its id. */
-    List<String> unreached() {
+    List<String> unreachable() {
         return nodes.stream()
-                .filter(node -> !node.lacks.isEmpty())
-                .map(node -> node.member.id() + ": " + node.lacks)
+                .filter(node -> !node.error.isEmpty())
+                .map(node -> node.member.id() + ": " + node.error)
                 .toList();
     }
 
@@ -206,8 +206,8 @@ final class Sweeps implements Waiting.Progress {
         columns.addAll(COUNTS);
         columns.add("seconds-since");
         Report report = new Report("nodes", columns);
-        for (OfNode node : nodes) {
-            if (node.seen != null) {
+        for (NodeScrub node : nodes) {
+            if (node.lastReply != null) {
                 List<Object> cells = new ArrayList<>(
                         List.of(node.member.id(), node.word("state"), node.word("pace")));
                 cells.add(node.count("sweep"));

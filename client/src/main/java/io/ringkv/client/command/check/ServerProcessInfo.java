@@ -10,13 +10,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A server's reply to {@code INFO process}. Fields that an older server omits are unknown. */
-record ProcessFacts(String version, String jvm, String uptime, long clock, long filesMax) {
-    static ProcessFacts of(Reply info) {
+record ServerProcessInfo(String version, String jvm, String uptime, long clock, long filesMax) {
+    static ServerProcessInfo of(Reply info) {
         Map<String, String> facts = new HashMap<>();
         for (Item item : info.items()) {
             facts.put(item.word(0), item.word(1));
         }
-        return new ProcessFacts(
+        return new ServerProcessInfo(
                 facts.getOrDefault("version", "unknown"),
                 facts.getOrDefault("jvm", "unknown"),
                 facts.getOrDefault("uptime", "unknown"),

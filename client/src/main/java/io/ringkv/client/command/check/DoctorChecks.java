@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The checks of {@code kv doctor}: first each server, then a comparison of all servers, then the whole cluster. */
-final class Examination {
+final class DoctorChecks {
     /** Far above the round-trip time of any network that a cluster runs on. */
     private static final long SKEW_MILLIS_MAX = 500;
 
@@ -36,14 +36,14 @@ final class Examination {
     private static final long FILES_MIN = 16_384;
 
     /** A healthy server replies within a few ms, and each unresponsive server costs this much time. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String COORDINATOR_FIX =
             "start the coordinator; until then no node can join and no primary is replaced";
 
     private static final String FORMING_FIX =
             "wait; if it stays so, check that all servers run and reach each other";
-    private static final String SILENT_FIX =
+    private static final String UNRESPONSIVE_FIX =
             "it accepts connections, so its process exists: check its log, whether it is paused "
                     + "(kill -CONT), and whether its disk hangs";
 
@@ -56,12 +56,12 @@ final class Examination {
 
     private final Cluster cluster;
     private final List<Finding> findings = new ArrayList<>();
-    private final Map<String, ProcessFacts> answered = new LinkedHashMap<>();
+    private final Map<String, ServerProcessInfo> responders = new LinkedHashMap<>();
     private final Map<String, String> valueBytesMax = new LinkedHashMap<>();
-    private long skewMillisMost;
-    private long filesLeast = Long.MAX_VALUE;
+    private long maxSkewMillis;
+    private long minFileLimit = Long.MAX_VALUE;
 
-    Examination(Cluster cluster) {
+    DoctorChecks(Cluster cluster) {
         this.cluster = cluster;
     }
 
@@ -73,7 +73,7 @@ final class Examination {
         return findings.size();
     }
 
-    int wrong() {
+    int problemCount() {
         return (int) findings.stream()
                 .filter(finding -> finding.level() == Finding.Level.WRONG)
                 .count();
@@ -82,13 +82,13 @@ final class Examination {
     /** @param othersKnown whether there are other servers to try if none of these responds */
     void run(List<HostAndPort> servers, boolean othersKnown) {
         for (HostAndPort server : servers) {
-            ask(
+            probe(
                     server(server),
                     server,
                     "start it; until then name any other server of the cluster, also a node: "
                             + "--server HOST:PORT");
         }
-        if (!answered.isEmpty() || othersKnown) {
+        if (!responders.isEmpty() || othersKnown) {
             members(servers);
             compare();
             health();
@@ -101,26 +101,26 @@ final class Examination {
 
     /** Compares the servers that responded. */
     void compare() {
-        same(
+        checkUniform(
                 "version",
-                ProcessFacts::version,
+                ServerProcessInfo::version,
                 "upgrade the others; mix versions only during an upgrade");
-        same("Java", ProcessFacts::jvm, "run all servers with the same Java");
+        checkUniform("Java", ServerProcessInfo::jvm, "run all servers with the same Java");
         if (!valueBytesMax.isEmpty()) {
-            same(
+            checkUniform(
                     "--max-value-bytes",
                     valueBytesMax,
                     "restart every node with the same limit: one node refuses values that "
                             + "another accepts");
         }
-        if (skewMillisMost <= SKEW_MILLIS_MAX) {
+        if (maxSkewMillis <= SKEW_MILLIS_MAX) {
             findings.add(Finding.fine(
                     "clocks",
-                    "all differ from this machine's by at most " + skewMillisMost + " ms"));
+                    "all differ from this machine's by at most " + maxSkewMillis + " ms"));
         }
-        if (filesLeast >= FILES_MIN && filesLeast < Long.MAX_VALUE) {
+        if (minFileLimit >= FILES_MIN && minFileLimit < Long.MAX_VALUE) {
             findings.add(Finding.fine(
-                    "limits", "each server may open " + filesLeast + " files and sockets or more"));
+                    "limits", "each server may open " + minFileLimit + " files and sockets or more"));
         }
     }
 
@@ -136,73 +136,73 @@ final class Examination {
         for (Member member : members) {
             HostAndPort advertised = new HostAndPort(member.host(), member.port());
             String node = "node " + member.id() + " at " + advertised;
-            String about = servers.contains(advertised) ? server(advertised) : node;
+            String subject = servers.contains(advertised) ? server(advertised) : node;
             if (!servers.contains(advertised)) {
-                ask(
+                probe(
                         node,
                         advertised,
                         "start it; if it runs, this machine cannot reach the address that it "
                                 + "advertises: restart it with --advertise HOST:PORT");
             }
             // A server that did not respond already has a finding.
-            if (answered.containsKey(about)) {
-                store(node, advertised);
+            if (responders.containsKey(subject)) {
+                checkStore(node, advertised);
             }
         }
     }
 
-    private void ask(String about, HostAndPort address, String fix) {
+    private void probe(String subject, HostAndPort address, String fix) {
         long before = System.currentTimeMillis();
-        ProcessFacts facts;
+        ServerProcessInfo facts;
         try {
-            Request question = Request.builder(Verb.INFO).argument("process").build();
-            facts = ProcessFacts.of(Cluster.good(cluster.ask(question, address, PATIENCE)));
+            Request request = Request.builder(Verb.INFO).argument("process").build();
+            facts = ServerProcessInfo.of(Cluster.good(cluster.ask(request, address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             String problem = String.valueOf(e.getMessage());
             String next = e.errorClass() == ErrorClass.AUTH
                     ? LOGIN_FIX
                     : problem.contains(HandshakeProblem.EXPIRED)
                             ? CERTIFICATE_FIX
-                            : Presence.takesConnections(address) ? SILENT_FIX : fix;
-            findings.add(Finding.wrong(about, problem, next));
+                            : Presence.takesConnections(address) ? UNRESPONSIVE_FIX : fix;
+            findings.add(Finding.wrong(subject, problem, next));
             return;
         }
-        judge(about, facts, before, System.currentTimeMillis());
+        checkProcess(subject, facts, before, System.currentTimeMillis());
     }
 
-    private void store(String about, HostAndPort address) {
+    private void checkStore(String subject, HostAndPort address) {
         try {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
-            limits(about, Cluster.good(cluster.ask(hello, address, PATIENCE)));
-            Reply stats = Cluster.good(cluster.ask(Request.of(Verb.STATS), address, PATIENCE));
-            Finding found = SyncExamination.of(about, stats);
+            recordValueLimit(subject, Cluster.good(cluster.ask(hello, address, PROBE_TIMEOUT)));
+            Reply stats = Cluster.good(cluster.ask(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
+            Finding found = FsyncCheck.of(subject, stats);
             if (found != null) {
                 findings.add(found);
             }
         } catch (KvException e) {
-            findings.add(Finding.wrong(about, String.valueOf(e.getMessage()), "see its log"));
+            findings.add(Finding.wrong(subject, String.valueOf(e.getMessage()), "see its log"));
         }
     }
 
     /** Records a node's value size limit from its HELLO reply. A node of another version may omit it. */
-    void limits(String about, Reply hello) {
+    void recordValueLimit(String subject, Reply hello) {
         String bytes = hello.field("value");
         if (bytes != null) {
-            valueBytesMax.put(about, bytes);
+            valueBytesMax.put(subject, bytes);
         }
     }
 
     /** Checks a server that replied between these two local timestamps. */
-    void judge(String about, ProcessFacts facts, long before, long after) {
-        answered.put(about, facts);
-        findings.add(Finding.fine(about, "answers; " + facts.summary()));
-        clock(about, facts, before, after);
+    void checkProcess(String subject, ServerProcessInfo facts, long before, long after) {
+        responders.put(subject, facts);
+        findings.add(Finding.fine(subject, "answers; " + facts.summary()));
+        checkClock(subject, facts, before, after);
         if (facts.filesMax() >= 0) {
-            filesLeast = Math.min(filesLeast, facts.filesMax());
+            minFileLimit = Math.min(minFileLimit, facts.filesMax());
         }
         if (facts.filesMax() >= 0 && facts.filesMax() < FILES_MIN) {
             findings.add(Finding.wrong(
-                    about,
+                    subject,
                     "it may open " + facts.filesMax() + " files and sockets",
                     "start it with a higher limit: ulimit -n " + FILES_MIN));
         }
@@ -212,29 +212,29 @@ final class Examination {
      * Compares the server's clock with the local one. The server read its clock at some time between request and reply,
      * so only a difference beyond that interval is certain.
      */
-    private void clock(String about, ProcessFacts facts, long before, long after) {
+    private void checkClock(String subject, ServerProcessInfo facts, long before, long after) {
         long skew = Math.max(Math.max(before - facts.clock(), facts.clock() - after), 0);
         if (facts.clock() > 0) {
-            skewMillisMost = Math.max(skewMillisMost, skew);
+            maxSkewMillis = Math.max(maxSkewMillis, skew);
         }
         if (facts.clock() > 0 && skew > SKEW_MILLIS_MAX) {
             findings.add(Finding.wrong(
-                    about,
+                    subject,
                     "its clock differs from this machine's by " + skew + " ms",
                     "synchronise both clocks (NTP); writes are not ordered by them, but logs are"));
         }
     }
 
-    private void same(String what, Function<ProcessFacts, String> fact, String fix) {
+    private void checkUniform(String what, Function<ServerProcessInfo, String> fact, String fix) {
         Map<String, String> values = new LinkedHashMap<>();
-        answered.forEach((about, facts) -> values.put(about, fact.apply(facts)));
-        same(what, values, fix);
+        responders.forEach((subject, facts) -> values.put(subject, fact.apply(facts)));
+        checkUniform(what, values, fix);
     }
 
-    private void same(String what, Map<String, String> values, String fix) {
+    private void checkUniform(String what, Map<String, String> values, String fix) {
         Map<String, List<String>> byValue = new TreeMap<>();
-        values.forEach((about, value) ->
-                byValue.computeIfAbsent(value, first -> new ArrayList<>()).add(about));
+        values.forEach((subject, value) ->
+                byValue.computeIfAbsent(value, first -> new ArrayList<>()).add(subject));
         if (byValue.size() == 1) {
             findings.add(Finding.fine(what, byValue.keySet().iterator().next()));
         } else {
@@ -246,11 +246,11 @@ final class Examination {
      * Returns the fix for a reason in the status. If any reason names a command, that command is the fix for all of
      * them, because none clears without it.
      */
-    private static String fix(Reply status, Item about) {
-        if (about.field("forming") != null) {
+    private static String fix(Reply status, Item subject) {
+        if (subject.field("forming") != null) {
             return FORMING_FIX;
         }
-        String text = about.line().text();
+        String text = subject.line().text();
         if (text.startsWith("no coordinator answers") || text.startsWith("not registered yet")) {
             return COORDINATOR_FIX;
         }
@@ -265,10 +265,10 @@ final class Examination {
     private void health() {
         Reply status;
         try {
-            CoordinatorStatus word = CoordinatorStatus.ask(cluster);
-            status = word.status();
-            if (!word.lacks().isEmpty()) {
-                findings.add(Finding.wrong("coordinator", word.lacks(), COORDINATOR_FIX));
+            CoordinatorStatus coordinatorStatus = CoordinatorStatus.ask(cluster);
+            status = coordinatorStatus.status();
+            if (!coordinatorStatus.lacks().isEmpty()) {
+                findings.add(Finding.wrong("coordinator", coordinatorStatus.lacks(), COORDINATOR_FIX));
             }
         } catch (KvException e) {
             findings.add(Finding.wrong("health", String.valueOf(e.getMessage()), "kv status"));
@@ -279,16 +279,16 @@ final class Examination {
             findings.add(Finding.fine("health", health.name()));
         }
         // The status already has this note if the ports are reachable from other machines.
-        boolean isSaid = status.items().stream()
+        boolean alreadyNoted = status.items().stream()
                 .anyMatch(item -> item.line().text().equals(Users.NOTICE_OF_NONE));
-        if ("anybody".equals(status.field("access")) && !isSaid) {
+        if ("anybody".equals(status.field("access")) && !alreadyNoted) {
             findings.add(Finding.note("cluster", Users.NOTICE_OF_NONE));
         }
         for (Item reason : status.items()) {
             @Nullable String node = reason.field("node");
             if (reason.word(0).equals("NOTE")) {
-                String about = reason.field("epoch") == null ? "cluster" : "loss";
-                findings.add(Finding.note(about, reason.line().text()));
+                String subject = reason.field("epoch") == null ? "cluster" : "loss";
+                findings.add(Finding.note(subject, reason.line().text()));
                 continue;
             }
             findings.add(Finding.wrong(

@@ -11,17 +11,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Checks from a node's fsync latency counters whether its disk is fast enough. */
-final class SyncExamination {
+final class FsyncCheck {
     /** A healthy disk takes a few ms. Far above that, writes and view changes wait for the disk. */
     private static final long P99_MICROS_MAX = 50_000;
 
     /** With fewer samples, the p99 may be a single slow sync at startup. */
     private static final long COUNT_MIN = 100;
 
-    private SyncExamination() {}
+    private FsyncCheck() {}
 
     /** Returns null if the node reports no syncs, such as with the memory store. */
-    static @Nullable Finding of(String about, Reply stats) {
+    static @Nullable Finding of(String subject, Reply stats) {
         Map<String, Long> counters = new HashMap<>();
         for (Item item : stats.items()) {
             if (Report.cell(item.word(1)) instanceof Long number) {
@@ -37,15 +37,15 @@ final class SyncExamination {
                 + " (p50), " + millis(p99) + " (p99)";
         if (count < COUNT_MIN) {
             return Finding.fine(
-                    about,
+                    subject,
                     text + "; measured over " + count
                             + " syncs, too few for a verdict, which needs " + COUNT_MIN);
         }
         text += "; up to " + millis(P99_MICROS_MAX) + " (p99) is fine";
         return p99 <= P99_MICROS_MAX
-                ? Finding.fine(about, text)
+                ? Finding.fine(subject, text)
                 : Finding.wrong(
-                        about,
+                        subject,
                         text,
                         "give --data-dir a disk of its own, or a quicker one, and see what else writes to"
                                 + " it: iostat -x 1");
