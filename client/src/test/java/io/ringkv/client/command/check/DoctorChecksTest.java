@@ -22,7 +22,7 @@ class DoctorChecksTest {
 
     private final Cluster cluster =
             new Cluster(List.of(new HostAndPort("127.0.0.1", 1)), Duration.ofSeconds(1));
-    private final DoctorChecks examination = new DoctorChecks(cluster);
+    private final DoctorChecks checks = new DoctorChecks(cluster);
 
     @AfterEach
     void close() {
@@ -33,41 +33,41 @@ class DoctorChecksTest {
         return new ServerProcessInfo(version, "Some 17", "4s", clock, filesMax);
     }
 
-    private List<String> wrong() {
-        return examination.findings().stream()
+    private List<String> problems() {
+        return checks.findings().stream()
                 .filter(finding -> finding.level() == Finding.Level.WRONG)
                 .map(finding -> finding.subject() + ": " + finding.text())
                 .toList();
     }
 
     @Test
-    void aClockMayDifferByWhatTheQuestionTook() {
-        examination.checkProcess("slow", facts("1", NOW + 9_000, -1), NOW, NOW + 10_000);
-        examination.checkProcess("near", facts("1", NOW - 500, -1), NOW, NOW);
-        examination.checkProcess("unknown", facts("1", -1, -1), NOW, NOW);
-        assertThat(wrong()).isEmpty();
-        examination.checkProcess("late", facts("1", NOW - 501, -1), NOW, NOW + 10);
-        examination.checkProcess("early", facts("1", NOW + 700, -1), NOW, NOW + 10);
-        assertThat(wrong())
+    void theClockCheckAllowsForTheRoundTripTime() {
+        checks.checkProcess("slow", facts("1", NOW + 9_000, -1), NOW, NOW + 10_000);
+        checks.checkProcess("near", facts("1", NOW - 500, -1), NOW, NOW);
+        checks.checkProcess("unknown", facts("1", -1, -1), NOW, NOW);
+        assertThat(problems()).isEmpty();
+        checks.checkProcess("late", facts("1", NOW - 501, -1), NOW, NOW + 10);
+        checks.checkProcess("early", facts("1", NOW + 700, -1), NOW, NOW + 10);
+        assertThat(problems())
                 .containsExactly(
                         "late: its clock differs from this machine's by 501 ms",
                         "early: its clock differs from this machine's by 690 ms");
     }
 
     @Test
-    void fewFilesAreTooFew() {
-        examination.checkProcess("many", facts("1", NOW, 16_384), NOW, NOW);
-        assertThat(wrong()).isEmpty();
-        examination.checkProcess("few", facts("1", NOW, 1_024), NOW, NOW);
-        assertThat(wrong()).containsExactly("few: it may open 1024 files and sockets");
+    void aLowOpenFileLimitIsAProblem() {
+        checks.checkProcess("many", facts("1", NOW, 16_384), NOW, NOW);
+        assertThat(problems()).isEmpty();
+        checks.checkProcess("few", facts("1", NOW, 1_024), NOW, NOW);
+        assertThat(problems()).containsExactly("few: it may open 1024 files and sockets");
     }
 
     @Test
-    void whatIsFineIsSaidToo() {
-        examination.checkProcess("n1", facts("1", NOW - 120, 20_000), NOW, NOW);
-        examination.checkProcess("n2", facts("1", NOW, 1_048_576), NOW, NOW);
-        examination.compare();
-        assertThat(examination.findings())
+    void passedChecksAreReportedToo() {
+        checks.checkProcess("n1", facts("1", NOW - 120, 20_000), NOW, NOW);
+        checks.checkProcess("n2", facts("1", NOW, 1_048_576), NOW, NOW);
+        checks.compare();
+        assertThat(checks.findings())
                 .contains(
                         Finding.fine("clocks", "all differ from this machine's by at most 120 ms"),
                         Finding.fine(
@@ -83,7 +83,7 @@ class DoctorChecksTest {
     }
 
     @Test
-    void aDiskThatSyncsSlowlyIsWrongAndHasAFix() {
+    void slowFsyncsAreAProblemWithAFix() {
         assertThat(FsyncCheck.of("n1", stats(100, 1_200, 50_000)))
                 .isEqualTo(Finding.fine(
                         "n1",
@@ -101,19 +101,19 @@ class DoctorChecksTest {
     }
 
     @Test
-    void aDiskThatSyncedNothingIsNotJudged() {
+    void aDiskWithoutFsyncsYieldsNoFinding() {
         assertThat(FsyncCheck.of("n1", stats(0, 0, 0))).isNull();
         assertThat(FsyncCheck.of("n1", Reply.ok())).isNull();
     }
 
     @Test
-    void versionsAreComparedAmongThoseWhoAnswered() {
-        examination.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
-        examination.checkProcess("n2", facts("1.1", NOW, -1), NOW, NOW);
-        examination.compare();
-        assertThat(wrong()).containsExactly("version: differs: {1.0=[n1], 1.1=[n2]}");
-        assertThat(examination.findings()).contains(Finding.fine("Java", "Some 17"));
-        assertThat(examination.problemCount()).isEqualTo(1);
+    void versionsAreComparedAmongTheServersThatReplied() {
+        checks.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
+        checks.checkProcess("n2", facts("1.1", NOW, -1), NOW, NOW);
+        checks.compare();
+        assertThat(problems()).containsExactly("version: differs: {1.0=[n1], 1.1=[n2]}");
+        assertThat(checks.findings()).contains(Finding.fine("Java", "Some 17"));
+        assertThat(checks.problemCount()).isEqualTo(1);
     }
 
     private static Reply hello(String valueBytesMax) {
@@ -121,26 +121,26 @@ class DoctorChecksTest {
     }
 
     @Test
-    void nodesThatTakeDifferentValuesAreNamed() {
-        examination.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
-        examination.recordValueLimit("n1", hello("1048576"));
-        examination.recordValueLimit("old", Reply.ok());
-        examination.compare();
-        assertThat(wrong()).isEmpty();
-        examination.recordValueLimit("n2", hello("4096"));
-        examination.compare();
-        assertThat(wrong())
+    void differentValueSizeLimitsAreReported() {
+        checks.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
+        checks.recordValueLimit("n1", hello("1048576"));
+        checks.recordValueLimit("old", Reply.ok());
+        checks.compare();
+        assertThat(problems()).isEmpty();
+        checks.recordValueLimit("n2", hello("4096"));
+        checks.compare();
+        assertThat(problems())
                 .containsExactly("--max-value-bytes: differs: {1048576=[n1], 4096=[n2]}");
     }
 
     /** The kernel accepts connections for the socket, as for a process that was stopped with SIGSTOP. */
     @Test
-    void whoTakesConnectionsAndIsSilentIsNotToldToStart() throws IOException {
+    void aHungServerGetsOtherAdviceThanAStoppedOne() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             HostAndPort address = new HostAndPort("127.0.0.1", silent.getLocalPort());
-            examination.run(List.of(address, new HostAndPort("127.0.0.1", 1)), false);
+            checks.run(List.of(address, new HostAndPort("127.0.0.1", 1)), false);
         }
-        assertThat(examination.findings())
+        assertThat(checks.findings())
                 .extracting(Finding::fix)
                 .satisfiesExactly(
                         paused -> assertThat(paused)
