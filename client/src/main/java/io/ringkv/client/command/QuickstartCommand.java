@@ -1,6 +1,6 @@
 package io.ringkv.client.command;
 
-import io.ringkv.client.command.cluster.LearntServers;
+import io.ringkv.client.command.cluster.ServerCache;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -266,7 +266,7 @@ final class QuickstartCommand implements Callable<Integer> {
         List<HostAndPort> addresses = quickstart.addresses();
         int cleaned = quickstart.clean();
         if (cleaned == 0) {
-            LearntServers.of(streams.env()).forget(addresses);
+            ServerCache.of(streams.env()).forget(addresses);
         }
         return cleaned;
     }

@@ -3,7 +3,7 @@ package io.ringkv.client.command.admin;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.OneEpoch;
+import io.ringkv.client.command.cluster.ConfirmedChange;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
@@ -41,7 +41,7 @@ public final class AcceptLossCommand extends InspectCommand {
             write(report.draw("no slot has lost a majority of its stores"));
             return ExitCode.OK;
         }
-        write(OneEpoch.decide(
+        write(ConfirmedChange.decide(
                 () -> Loss.read(cluster),
                 Loss::isSameAs,
                 this::confirm,
@@ -73,7 +73,7 @@ public final class AcceptLossCommand extends InspectCommand {
      */
     private record Loss(CoordinatorStatus coordinator, String description, long slots) {
         static Loss read(Cluster cluster) {
-            CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
+            CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
             return coordinator.status().items().stream()
                     .filter(item -> "accept-loss".equals(item.field("next")))
                     .findFirst()
@@ -86,7 +86,7 @@ public final class AcceptLossCommand extends InspectCommand {
         }
 
         Reply accept(Cluster cluster) {
-            return coordinator.demand(
+            return coordinator.sendChecked(
                     cluster,
                     Request.builder(Verb.ACCEPT_LOSS)
                             .argument(String.valueOf(coordinator.status().field("epoch")))

@@ -29,7 +29,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
+        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         List<Item> notes = coordinator.status().items().stream()
                 .filter(item -> item.word(0).equals("NOTE") && item.field("epoch") != null)
                 .toList();
@@ -37,7 +37,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
         for (Item note : notes) {
             confirm(note);
             String epoch = Objects.requireNonNull(note.field("epoch"));
-            coordinator.demand(
+            coordinator.sendChecked(
                     cluster,
                     Request.builder(Verb.ACKNOWLEDGE_LOSS).argument(epoch).build());
             report.row(

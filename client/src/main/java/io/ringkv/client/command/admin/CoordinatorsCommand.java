@@ -76,9 +76,9 @@ public final class CoordinatorsCommand extends InspectCommand {
         }
         if (given != null) {
             warnOfEvenCount(
-                    cluster.demand(action == Action.add ? addRequest(given) : removeRequest(given)));
+                    cluster.sendChecked(action == Action.add ? addRequest(given) : removeRequest(given)));
         }
-        Reply listed = cluster.demand(Request.of(Verb.LIST_COORDINATORS));
+        Reply listed = cluster.sendChecked(Request.of(Verb.LIST_COORDINATORS));
         write(list(listed));
         if ("-".equals(listed.field("leader"))) {
             warn("the coordinator that answered knows no leader, and cannot tell which "

@@ -2,7 +2,7 @@ package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Request;
@@ -59,9 +59,9 @@ public final class DrainCommand extends InspectCommand {
         NodeDrain.Snapshot snapshot = drain.poll();
         String message = cancel
                 ? node + " stays, and its share comes back to it; see: kv rebalance status"
-                : "the drain of " + node + " goes on" + hint + snapshot.pendingMoves().still();
+                : "the drain of " + node + " goes on" + hint + snapshot.pendingMoves().pausedNote();
         if (!cancel && change.waits()) {
-            snapshot = drain.await(new Waiting(options(), message), NodeDrain.Snapshot::empty);
+            snapshot = drain.await(new ProgressWaiter(options(), message), NodeDrain.Snapshot::empty);
             message = node + " holds nothing, and can be stopped now; "
                     + (snapshot.removed()
                             ? "it is out of the cluster already"

@@ -2,7 +2,7 @@ package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
-import io.ringkv.client.command.cluster.MovesLeft;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.command.output.Sizes;
 import io.ringkv.protocol.Item;
@@ -22,12 +22,12 @@ final class MovesReport {
     static Report planned(Cluster cluster, Request.Builder change) {
         Request plan = change.option(io.ringkv.protocol.Option.PLAN).build();
         return ofPlan(
-                new MovesLeft(CoordinatorStatus.ask(cluster).ofCoordinator().demand(cluster, plan)),
+                new PendingMoves(CoordinatorStatus.fetch(cluster).requireCoordinator().sendChecked(cluster, plan)),
                 -1);
     }
 
     /** Like {@link #of}, plus a hint on how to apply the planned change. */
-    static Report ofPlan(MovesLeft moves, long throttle) {
+    static Report ofPlan(PendingMoves moves, long throttle) {
         return of(moves, throttle)
                 .draw("--if-epoch=" + moves.reply().longField(EPOCH, 0)
                         + " instead of --plan makes this change, unless the cluster has "
@@ -35,13 +35,13 @@ final class MovesReport {
     }
 
     /** @param throttle bytes per second; 0 for no limit, -1 for the limit in the reply */
-    static Report of(MovesLeft moves, long throttle) {
+    static Report of(PendingMoves moves, long throttle) {
         long rate = throttle >= 0 ? throttle : moves.reply().longField("throttle", 0);
         long seconds = rate > 0 ? moves.bytes() / rate : moves.reply().longField("seconds", -1);
         Report report = new Report(
                 "nodes", List.of("node", "now", "coming", "going", "then", "primaries-then"));
         report.fact("slots", moves.reply().longField("slots", 0))
-                .fact("copies", moves.copies())
+                .fact("copies", moves.transfers())
                 .fact("bytes", moves.bytes());
         if (seconds >= 0) {
             report.fact("seconds", seconds);
@@ -63,18 +63,18 @@ final class MovesReport {
         return report;
     }
 
-    private static String summary(MovesLeft moves, long rate, long seconds) {
-        if (moves.nothing()) {
-            return "nothing is left to move" + moves.still();
+    private static String summary(PendingMoves moves, long rate, long seconds) {
+        if (moves.isEmpty()) {
+            return "nothing is left to move" + moves.pausedNote();
         }
         return moves.text()
-                + (rate > 0 && moves.still().isEmpty()
+                + (rate > 0 && moves.pausedNote().isEmpty()
                         ? "; at most " + seconds + " s at " + Sizes.text(rate) + " a second"
                         : "");
     }
 
     /** Adds the balance and fault tolerance that a plan predicts. Other replies have neither. */
-    private static void addPrediction(MovesLeft moves, Report report) {
+    private static void addPrediction(PendingMoves moves, Report report) {
         String balance = moves.reply().field("balance");
         if (balance == null) {
             return;

@@ -1,9 +1,9 @@
 package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.cluster.MovesLeft;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.NamedNode;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
@@ -20,8 +20,8 @@ final class NodeDrain {
     private long epoch;
 
     /** The node's state at one poll. */
-    record Snapshot(String node, String state, long slots, boolean cancelled, MovesLeft pendingMoves)
-            implements Waiting.Progress {
+    record Snapshot(String node, String state, long slots, boolean cancelled, PendingMoves pendingMoves)
+            implements ProgressWaiter.Progress {
         boolean removed() {
             return state.equals(NamedNode.REMOVED);
         }
@@ -38,7 +38,7 @@ final class NodeDrain {
         @Override
         public String text() {
             return node + ": " + slots + " slot replicas still on it; about "
-                    + Sizes.text(pendingMoves.bytes()) + " to move" + pendingMoves.still();
+                    + Sizes.text(pendingMoves.bytes()) + " to move" + pendingMoves.pausedNote();
         }
 
         Report report() {
@@ -52,23 +52,23 @@ final class NodeDrain {
 
     /** Returns the moves that the change would cause, and the resulting placement. Changes nothing. */
     Report planned(Request.Builder change) {
-        return MovesReport.ofPlan(new MovesLeft(plan(change)), -1);
+        return MovesReport.ofPlan(new PendingMoves(plan(change)), -1);
     }
 
     /** Returns the coordinator's plan for the change. */
     Reply plan(Request.Builder change) {
-        return node.demand(change.option(io.ringkv.protocol.Option.PLAN).build());
+        return node.sendChecked(change.option(io.ringkv.protocol.Option.PLAN).build());
     }
 
     /** @param request the drain or removal request for the node */
     void begin(Request request) {
-        epoch = node.demand(request).longField("epoch", 0);
+        epoch = node.sendChecked(request).longField("epoch", 0);
     }
 
     Snapshot poll() {
         Reply nodes = node.list();
         String state = node.stateIn(nodes);
-        MovesLeft pendingMoves = node.movesLeft();
+        PendingMoves pendingMoves = node.pendingMoves();
         // The responding server may not know of the request yet. After a cancellation, a DOWN node
         // stays DOWN, but is assigned slots again.
         boolean isCurrent =
@@ -80,7 +80,7 @@ final class NodeDrain {
     /**
      * Polls until the node is gone, and returns its state. Fails if another command cancels the operation meanwhile.
      */
-    Snapshot await(Waiting waiting, Predicate<Snapshot> gone) {
+    Snapshot await(ProgressWaiter waiting, Predicate<Snapshot> gone) {
         Snapshot snapshot = waiting.until(this::poll, now -> gone.test(now) || now.cancelled());
         if (snapshot.cancelled()) {
             throw new CommandException(

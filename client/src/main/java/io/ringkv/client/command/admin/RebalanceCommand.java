@@ -4,7 +4,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.IfEpoch;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.MovesLeft;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Sizes;
@@ -72,15 +72,15 @@ public final class RebalanceCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         long given = throttle();
         Request.Builder request =
-                ifEpoch.addedTo(MovesLeft.question(action.name().toUpperCase(Locale.ROOT)));
+                ifEpoch.addedTo(PendingMoves.request(action.name().toUpperCase(Locale.ROOT)));
         addWhatIf(request);
-        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
+        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         if (given >= 0) {
             request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(given));
         }
-        MovesLeft moves = new MovesLeft(coordinator.demand(cluster, request.build()));
+        PendingMoves moves = new PendingMoves(coordinator.sendChecked(cluster, request.build()));
         boolean readOnly = action == Action.plan || action == Action.status;
-        write(MovesReport.of(readOnly ? moves : MovesLeft.ask(cluster, coordinator), given));
+        write(MovesReport.of(readOnly ? moves : PendingMoves.fetch(cluster, coordinator), given));
         return ExitCode.OK;
     }
 

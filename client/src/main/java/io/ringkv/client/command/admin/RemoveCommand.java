@@ -2,9 +2,9 @@ package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.MovesLeft;
-import io.ringkv.client.command.cluster.OneEpoch;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.PendingMoves;
+import io.ringkv.client.command.cluster.ConfirmedChange;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -100,9 +100,9 @@ public final class RemoveCommand extends InspectCommand {
         }
         NodeDrain.Snapshot snapshot = drain.poll();
         if (change.waits() && blockedSlots == 0) {
-            snapshot = drain.await(new Waiting(options(), message), NodeDrain.Snapshot::removed);
+            snapshot = drain.await(new ProgressWaiter(options(), message), NodeDrain.Snapshot::removed);
         }
-        message += snapshot.pendingMoves().still();
+        message += snapshot.pendingMoves().pausedNote();
         if (snapshot.removed()) {
             message = isCoordinator(cluster) ? node + STILL_COORDINATOR : removedMessage();
         }
@@ -120,7 +120,7 @@ public final class RemoveCommand extends InspectCommand {
 
     /** In {@code kv server}, both roles have the same id. */
     private boolean isCoordinator(Cluster cluster) {
-        return cluster.demand(Request.of(Verb.LIST_COORDINATORS)).items().stream()
+        return cluster.sendChecked(Request.of(Verb.LIST_COORDINATORS)).items().stream()
                 .anyMatch(item -> item.word(1).equals(node));
     }
 
@@ -160,14 +160,14 @@ public final class RemoveCommand extends InspectCommand {
 
     private Report forcedPlan(NodeDrain drain) {
         Reply plan = drain.plan(forcedRequest(0));
-        Report report = MovesReport.of(new MovesLeft(plan), -1);
+        Report report = MovesReport.of(new PendingMoves(plan), -1);
         SlotsAtRisk.of(plan).addedTo(report);
         return report;
     }
 
     /** Shows which slots may lose writes, makes the user type their number, and starts the forced removal. */
     private SlotsAtRisk startForced(NodeDrain drain) {
-        return OneEpoch.decide(
+        return ConfirmedChange.decide(
                 () -> SlotsAtRisk.of(drain.plan(forcedRequest(0))),
                 SlotsAtRisk::isSameAs,
                 this::confirmLoss,

@@ -33,7 +33,7 @@ public final class SafeToStopCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         NamedNode named = NamedNode.of(cluster, node);
         Reply reply =
-                named.demand(Request.builder(Verb.SAFE_TO_STOP).argument(node).build());
+                named.sendChecked(Request.builder(Verb.SAFE_TO_STOP).argument(node).build());
         boolean safe = "yes".equals(reply.field("safe"));
         byte[] block = reply.block();
         String atRisk = block == null ? "" : new String(block, StandardCharsets.US_ASCII);
@@ -44,7 +44,7 @@ public final class SafeToStopCommand extends InspectCommand {
                         ? node + " can be stopped: every slot is served without it"
                         : "without " + node + " the slots " + atRisk
                                 + " would have no majority in sync; "
-                                + advice(named.word().status())));
+                                + advice(named.coordinator().status())));
         return safe ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 

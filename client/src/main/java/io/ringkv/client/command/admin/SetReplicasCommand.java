@@ -3,8 +3,8 @@ package io.ringkv.client.command.admin;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.MovesLeft;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.PendingMoves;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
@@ -53,15 +53,15 @@ public final class SetReplicasCommand extends InspectCommand {
             write(MovesReport.planned(cluster, request));
             return ExitCode.OK;
         }
-        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster).ofCoordinator();
-        coordinator.demand(cluster, request.build());
+        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
+        coordinator.sendChecked(cluster, request.build());
         String message = "the change goes on until the cluster keeps " + replicas
                 + " replicas of each key; kv rebalance status shows the progress";
-        MovesLeft moves = MovesLeft.ask(cluster, coordinator);
+        PendingMoves moves = PendingMoves.fetch(cluster, coordinator);
         if (change.waits()) {
-            moves = new Waiting(options(), message)
-                    .until(() -> MovesLeft.ask(cluster, coordinator), MovesLeft::nothing);
-            long current = CoordinatorStatus.ask(cluster).status().longField("replicas", replicas);
+            moves = new ProgressWaiter(options(), message)
+                    .until(() -> PendingMoves.fetch(cluster, coordinator), PendingMoves::isEmpty);
+            long current = CoordinatorStatus.fetch(cluster).status().longField("replicas", replicas);
             if (current != replicas) {
                 throw new CommandException(
                         ExitCode.NOT_FOUND,
@@ -70,9 +70,9 @@ public final class SetReplicasCommand extends InspectCommand {
             }
             message = "the cluster keeps " + replicas + " replicas of each key";
         }
-        message += moves.still();
+        message += moves.pausedNote();
         write(new Report("replicas", List.of("replicas", "copies-to-move", "bytes"))
-                .row(replicas, moves.copies(), moves.bytes())
+                .row(replicas, moves.transfers(), moves.bytes())
                 .draw(message));
         return ExitCode.OK;
     }

@@ -75,7 +75,7 @@ public final class UsersCommand extends InspectCommand {
                 throw missingUser("set app on ~app:* +@read");
             }
             List<String> rules = newPassword.addedTo(given, options(), this::warn);
-            printWarnings(cluster.demand(request(Verb.SET_USER, rules)));
+            printWarnings(cluster.sendChecked(request(Verb.SET_USER, rules)));
             if (options().streams().terminal()) {
                 warn("user " + given.get(0) + " is set; kv users shows the rules");
             }
@@ -86,7 +86,7 @@ public final class UsersCommand extends InspectCommand {
             if (given.isEmpty()) {
                 throw missingUser("delete app");
             }
-            Reply deleted = cluster.demand(request(Verb.DELETE_USER, given));
+            Reply deleted = cluster.sendChecked(request(Verb.DELETE_USER, given));
             printWarnings(deleted);
             if (deleted.longField("deleted", 0) < given.size()) {
                 warn("of " + given.size() + " users, " + deleted.field("deleted")
@@ -98,7 +98,7 @@ public final class UsersCommand extends InspectCommand {
         if (!given.isEmpty()) {
             throw usage("list takes no user, so '" + given.get(0) + "' does nothing; leave it out");
         }
-        write(list(cluster.demand(Request.of(Verb.LIST_USERS))));
+        write(list(cluster.sendChecked(Request.of(Verb.LIST_USERS))));
         return ExitCode.OK;
     }
 

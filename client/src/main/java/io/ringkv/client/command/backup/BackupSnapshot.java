@@ -72,7 +72,7 @@ final class BackupSnapshot implements AutoCloseable {
 
     private static Reply await(CompletableFuture<Reply> reply) {
         try {
-            return Cluster.good(reply.join());
+            return Cluster.throwIfError(reply.join());
         } catch (CompletionException e) {
             throw e.getCause() instanceof KvException known ? known : e;
         }

@@ -36,7 +36,7 @@ final class EpochBump {
                 .build();
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            long epoch = cluster.demandOfCoordinator(raise).longField("epoch", wanted);
+            long epoch = cluster.sendToCoordinator(raise).longField("epoch", wanted);
             for (Member member : cluster.view().members()) {
                 if (member.isUp()) {
                     await(cluster, member, epoch, deadline);
@@ -50,7 +50,7 @@ final class EpochBump {
     private static void await(Cluster cluster, Member member, long epoch, long deadline) {
         HostAndPort address = new HostAndPort(member.host(), member.port());
         Request request = Request.of(Verb.LIST_NODES);
-        while (Cluster.good(cluster.ask(request, address)).longField("epoch", 0) < epoch) {
+        while (Cluster.throwIfError(cluster.send(request, address)).longField("epoch", 0) < epoch) {
             if (System.nanoTime() > deadline) {
                 throw new CommandException(
                         ExitCode.LEVEL_NOT_REACHABLE,

@@ -45,7 +45,7 @@ final class Restorer {
 
     /** Refuses a cluster that has keys. */
     void requireEmpty(Cluster cluster) {
-        Reply count = cluster.demand(Request.of(Verb.COUNT));
+        Reply count = cluster.sendChecked(Request.of(Verb.COUNT));
         long keys = count.longField("keys", 0);
         for (int database = 1; database < Slots.DATABASES; database++) {
             keys += count.longField("db" + database, 0);
@@ -170,6 +170,6 @@ final class Restorer {
         for (String rule : user.substring(end + 1).split(" ", -1)) {
             request.argument(rule);
         }
-        Reply unused = cluster.demand(request.build());
+        Reply unused = cluster.sendChecked(request.build());
     }
 }

@@ -28,7 +28,7 @@ public final class CountCommand extends InspectCommand {
         long keys;
         Request.Builder scan = selection.scan();
         if (selection.isEverything()) {
-            keys = cluster.demand(Request.of(Verb.COUNT)).longField("keys", 0);
+            keys = cluster.sendChecked(Request.of(Verb.COUNT)).longField("keys", 0);
         } else {
             KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
             Transfer transfer = new Transfer(options(), "counted");

@@ -57,7 +57,7 @@ public final class DeleteAllCommand extends InspectCommand {
         if (given != null) {
             request.argument(given);
         }
-        long deleted = cluster.demand(request.build()).longField("deleted", 0);
+        long deleted = cluster.sendChecked(request.build()).longField("deleted", 0);
         Report report = new Report("deletes", List.of("deleted"));
         report.row(deleted);
         write(report);

@@ -80,7 +80,7 @@ public final class FollowCommand extends InspectCommand {
                 follow.build().in(options().database()),
                 cursor,
                 listener);
-        cluster.lend(subscriber, () -> listener.failure != null || listener.out.checkError());
+        cluster.runUntil(subscriber, () -> listener.failure != null || listener.out.checkError());
         subscriber.close();
         if (listener.failure != null) {
             throw listener.failure;
@@ -129,7 +129,7 @@ public final class FollowCommand extends InspectCommand {
         @Override
         public void refused(Reply refusal) {
             try {
-                Reply unused = Cluster.good(refusal);
+                Reply unused = Cluster.throwIfError(refusal);
             } catch (KvException e) {
                 failed(e);
             }

@@ -88,7 +88,7 @@ final class KeyPages {
 
     private Reply fetchPage(long keys) {
         try {
-            return cluster.demand(scan.option(Option.CURSOR, cursor)
+            return cluster.sendChecked(scan.option(Option.CURSOR, cursor)
                     .option(Option.LIMIT, keys)
                     .build());
         } catch (KvException e) {

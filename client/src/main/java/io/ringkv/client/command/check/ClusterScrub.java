@@ -2,7 +2,7 @@ package io.ringkv.client.command.check;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
@@ -24,7 +24,7 @@ import java.util.List;
  * Runs and tracks the scrubs of all nodes with {@code REPAIR}. In a scrub ({@code sweep} in replies), a node compares
  * its primary slots with their replicas. A node that once failed to respond is not contacted again.
  */
-final class ClusterScrub implements Waiting.Progress {
+final class ClusterScrub implements ProgressWaiter.Progress {
     private static final List<String> COUNTS =
             List.of("slots", "checked", "match", "repaired", "not-comparable", "rows");
 
@@ -144,7 +144,7 @@ final class ClusterScrub implements Waiting.Progress {
         try {
             HostAndPort address = new HostAndPort(node.member.host(), node.member.port());
             Request request = Request.builder(Verb.REPAIR).argument(action).build();
-            node.lastReply = Cluster.good(cluster.ask(request, address));
+            node.lastReply = Cluster.throwIfError(cluster.send(request, address));
         } catch (KvException e) {
             if (e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                 return String.valueOf(e.getMessage());

@@ -4,7 +4,7 @@ import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
-import io.ringkv.client.command.cluster.Presence;
+import io.ringkv.client.command.cluster.PortProbe;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.ErrorClass;
@@ -156,14 +156,14 @@ final class DoctorChecks {
         ServerProcessInfo facts;
         try {
             Request request = Request.builder(Verb.INFO).argument("process").build();
-            facts = ServerProcessInfo.of(Cluster.good(cluster.ask(request, address, PROBE_TIMEOUT)));
+            facts = ServerProcessInfo.of(Cluster.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             String problem = String.valueOf(e.getMessage());
             String next = e.errorClass() == ErrorClass.AUTH
                     ? LOGIN_FIX
                     : problem.contains(HandshakeProblem.EXPIRED)
                             ? CERTIFICATE_FIX
-                            : Presence.takesConnections(address) ? UNRESPONSIVE_FIX : fix;
+                            : PortProbe.acceptsConnections(address) ? UNRESPONSIVE_FIX : fix;
             findings.add(Finding.wrong(subject, problem, next));
             return;
         }
@@ -173,8 +173,8 @@ final class DoctorChecks {
     private void checkStore(String subject, HostAndPort address) {
         try {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
-            recordValueLimit(subject, Cluster.good(cluster.ask(hello, address, PROBE_TIMEOUT)));
-            Reply stats = Cluster.good(cluster.ask(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
+            recordValueLimit(subject, Cluster.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
+            Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
             Finding found = FsyncCheck.of(subject, stats);
             if (found != null) {
                 findings.add(found);
@@ -265,10 +265,10 @@ final class DoctorChecks {
     private void health() {
         Reply status;
         try {
-            CoordinatorStatus coordinatorStatus = CoordinatorStatus.ask(cluster);
+            CoordinatorStatus coordinatorStatus = CoordinatorStatus.fetch(cluster);
             status = coordinatorStatus.status();
-            if (!coordinatorStatus.lacks().isEmpty()) {
-                findings.add(Finding.wrong("coordinator", coordinatorStatus.lacks(), COORDINATOR_FIX));
+            if (!coordinatorStatus.fallbackWarning().isEmpty()) {
+                findings.add(Finding.wrong("coordinator", coordinatorStatus.fallbackWarning(), COORDINATOR_FIX));
             }
         } catch (KvException e) {
             findings.add(Finding.wrong("health", String.valueOf(e.getMessage()), "kv status"));

@@ -2,7 +2,7 @@ package io.ringkv.client.command.check;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -19,7 +19,7 @@ import java.util.Set;
  * Counts slot replicas left on nodes that are no longer in the replica set. Nodes drop them in the background, slowly
  * when busy. They are considered stuck once their number stops falling.
  */
-final class OrphanedReplicas implements Waiting.Progress {
+final class OrphanedReplicas implements ProgressWaiter.Progress {
     private static final Set<String> HELD = Set.of("slots-held", "databases-held");
     private static final int STALLED_POLLS_MAX = 15;
 
@@ -78,7 +78,7 @@ final class OrphanedReplicas implements Waiting.Progress {
     private static long storedSlots(Cluster cluster, Member member) {
         try {
             HostAndPort address = new HostAndPort(member.host(), member.port());
-            Reply stats = Cluster.good(cluster.ask(Request.of(Verb.STATS), address));
+            Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
             return stats.items().stream()
                     .filter(item -> HELD.contains(item.word(0)))
                     .mapToLong(OrphanedReplicas::number)

@@ -2,7 +2,7 @@ package io.ringkv.client.command.check;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 
@@ -61,7 +61,7 @@ public final class RepairCommand extends InspectCommand {
         }
         if (wait) {
             scrubs.joinRunning();
-            scrubs = new Waiting(
+            scrubs = new ProgressWaiter(
                             options(), "the sweeps go on; kv repair status shows their progress")
                     .until(scrubs::advance, ClusterScrub::finished);
         } else {

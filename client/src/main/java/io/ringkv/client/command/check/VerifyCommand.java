@@ -3,7 +3,7 @@ package io.ringkv.client.command.check;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.Waiting;
+import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
 
@@ -40,7 +40,7 @@ public final class VerifyCommand extends InspectCommand {
             scrub = runScrub(cluster);
         }
         repaired += scrub.total("repaired");
-        CoordinatorStatus coordinator = CoordinatorStatus.ask(cluster);
+        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster);
         long underReplicated = coordinator.status().longField("under-replicated", 0);
         Report report = scrub.report();
         report.fact("slots", scrub.total("checked"))
@@ -62,14 +62,14 @@ public final class VerifyCommand extends InspectCommand {
     private ClusterScrub runScrub(Cluster cluster) {
         ClusterScrub scrub = ClusterScrub.of(cluster);
         List<String> unused = scrub.start();
-        return new Waiting(options(), "the sweeps go on; kv repair status shows their progress")
+        return new ProgressWaiter(options(), "the sweeps go on; kv repair status shows their progress")
                 .until(scrub::advance, ClusterScrub::finished);
     }
 
     /** Waits for orphaned replicas to be dropped while their number falls, and returns how many remain. */
     private long awaitOrphans(Cluster cluster) {
         OrphanedReplicas orphaned = new OrphanedReplicas(cluster);
-        return new Waiting(options(), "the nodes keep dropping old replicas")
+        return new ProgressWaiter(options(), "the nodes keep dropping old replicas")
                 .until(orphaned::poll, OrphanedReplicas::isDone)
                 .stuckCount();
     }

@@ -41,7 +41,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Cluster implements AutoCloseable {
     /** The timeout for a coordinator if a node can serve the request as well. */
-    private static final long COORDINATOR_NANOS = 1_000_000_000L;
+    private static final long COORDINATOR_TIMEOUT_NANOS = 1_000_000_000L;
 
     /**
      * The event loop does not run between commands. After this much idle time, a connection may have broken or a
@@ -53,19 +53,19 @@ public final class Cluster implements AutoCloseable {
     private final @Nullable Credentials credentials;
     private final Duration timeout;
     private final int database;
-    private final List<HostAndPort> given;
-    private final LearntServers learnt;
+    private final List<HostAndPort> seeds;
+    private final ServerCache serverCache;
     private ClientCore core;
-    private long lastAsked = System.nanoTime();
+    private long lastRequestAt = System.nanoTime();
 
     public Cluster(List<HostAndPort> servers, Duration timeout) {
-        this(loop(null), servers, timeout, 0, null, LearntServers.of(Map.of()));
+        this(loop(null), servers, timeout, 0, null, ServerCache.of(Map.of()));
     }
 
     /**
      * @param database the default database
      * @param credentials null for no login
-     * @param learnt the cache of servers that earlier commands discovered
+     * @param serverCache the cache of servers that earlier commands discovered
      */
     private Cluster(
             CallerLoop loop,
@@ -73,11 +73,11 @@ public final class Cluster implements AutoCloseable {
             Duration timeout,
             int database,
             @Nullable Credentials credentials,
-            LearntServers learnt) {
+            ServerCache serverCache) {
         this.credentials = credentials;
         this.database = database;
-        this.given = List.copyOf(servers);
-        this.learnt = learnt;
+        this.seeds = List.copyOf(servers);
+        this.serverCache = serverCache;
         this.loop = loop;
         this.core = client(servers);
         this.timeout = timeout;
@@ -98,7 +98,7 @@ public final class Cluster implements AutoCloseable {
                 options.time(),
                 options.database(),
                 options.credentials(),
-                LearntServers.of(options.streams().env()));
+                ServerCache.of(options.streams().env()));
     }
 
     private static CallerLoop loop(@Nullable Tls tls) {
@@ -114,7 +114,7 @@ public final class Cluster implements AutoCloseable {
                         .withLogin(credentials == null ? null : credentials.auth()),
                 loop,
                 new SplittableRandom());
-        LearntServers.Learnt known = learnt.behind(given);
+        ServerCache.CachedCluster known = serverCache.lookup(seeds);
         if (known != null) {
             client.remember(known.cluster(), known.servers());
         }
@@ -131,7 +131,7 @@ public final class Cluster implements AutoCloseable {
      * Sends a request and returns the reply, even if it is an error. The request's {@code --timeout} overrides the
      * command's.
      */
-    public Reply ask(Request request) {
+    public Reply send(Request request) {
         long nanos = Math.max(1, request.nanosOption(Option.TIMEOUT, timeout.toNanos()));
         return await(new ClientRequest(request, Route.of(request), nanos, true));
     }
@@ -140,12 +140,12 @@ public final class Cluster implements AutoCloseable {
      * Sends EXPLAIN to a coordinator, or to a node if no coordinator responds, since nodes know the key's placement
      * too.
      */
-    public Reply askWithFallback(Request request) {
+    public Reply sendWithFallback(Request request) {
         if (request.verb() != Verb.EXPLAIN) {
-            return ask(request);
+            return send(request);
         }
         try {
-            long nanos = Math.min(timeout.toNanos(), COORDINATOR_NANOS);
+            long nanos = Math.min(timeout.toNanos(), COORDINATOR_TIMEOUT_NANOS);
             Reply reply = await(ClientRequest.of(request, Route.COORDINATOR, nanos));
             if (!reply.isError(ErrorCode.UNAVAILABLE)) {
                 return reply;
@@ -156,27 +156,27 @@ public final class Cluster implements AutoCloseable {
         return await(ClientRequest.of(request, Route.PRIMARY, timeout.toNanos()));
     }
 
-    public Reply ask(Request request, HostAndPort to) {
-        return ask(request, to, timeout);
+    public Reply send(Request request, HostAndPort to) {
+        return send(request, to, timeout);
     }
 
     /** Sends a request to one server, with the given timeout or the command's, whichever is shorter. */
-    public Reply ask(Request request, HostAndPort to, Duration most) {
-        long nanos = Math.min(timeout.toNanos(), most.toNanos());
+    public Reply send(Request request, HostAndPort to, Duration maxWait) {
+        long nanos = Math.min(timeout.toNanos(), maxWait.toNanos());
         return await(ClientRequest.of(request, Route.to(to), nanos));
     }
 
     /** Sends a request and returns the reply. Throws if the reply is an error. */
-    public Reply demand(Request request) {
-        return good(ask(request));
+    public Reply sendChecked(Request request) {
+        return throwIfError(send(request));
     }
 
-    /** Like {@link #demand}, but sends the request only to a coordinator. */
-    public Reply demandOfCoordinator(Request request) {
-        return good(await(ClientRequest.of(request, Route.COORDINATOR, timeout.toNanos())));
+    /** Like {@link #sendChecked}, but sends the request only to a coordinator. */
+    public Reply sendToCoordinator(Request request) {
+        return throwIfError(await(ClientRequest.of(request, Route.COORDINATOR, timeout.toNanos())));
     }
 
-    public static Reply good(Reply reply) {
+    public static Reply throwIfError(Reply reply) {
         ErrorClass errorClass = reply.errorClass();
         if (errorClass != null) {
             String code = reply.errorCode();
@@ -191,15 +191,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     public View view() {
-        byte[] block = demand(Request.of(Verb.GET_VIEW)).block();
+        byte[] block = sendChecked(Request.of(Verb.GET_VIEW)).block();
         return block == null ? View.none() : ViewCodec.decode(block);
     }
 
     /** Tries to discover the cluster's members within this time, so that later requests depend on no single server. */
-    public void learnMembers(Duration most) {
-        long end = System.nanoTime() + most.toNanos();
+    public void discoverMembers(Duration maxWait) {
+        long end = System.nanoTime() + maxWait.toNanos();
         try {
-            await(ClientRequest.of(Request.of(Verb.PING), Route.ANY_SERVER, most.toNanos()));
+            await(ClientRequest.of(Request.of(Verb.PING), Route.ANY_SERVER, maxWait.toNanos()));
             loop.turnUntil(core, () -> core.view().epoch() > 0 || System.nanoTime() > end);
         } catch (KvException | CommandException e) {
             // The next request reports the problem.
@@ -208,13 +208,13 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Returns the network for another client, which is run by {@link #lend}. */
+    /** Returns the network for another client, which is run by {@link #runUntil}. */
     public Network network() {
         return loop;
     }
 
     /** Runs another client on the command's thread until the condition holds. Later requests use new connections. */
-    public void lend(Actor other, BooleanSupplier done) {
+    public void runUntil(Actor other, BooleanSupplier done) {
         core.close();
         try {
             loop.turnUntil(other, done);
@@ -227,7 +227,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private Reply await(ClientRequest request) {
-        if (System.nanoTime() - lastAsked > IDLE_NANOS_MAX) {
+        if (System.nanoTime() - lastRequestAt > IDLE_NANOS_MAX) {
             restart();
         }
         Outcome outcome = new Outcome();
@@ -242,13 +242,13 @@ public final class Cluster implements AutoCloseable {
                     ExitCode.INTERRUPTED,
                     write ? "interrupted; the write may have been applied" : "interrupted");
         }
-        lastAsked = System.nanoTime();
+        lastRequestAt = System.nanoTime();
         return outcome.get();
     }
 
     @Override
     public void close() {
-        learnt.keep(given, core.view());
+        serverCache.save(seeds, core.view());
         core.close();
         loop.close();
     }

@@ -24,40 +24,40 @@ import java.util.Set;
  *
  * @param coordinator the coordinator that replied, if a node referred to it; null if the given server is a coordinator,
  *     or if no coordinator replied
- * @param lacks a warning that the status is only a node's; empty if a coordinator replied
- * @param unanswered in that case, an error text that lists the unreachable coordinators
+ * @param fallbackWarning a warning that the status is only a node's; empty if a coordinator replied
+ * @param unreachableError in that case, an error text that lists the unreachable coordinators
  */
 public record CoordinatorStatus(
-        Reply status, @Nullable HostAndPort coordinator, String lacks, String unanswered) {
-    static final Duration PATIENCE = Duration.ofSeconds(1);
-    static final int ASKED_MAX = 10;
-    static final String BY_NODE = "answered-by";
+        Reply status, @Nullable HostAndPort coordinator, String fallbackWarning, String unreachableError) {
+    static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    static final int PROBES_MAX = 10;
+    static final String ANSWERED_BY_FIELD = "answered-by";
 
-    public static CoordinatorStatus ask(Cluster cluster) {
-        Reply status = cluster.demand(Request.of(Verb.STATUS));
-        String node = status.field(BY_NODE);
+    public static CoordinatorStatus fetch(Cluster cluster) {
+        Reply status = cluster.sendChecked(Request.of(Verb.STATUS));
+        String node = status.field(ANSWERED_BY_FIELD);
         if (node == null) {
-            return new CoordinatorStatus(LeaderlessStatus.orSame(cluster, status), null, "", "");
+            return new CoordinatorStatus(LeaderlessStatus.resolve(cluster, status), null, "", "");
         }
-        Set<HostAndPort> silent = new LinkedHashSet<>();
-        Deque<HostAndPort> left = new ArrayDeque<>(named(status));
-        Set<HostAndPort> asked = new LinkedHashSet<>();
-        while (!left.isEmpty() && asked.size() < ASKED_MAX) {
-            HostAndPort address = left.remove();
-            if (!asked.add(address)) {
+        Set<HostAndPort> unreachable = new LinkedHashSet<>();
+        Deque<HostAndPort> candidates = new ArrayDeque<>(named(status));
+        Set<HostAndPort> tried = new LinkedHashSet<>();
+        while (!candidates.isEmpty() && tried.size() < PROBES_MAX) {
+            HostAndPort address = candidates.remove();
+            if (!tried.add(address)) {
                 continue;
             }
             try {
-                Reply better =
-                        Cluster.good(cluster.ask(Request.of(Verb.STATUS), address, PATIENCE));
-                if (better.field(BY_NODE) == null) {
+                Reply reply =
+                        Cluster.throwIfError(cluster.send(Request.of(Verb.STATUS), address, PROBE_TIMEOUT));
+                if (reply.field(ANSWERED_BY_FIELD) == null) {
                     return new CoordinatorStatus(
-                            LeaderlessStatus.orSame(cluster, better), address, "", "");
+                            LeaderlessStatus.resolve(cluster, reply), address, "", "");
                 }
                 // The address belongs to another node; try the coordinators that it names.
-                left.addAll(named(better));
+                candidates.addAll(named(reply));
             } catch (KvException e) {
-                silent.add(address);
+                unreachable.add(address);
             }
         }
         return new CoordinatorStatus(
@@ -65,8 +65,8 @@ public record CoordinatorStatus(
                 null,
                 "no coordinator answers, and only a coordinator knows of losses and blocked "
                         + "slots; this is the status from node " + node
-                        + (silent.isEmpty() ? "" : ", whose coordinator is " + silent),
-                "no coordinator answers" + (silent.isEmpty() ? "" : " at " + silent)
+                        + (unreachable.isEmpty() ? "" : ", whose coordinator is " + unreachable),
+                "no coordinator answers" + (unreachable.isEmpty() ? "" : " at " + unreachable)
                         + ", and a node cannot decide this");
     }
 
@@ -83,11 +83,11 @@ public record CoordinatorStatus(
     }
 
     /** @throws CommandException if only a node replied */
-    public CoordinatorStatus ofCoordinator() {
-        if (!lacks.isEmpty()) {
+    public CoordinatorStatus requireCoordinator() {
+        if (!fallbackWarning.isEmpty()) {
             throw new CommandException(
                     ExitCode.CANNOT_CONNECT,
-                    unanswered
+                    unreachableError
                             + "; nothing was changed. Start the coordinator, or name another one "
                             + "with --server");
         }
@@ -95,10 +95,10 @@ public record CoordinatorStatus(
     }
 
     /** Sends a request to the coordinator that replied, and throws if the reply is an error. */
-    public Reply demand(Cluster cluster, Request request) {
+    public Reply sendChecked(Cluster cluster, Request request) {
         HostAndPort named = coordinator;
         return named == null
-                ? cluster.demandOfCoordinator(request)
-                : Cluster.good(cluster.ask(request, named));
+                ? cluster.sendToCoordinator(request)
+                : Cluster.throwIfError(cluster.send(request, named));
     }
 }

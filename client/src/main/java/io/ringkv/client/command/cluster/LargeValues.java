@@ -21,15 +21,15 @@ public final class LargeValues {
     private LargeValues() {}
 
     /** Returns the timeout for transferring the given number of bytes. */
-    public static Duration timeout(Duration small, long bytes) {
-        return small.plusSeconds(
+    public static Duration timeout(Duration base, long bytes) {
+        return base.plusSeconds(
                 Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
     }
 
     /** Returns the timeout for a reply that may hold the largest value that the cluster accepts. */
-    public static Duration timeout(Duration small, Cluster cluster) {
+    public static Duration timeout(Duration base, Cluster cluster) {
         return timeout(
-                small,
+                base,
                 cluster.view().members().stream()
                         .filter(Member::isUp)
                         .flatMap(node -> limit(cluster, node, HELLO_TIMEOUT).stream())
@@ -41,7 +41,7 @@ public final class LargeValues {
     public static Optional<Long> limit(Cluster cluster, Member node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
-            Reply reply = cluster.ask(hello, new HostAndPort(node.host(), node.port()), timeout);
+            Reply reply = cluster.send(hello, new HostAndPort(node.host(), node.port()), timeout);
             return Optional.of(reply.longField("value", Limits.DEFAULT.valueBytesMax()));
         } catch (KvException e) {
             return Optional.empty();

@@ -24,34 +24,34 @@ final class LeaderlessStatus {
      * Returns the coordinator's reply unchanged if there is a leader or the cluster is still forming; otherwise a
      * node's status.
      */
-    static Reply orSame(Cluster cluster, Reply ofCoordinator) {
-        if (!"no".equals(ofCoordinator.field("led"))
-                || ofCoordinator.items().stream().anyMatch(item -> item.field("forming") != null)) {
-            return ofCoordinator;
+    static Reply resolve(Cluster cluster, Reply coordinatorStatus) {
+        if (!"no".equals(coordinatorStatus.field("led"))
+                || coordinatorStatus.items().stream().anyMatch(item -> item.field("forming") != null)) {
+            return coordinatorStatus;
         }
         List<Item> reasons = new ArrayList<>();
-        ofCoordinator.items().stream()
+        coordinatorStatus.items().stream()
                 .filter(item -> item.field("node") == null && item.field("slots") == null)
                 .forEach(reasons::add);
-        Reply ofNode = ofNode(cluster);
-        if (ofNode == null) {
+        Reply nodeStatus = nodeStatus(cluster);
+        if (nodeStatus == null) {
             reasons.add(0, Item.of("REASON").withText("no storage node answers; start the nodes"));
             return Reply.ok().with("health", "UNAVAILABLE").withItems(reasons);
         }
-        reasons.addAll(ofNode.items());
-        return ofNode.withItems(reasons);
+        reasons.addAll(nodeStatus.items());
+        return nodeStatus.withItems(reasons);
     }
 
-    private static @Nullable Reply ofNode(Cluster cluster) {
+    private static @Nullable Reply nodeStatus(Cluster cluster) {
         List<Member> members = cluster.view().members();
         for (Member member :
-                members.subList(0, Math.min(members.size(), CoordinatorStatus.ASKED_MAX))) {
+                members.subList(0, Math.min(members.size(), CoordinatorStatus.PROBES_MAX))) {
             try {
-                Reply status = Cluster.good(cluster.ask(
+                Reply status = Cluster.throwIfError(cluster.send(
                         Request.of(Verb.STATUS),
                         new HostAndPort(member.host(), member.port()),
-                        CoordinatorStatus.PATIENCE));
-                if (status.field(CoordinatorStatus.BY_NODE) != null) {
+                        CoordinatorStatus.PROBE_TIMEOUT));
+                if (status.field(CoordinatorStatus.ANSWERED_BY_FIELD) != null) {
                     return status;
                 }
             } catch (KvException e) {

@@ -14,18 +14,18 @@ import java.util.List;
  * A node that the user named in a command, with the coordinator that handles requests about it. If there is no such
  * node, the error lists the existing ones.
  */
-public record NamedNode(String id, Cluster cluster, CoordinatorStatus word) {
+public record NamedNode(String id, Cluster cluster, CoordinatorStatus coordinator) {
     public static final String REMOVED = "REMOVED";
 
     public static NamedNode of(Cluster cluster, String id) {
         Bounds.node(id);
-        return new NamedNode(id, cluster, CoordinatorStatus.ask(cluster).ofCoordinator());
+        return new NamedNode(id, cluster, CoordinatorStatus.fetch(cluster).requireCoordinator());
     }
 
     /** Sends a request to the coordinator. Throws if there is no such node, or the request fails. */
-    public Reply demand(Request request) {
+    public Reply sendChecked(Request request) {
         try {
-            return word.demand(cluster, request);
+            return coordinator.sendChecked(cluster, request);
         } catch (KvException e) {
             if (e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                 requireExists();
@@ -48,7 +48,7 @@ public record NamedNode(String id, Cluster cluster, CoordinatorStatus word) {
 
     /** Returns all nodes, including this one. */
     public Reply list() {
-        return word.demand(cluster, Request.of(Verb.LIST_NODES));
+        return coordinator.sendChecked(cluster, Request.of(Verb.LIST_NODES));
     }
 
     /** Returns the node's state in a list of all nodes. A node that is not listed is no longer a member. */
@@ -60,8 +60,8 @@ public record NamedNode(String id, Cluster cluster, CoordinatorStatus word) {
                 .orElse(REMOVED);
     }
 
-    public MovesLeft movesLeft() {
-        return MovesLeft.ask(cluster, word);
+    public PendingMoves pendingMoves() {
+        return PendingMoves.fetch(cluster, coordinator);
     }
 
     private static String state(Item item) {

@@ -106,9 +106,9 @@ public final class ExplainCommand extends InspectCommand {
      */
     private Reply explained(Cluster cluster) {
         try {
-            return cluster.demand(question());
+            return cluster.sendChecked(question());
         } catch (CannotConnectException e) {
-            return cluster.demand(
+            return cluster.sendChecked(
                     Request.builder(Verb.GET_NODES_FOR_KEY).argument(key).build());
         }
     }
@@ -116,7 +116,7 @@ public final class ExplainCommand extends InspectCommand {
     /** Returns a replica's state for the key; an empty reply if the node is unreachable. */
     private Reply held(Cluster cluster, Item item) {
         try {
-            return Cluster.good(cluster.ask(question(), HostAndPort.parse(item.word(2))));
+            return Cluster.throwIfError(cluster.send(question(), HostAndPort.parse(item.word(2))));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;
             warn(Problem.text(e, "the other replicas are shown"));

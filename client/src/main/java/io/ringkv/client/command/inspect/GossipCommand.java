@@ -99,7 +99,7 @@ public final class GossipCommand extends InspectCommand {
     }
 
     private static Reply table(Cluster cluster, Servers.Server of) {
-        return Cluster.good(cluster.ask(Request.of(Verb.GOSSIP), of.address()));
+        return Cluster.throwIfError(cluster.send(Request.of(Verb.GOSSIP), of.address()));
     }
 
     /** @param asked the server's name, used if the reply has no id */

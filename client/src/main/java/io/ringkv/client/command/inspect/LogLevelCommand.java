@@ -72,7 +72,7 @@ public final class LogLevelCommand extends InspectCommand {
         List<KvException> silent = new ArrayList<>();
         for (Servers.Server server : servers) {
             try {
-                Reply reply = Cluster.good(cluster.ask(question(), server.address()));
+                Reply reply = Cluster.throwIfError(cluster.send(question(), server.address()));
                 report.row(
                         server.name(),
                         said(reply, "logger"),

@@ -23,7 +23,7 @@ public final class NodesCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        Reply reply = cluster.demand(Request.of(Verb.LIST_NODES));
+        Reply reply = cluster.sendChecked(Request.of(Verb.LIST_NODES));
         Report report = new Report(
                 "nodes",
                 List.of(

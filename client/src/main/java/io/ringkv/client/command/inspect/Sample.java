@@ -2,7 +2,7 @@ package io.ringkv.client.command.inspect;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.cluster.MovesLeft;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.protocol.Item;
@@ -28,7 +28,7 @@ record Sample(
         long nanos,
         Map<String, Map<String, Long>> nodes,
         @Nullable String health,
-        @Nullable MovesLeft left) {
+        @Nullable PendingMoves left) {
 
     static Sample take(Cluster cluster, List<Servers.Server> servers) {
         Map<String, Map<String, Long>> nodes = new TreeMap<>();
@@ -45,11 +45,11 @@ record Sample(
     private static Map<String, Long> counts(Cluster cluster, Servers.Server server) {
         Map<String, Long> counts = new TreeMap<>();
         Request latency = Request.builder(Verb.INFO).argument("latency").build();
-        Reply spread = Cluster.good(cluster.ask(latency, server.address()));
+        Reply spread = Cluster.throwIfError(cluster.send(latency, server.address()));
         for (String name : List.of("p50-us", "p99-us", "max-us")) {
             counts.put(name, spread.longField(name, 0));
         }
-        Reply stats = Cluster.good(cluster.ask(Request.of(Verb.STATS), server.address()));
+        Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
         for (Item item : stats.items()) {
             if (Report.cell(item.word(1)) instanceof Long number) {
                 counts.put(item.word(0), number);
@@ -60,17 +60,17 @@ record Sample(
 
     private static @Nullable String health(Cluster cluster) {
         try {
-            return cluster.ask(Request.of(Verb.STATUS)).field("health");
+            return cluster.send(Request.of(Verb.STATUS)).field("health");
         } catch (KvException e) {
             return null;
         }
     }
 
-    private static @Nullable MovesLeft left(Cluster cluster) {
+    private static @Nullable PendingMoves left(Cluster cluster) {
         try {
             Reply reply =
-                    cluster.demandOfCoordinator(MovesLeft.question("STATUS").build());
-            return new MovesLeft(reply);
+                    cluster.sendToCoordinator(PendingMoves.request("STATUS").build());
+            return new PendingMoves(reply);
         } catch (KvException e) {
             return null;
         }

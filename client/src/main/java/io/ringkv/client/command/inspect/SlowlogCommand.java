@@ -86,7 +86,7 @@ public final class SlowlogCommand extends InspectCommand {
                 Request question = Request.builder(Verb.SLOWLOG)
                         .argument(Integer.toString(count))
                         .build();
-                Reply reply = Cluster.good(cluster.ask(question, server.address()));
+                Reply reply = Cluster.throwIfError(cluster.send(question, server.address()));
                 reply.items().forEach(item -> entries.add(new Entry(server.name(), item)));
                 answered++;
             } catch (KvException e) {

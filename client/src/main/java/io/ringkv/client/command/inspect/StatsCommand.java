@@ -49,7 +49,7 @@ public final class StatsCommand extends InspectCommand {
         for (Member member : members) {
             try {
                 HostAndPort address = new HostAndPort(member.host(), member.port());
-                Reply reply = Cluster.good(cluster.ask(Request.of(Verb.STATS), address));
+                Reply reply = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
                 byNode.put(member.id(), counters(reply, columns));
             } catch (KvException e) {
                 warn(Problem.text(e, "the other nodes are shown"));

@@ -5,7 +5,7 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.MovesLeft;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Item;
@@ -23,7 +23,7 @@ import java.util.List;
 public final class StatusCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
-        CoordinatorStatus word = CoordinatorStatus.ask(cluster);
+        CoordinatorStatus word = CoordinatorStatus.fetch(cluster);
         Reply reply = word.status();
         Health health = Health.of(reply);
         Report report = new Report("reasons", List.of("health", "about", "why"));
@@ -38,15 +38,15 @@ public final class StatusCommand extends InspectCommand {
             String weight = item.word(0).equals("NOTE") ? "NOTE" : health.name();
             report.row(weight, node == null ? about : node, item.line().text());
         }
-        String moves = word.lacks().isEmpty() ? moves(cluster, word) : "";
+        String moves = word.fallbackWarning().isEmpty() ? moves(cluster, word) : "";
         if (!moves.isEmpty()) {
             report.row("NOTE", "cluster", moves);
         } else if (reply.items().isEmpty() && format().rowsAlone()) {
             report.row(health.name(), "cluster", "nothing is wrong");
         }
         write(report);
-        if (!word.lacks().isEmpty()) {
-            warn(word.lacks());
+        if (!word.fallbackWarning().isEmpty()) {
+            warn(word.fallbackWarning());
         }
         return health.exitCode();
     }
@@ -54,8 +54,8 @@ public final class StatusCommand extends InspectCommand {
     /** Describes the pending moves; empty if there are none, or no coordinator reports them. */
     private static String moves(Cluster cluster, CoordinatorStatus word) {
         try {
-            MovesLeft left = MovesLeft.ask(cluster, word);
-            return left.copies() == 0 ? "" : left.text() + "; see: kv rebalance status";
+            PendingMoves left = PendingMoves.fetch(cluster, word);
+            return left.transfers() == 0 ? "" : left.text() + "; see: kv rebalance status";
         } catch (KvException e) {
             // The cluster has not formed yet, or the server has no such verb.
             return "";

@@ -2,7 +2,7 @@ package io.ringkv.client.command.inspect;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.MovesLeft;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
@@ -154,17 +154,17 @@ public final class TopCommand extends InspectCommand {
     }
 
     private static Report moves(Report report, Sample before, Sample now, double seconds) {
-        MovesLeft left = now.left();
-        MovesLeft leftBefore = before.left();
-        if (left == null || left.nothing()) {
+        PendingMoves left = now.left();
+        PendingMoves leftBefore = before.left();
+        if (left == null || left.isEmpty()) {
             return report;
         }
-        report.fact("copies-to-move", left.copies()).fact("bytes-to-move", left.bytes());
-        long done = leftBefore == null ? 0 : leftBefore.copies() - left.copies();
+        report.fact("copies-to-move", left.transfers()).fact("bytes-to-move", left.bytes());
+        long done = leftBefore == null ? 0 : leftBefore.transfers() - left.transfers();
         if (done <= 0) {
             return report.draw(left.text());
         }
-        long secondsLeft = Math.round(left.copies() * seconds / done);
+        long secondsLeft = Math.round(left.transfers() * seconds / done);
         return report.fact("seconds-to-move", secondsLeft)
                 .draw(left.text() + "; about " + secondsLeft + " s");
     }

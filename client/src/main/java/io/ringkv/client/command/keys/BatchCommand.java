@@ -64,7 +64,7 @@ public final class BatchCommand implements Callable<Integer> {
     public Integer call() {
         Request batch = batch();
         try (Cluster cluster = Cluster.of(options())) {
-            Reply reply = Cluster.good(cluster.ask(batch));
+            Reply reply = Cluster.throwIfError(cluster.send(batch));
             new ReplyWriter(options().streams().out(), options().setting().screen())
                     .write(batch, reply, options().output(OutputFormat.table));
             return ExitCode.of(reply);

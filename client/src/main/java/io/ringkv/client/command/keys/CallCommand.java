@@ -47,7 +47,7 @@ public final class CallCommand implements Callable<Integer> {
         CommonOptions common = Objects.requireNonNull(options);
         Request request = request(words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
         try (Cluster cluster = Cluster.of(common)) {
-            Reply reply = Cluster.good(TextReplies.withStatus(cluster.ask(request)));
+            Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
             new ReplyWriter(common.streams().out(), common.setting().screen()).write(request, reply, common.output(OutputFormat.table));
             return ExitCode.of(reply);
         }

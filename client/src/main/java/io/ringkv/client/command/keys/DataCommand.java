@@ -72,7 +72,7 @@ public abstract class DataCommand implements Callable<Integer> {
         String said = "interrupted" + (write ? "; the write may have been applied" : "");
         try (Interruption interruption = new Interruption(() -> options().say(said))) {
             Objects.requireNonNull(interruption);
-            return Cluster.good(cluster.ask(request));
+            return Cluster.throwIfError(cluster.send(request));
         }
     }
 

@@ -188,7 +188,7 @@ final class LineAnswers {
                 }
                 redis.checkVerb(request);
                 confirm(request);
-                int code = print(request, cluster.askWithFallback(request.withTag(null)));
+                int code = print(request, cluster.sendWithFallback(request.withTag(null)));
                 lastKey = request.arguments().isEmpty() || !request.hasKey()
                         ? null
                         : request.argument(0);

@@ -70,7 +70,7 @@ final class RedisLines {
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }
-            return TextReplies.withStatus(isLocal ? runInSession(words) : cluster.ask(CallCommand.request(words).withOptionsOf(line)));
+            return TextReplies.withStatus(isLocal ? runInSession(words) : cluster.send(CallCommand.request(words).withOptionsOf(line)));
         } catch (RespException e) {
             throw rejected(e.error());
         }
@@ -90,7 +90,7 @@ final class RedisLines {
         current.run(words);
         ByteBuf resp = Unpooled.buffer();
         for (Inbound next = current.poll(); next != null; next = current.poll()) {
-            current.write(next instanceof Request request ? cluster.ask(request) : Reply.ok(), resp);
+            current.write(next instanceof Request request ? cluster.send(request) : Reply.ok(), resp);
         }
         session = current;
         return Reply.ok().withBlock(ByteBufUtil.getBytes(resp));

@@ -101,7 +101,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         Path history =
                 Path.of(home.isEmpty() ? System.getProperty("user.home", ".") : home, HISTORY);
         Cluster cluster = Cluster.of(options);
-        cluster.learnMembers(LEARNING_MOST);
+        cluster.discoverMembers(LEARNING_MOST);
         try (ShellSession session = new ShellSession(options, cluster, commands)) {
             PrintStream out = options.streams().out();
             out.print("help lists what can be typed, Tab completes, exit leaves.\n");
@@ -127,7 +127,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     /** Queries the cluster's health, on a separate thread and connection. Also updates the list of nodes. */
     private @Nullable Health health() {
         try (Cluster own = Cluster.of(options, members)) {
-            Health health = Health.of(CoordinatorStatus.ask(own).status());
+            Health health = Health.of(CoordinatorStatus.fetch(own).status());
             learnNodes(own.view());
             return health;
         } catch (KvException | CommandException e) {

@@ -15,14 +15,14 @@ import java.util.function.Supplier;
  * Polls until a cluster operation is done, and shows its progress. Interrupting the wait does not cancel the operation,
  * and the user is told so.
  */
-public final class Waiting {
+public final class ProgressWaiter {
     /** The first polls are frequent, because small moves finish quickly. */
     private static final long PAUSE_MILLIS_MIN = 100;
 
     private static final long PAUSE_MILLIS_MAX = 1_000;
 
     /** After this many polls without progress, the progress line warns that it is slow. */
-    private static final int ALIKE_MAX = 15;
+    private static final int STALLED_POLLS_MAX = 15;
 
     /** The progress at one poll. */
     public interface Progress {
@@ -33,43 +33,43 @@ public final class Waiting {
     }
 
     private final CommonOptions options;
-    private final String goesOn;
+    private final String detachMessage;
     private final ProgressLine line;
 
-    /** @param goesOn the message for an interrupted wait: the operation continues, and how to cancel it */
-    public Waiting(CommonOptions options, String goesOn) {
+    /** @param detachMessage the message for an interrupted wait: the operation continues, and how to cancel it */
+    public ProgressWaiter(CommonOptions options, String detachMessage) {
         this.options = options;
-        this.goesOn = goesOn;
+        this.detachMessage = detachMessage;
         this.line = new ProgressLine(options.streams().err(), options.setting().screen());
     }
 
     /** Polls until the condition holds, and returns the last progress. */
-    public <T extends Progress> T until(Supplier<T> look, Predicate<T> done) {
-        try (Interruption ignored = new Interruption(this::sayThatItGoesOn)) {
+    public <T extends Progress> T until(Supplier<T> poll, Predicate<T> done) {
+        try (Interruption ignored = new Interruption(this::printDetachMessage)) {
             long pause = PAUSE_MILLIS_MIN;
-            int alike = 0;
-            T seen = look.get();
-            while (!done.test(seen)) {
-                line.show(seen.text() + (alike < ALIKE_MAX ? "" : "; slow: see kv status"));
+            int stalledPolls = 0;
+            T progress = poll.get();
+            while (!done.test(progress)) {
+                line.show(progress.text() + (stalledPolls < STALLED_POLLS_MAX ? "" : "; slow: see kv status"));
                 Thread.sleep(pause);
                 pause = Math.min(2 * pause, PAUSE_MILLIS_MAX);
-                long before = seen.remaining();
-                seen = look.get();
-                alike = seen.remaining() == before ? alike + 1 : 0;
+                long before = progress.remaining();
+                progress = poll.get();
+                stalledPolls = progress.remaining() == before ? stalledPolls + 1 : 0;
             }
-            return seen;
+            return progress;
         } catch (KvException | CommandException e) {
-            throw new CommandException(ExitCode.of(e), Problem.text(e) + "; " + goesOn);
+            throw new CommandException(ExitCode.of(e), Problem.text(e) + "; " + detachMessage);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException(ExitCode.INTERRUPTED, "interrupted; " + goesOn);
+            throw new CommandException(ExitCode.INTERRUPTED, "interrupted; " + detachMessage);
         } finally {
             line.end();
         }
     }
 
-    private void sayThatItGoesOn() {
+    private void printDetachMessage() {
         line.end();
-        options.say(goesOn);
+        options.say(detachMessage);
     }
 }

@@ -20,35 +20,35 @@ import java.util.stream.Collectors;
  * A per-user cache file of the servers that earlier commands discovered. A command falls back to them if none of its
  * seed addresses responds. Each line has a list of seed addresses, the cluster's id and its servers.
  */
-public final class LearntServers {
+public final class ServerCache {
     private static final int LINES_MAX = 100;
     private static final int SERVERS_MAX = 10;
 
     /** The servers of one cluster. The id makes servers of any other cluster refuse the client. */
-    record Learnt(String cluster, List<HostAndPort> servers) {}
+    record CachedCluster(String cluster, List<HostAndPort> servers) {}
 
     private final @Nullable Path file;
 
-    private LearntServers(@Nullable Path file) {
+    private ServerCache(@Nullable Path file) {
         this.file = file;
     }
 
     /** Returns the cache in the user's cache directory. Without a home directory, nothing is cached. */
-    public static LearntServers of(Map<String, String> env) {
+    public static ServerCache of(Map<String, String> env) {
         String home = env.getOrDefault("HOME", env.getOrDefault("LOCALAPPDATA", ""));
         String caches = env.getOrDefault("XDG_CACHE_HOME", home.isEmpty() ? "" : home + "/.cache");
-        return new LearntServers(caches.isEmpty() ? null : Path.of(caches, "ringkv", "servers"));
+        return new ServerCache(caches.isEmpty() ? null : Path.of(caches, "ringkv", "servers"));
     }
 
     /** Returns the servers that were discovered through these seed addresses, or null. */
     @Nullable
-    Learnt behind(List<HostAndPort> given) {
-        String start = joined(given) + " ";
+    CachedCluster lookup(List<HostAndPort> seeds) {
+        String start = joined(seeds) + " ";
         return lines().stream()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()).split(" ", 2))
                 .filter(parts -> parts.length == 2)
-                .map(parts -> new Learnt(
+                .map(parts -> new CachedCluster(
                         parts[0],
                         Arrays.stream(parts[1].split(",", -1))
                                 .map(HostAndPort::parse)
@@ -58,13 +58,13 @@ public final class LearntServers {
     }
 
     /** Caches the nodes of a view that are UP. The new line goes first, and the oldest lines are dropped. */
-    void keep(List<HostAndPort> given, View view) {
+    void save(List<HostAndPort> seeds, View view) {
         List<HostAndPort> servers = view.members().stream()
                 .filter(Member::isUp)
                 .limit(SERVERS_MAX)
                 .map(member -> new HostAndPort(member.host(), member.port()))
                 .toList();
-        String start = joined(given) + " ";
+        String start = joined(seeds) + " ";
         String line = start + view.clusterId() + " " + joined(servers);
         List<String> lines = lines();
         if (file == null || servers.isEmpty() || lines.contains(line)) {

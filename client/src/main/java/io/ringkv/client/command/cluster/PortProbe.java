@@ -9,12 +9,12 @@ import java.io.IOException;
  * Checks whether a process listens at an address, responsive or not. The OS accepts connections even for a hung
  * process.
  */
-public final class Presence {
+public final class PortProbe {
     private static final int CONNECT_MILLIS_MAX = 500;
 
-    private Presence() {}
+    private PortProbe() {}
 
-    public static boolean takesConnections(HostAndPort address) {
+    public static boolean acceptsConnections(HostAndPort address) {
         try {
             new Address(address.host(), address.port())
                     .connect(CONNECT_MILLIS_MAX)

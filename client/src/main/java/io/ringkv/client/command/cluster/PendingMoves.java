@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * The pending moves, or those that a plan would cause, parsed from a coordinator's reply to {@code REBALANCE STATUS} or
  * {@code PLAN}.
  */
-public record MovesLeft(Reply reply) implements Waiting.Progress {
-    public static MovesLeft ask(Cluster cluster, CoordinatorStatus word) {
-        return new MovesLeft(word.demand(cluster, question("STATUS").build()));
+public record PendingMoves(Reply reply) implements ProgressWaiter.Progress {
+    public static PendingMoves fetch(Cluster cluster, CoordinatorStatus coordinator) {
+        return new PendingMoves(coordinator.sendChecked(cluster, request("STATUS").build()));
     }
 
-    public static Request.Builder question(String action) {
+    public static Request.Builder request(String action) {
         return Request.builder(Verb.REBALANCE).argument(action);
     }
 
     /** Returns the number of slot replicas that still have to be transferred. */
-    public long copies() {
+    public long transfers() {
         return reply.longField("copies", 0);
     }
 
@@ -30,14 +30,14 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
         return reply.longField("bytes", 0);
     }
 
-    /** Returns the number of replicas that nodes still have to drop. If {@link #copies} is 0, only these remain. */
-    private long goes() {
+    /** Returns the number of replicas that nodes still have to drop. If {@link #transfers} is 0, only these remain. */
+    private long drops() {
         return reply.items().stream()
                 .mapToLong(item -> item.longField("goes", 0))
                 .sum();
     }
 
-    public boolean nothing() {
+    public boolean isEmpty() {
         return remaining() == 0;
     }
 
@@ -65,18 +65,18 @@ public record MovesLeft(Reply reply) implements Waiting.Progress {
 
     @Override
     public long remaining() {
-        return copies() + goes();
+        return transfers() + drops();
     }
 
     @Override
     public String text() {
-        return copies() == 0
-                ? goes() + " slot replicas to drop" + still()
-                : copies() + " slot replicas to move, about " + Sizes.text(bytes()) + still();
+        return transfers() == 0
+                ? drops() + " slot replicas to drop" + pausedNote()
+                : transfers() + " slot replicas to move, about " + Sizes.text(bytes()) + pausedNote();
     }
 
     /** Returns a note that moves are paused or cancelled, with the command that resumes them; empty while they run. */
-    public String still() {
+    public String pausedNote() {
         String mode = mode();
         return mode == null || mode.equals("running")
                 ? ""

@@ -11,29 +11,29 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Applies a change that coordinators accept only in the epoch in which the user saw the state and confirmed it. */
-public final class OneEpoch {
+public final class ConfirmedChange {
     /** An attempt fails only if the cluster changes between the read and the change. */
-    private static final int TRIES = 20;
+    private static final int ATTEMPTS_MAX = 20;
 
-    private OneEpoch() {}
+    private ConfirmedChange() {}
 
     /**
      * Reads the state, asks the user to confirm, and sends the change. If the epoch has changed meanwhile, as when
      * slots move, it starts over. The user must confirm again only if the state differs.
      */
     public static <S, R> R decide(
-            Supplier<S> read, BiPredicate<S, S> same, Consumer<S> agree, Function<S, R> decision) {
-        @Nullable S agreed = null;
+            Supplier<S> read, BiPredicate<S, S> same, Consumer<S> confirm, Function<S, R> decision) {
+        @Nullable S confirmed = null;
         for (int tries = 1; ; tries++) {
-            S seen = read.get();
-            if (agreed == null || !same.test(seen, agreed)) {
-                agree.accept(seen);
-                agreed = seen;
+            S state = read.get();
+            if (confirmed == null || !same.test(state, confirmed)) {
+                confirm.accept(state);
+                confirmed = state;
             }
             try {
-                return decision.apply(seen);
+                return decision.apply(state);
             } catch (KvException e) {
-                if (tries == TRIES || !e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
+                if (tries == ATTEMPTS_MAX || !e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                     throw e;
                 }
             }
