@@ -41,7 +41,7 @@ class CoordinatorStatusTest extends InProcessKv {
                 .withItem(Item.of("NOTE").with("slots", "7").with("epoch", "4").withText(NOTE));
     }
 
-    private static Reply ofNode(String coordinator) {
+    private static Reply nodeStatus(String coordinator) {
         return status("HEALTHY").with("answered-by", "n1").with("coordinator", coordinator);
     }
 
@@ -50,28 +50,28 @@ class CoordinatorStatusTest extends InProcessKv {
                 request -> request.verb() == Verb.STATUS ? status : Reply.ok().with("slots", "7"));
     }
 
-    private int kvBehindNode(ScriptedServer coordinator, String... args) throws IOException {
+    private int kvViaNode(ScriptedServer coordinator, String... args) throws IOException {
         out.reset();
         err.reset();
         return kvAgainst(
                 request -> request.verb() == Verb.STATUS
-                        ? ofNode("127.0.0.1:1," + coordinator.address())
+                        ? nodeStatus("127.0.0.1:1," + coordinator.address())
                         : Reply.ok(),
                 args);
     }
 
     @Test
-    void aNodeNamesItsCoordinatorAndThatOneDecides() throws IOException {
+    void theCommandGoesToTheCoordinatorThatTheNodeNames() throws IOException {
         try (ScriptedServer coordinator = coordinator(loss())) {
-            assertThat(kvBehindNode(coordinator, "accept-loss")).isEqualTo(ExitCode.USAGE);
+            assertThat(kvViaNode(coordinator, "accept-loss")).isEqualTo(ExitCode.USAGE);
             assertThat(err()).contains("7 slots go on", "their stores are gone");
-            assertThat(kvBehindNode(coordinator, "accept-loss", "--yes")).isZero();
+            assertThat(kvViaNode(coordinator, "accept-loss", "--yes")).isZero();
             assertThat(coordinator.requests()).extracting(Request::verb).contains(Verb.ACCEPT_LOSS);
-            assertThat(kvBehindNode(coordinator, "status")).isEqualTo(2);
+            assertThat(kvViaNode(coordinator, "status")).isEqualTo(2);
             assertThat(out()).contains("UNAVAILABLE", "their stores are gone");
         }
         try (ScriptedServer coordinator = coordinator(note())) {
-            assertThat(kvBehindNode(coordinator, "acknowledge-loss")).isZero();
+            assertThat(kvViaNode(coordinator, "acknowledge-loss")).isZero();
             assertThat(out())
                     .contains("acknowledged", "no majority of whole stores was left")
                     .doesNotContain("end this report with");
@@ -82,19 +82,19 @@ class CoordinatorStatusTest extends InProcessKv {
     }
 
     @Test
-    void anotherNodeWhoseAddressWasGivenForACoordinatorsLeadsOn() throws IOException {
+    void aCoordinatorAddressThatIsAnotherNodeIsFollowedFurther() throws IOException {
         try (ScriptedServer coordinator = coordinator(loss());
-                ScriptedServer door = coordinator(ofNode("" + coordinator.address()))) {
-            assertThat(kvBehindNode(door, "accept-loss", "--yes")).isZero();
+                ScriptedServer otherNode = coordinator(nodeStatus("" + coordinator.address()))) {
+            assertThat(kvViaNode(otherNode, "accept-loss", "--yes")).isZero();
             assertThat(coordinator.requests()).extracting(Request::verb).contains(Verb.ACCEPT_LOSS);
-            assertThat(door.requests()).extracting(Request::verb).doesNotContain(Verb.ACCEPT_LOSS);
+            assertThat(otherNode.requests()).extracting(Request::verb).doesNotContain(Verb.ACCEPT_LOSS);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"accept-loss", "acknowledge-loss"})
-    void withoutItNothingIsSaidOfLosses(String command) throws IOException {
-        assertThat(kvAgainst(request -> ofNode("127.0.0.1:1"), command))
+    void withoutACoordinatorTheLossCommandsFail(String command) throws IOException {
+        assertThat(kvAgainst(request -> nodeStatus("127.0.0.1:1"), command))
                 .isEqualTo(ExitCode.CANNOT_CONNECT);
         assertThat(out()).isEmpty();
         assertThat(err())
@@ -103,26 +103,26 @@ class CoordinatorStatusTest extends InProcessKv {
     }
 
     @Test
-    void aStatusThatIsANodesWordSaysSo() throws IOException {
-        assertThat(kvAgainst(request -> ofNode("127.0.0.1:1"), "status")).isZero();
+    void aStatusFromANodeIsMarkedAsSuch() throws IOException {
+        assertThat(kvAgainst(request -> nodeStatus("127.0.0.1:1"), "status")).isZero();
         assertThat(out()).contains("HEALTHY", "answered-by=n1");
         assertThat(err()).contains("only a coordinator knows of losses");
         kvAgainst(
-                request -> request.verb() == Verb.STATUS ? ofNode("127.0.0.1:1") : Reply.ok(),
+                request -> request.verb() == Verb.STATUS ? nodeStatus("127.0.0.1:1") : Reply.ok(),
                 "doctor");
         assertThat(out()).contains("WRONG  coordinator: no coordinator answers");
     }
 
     /** A coordinator without a leader knows the last view, in which all nodes were up. */
     @Test
-    void withoutALeaderANodeSaysWhichOthersItReaches() throws IOException {
+    void withoutALeaderTheStatusComesFromANode() throws IOException {
         Reply leaderless = status("DEGRADED")
                 .with("led", "no")
                 .withItem(Item.of("REASON").withText("no majority of the coordinators answers"));
-        Reply ofNode = status("UNAVAILABLE")
+        Reply nodeStatus = status("UNAVAILABLE")
                 .with("answered-by", "n1")
                 .withItem(Item.of("REASON").with("node", "n2").withText("does not answer n1"));
-        Iterator<Reply> statuses = List.of(leaderless, ofNode).iterator();
+        Iterator<Reply> statuses = List.of(leaderless, nodeStatus).iterator();
         assertThat(kvAgainst(request -> statuses.next(), "status")).isEqualTo(2);
         assertThat(out())
                 .contains("UNAVAILABLE", "does not answer n1", "no majority of the coordinators");
@@ -145,9 +145,9 @@ class CoordinatorStatusTest extends InProcessKv {
     }
 
     @Test
-    void aNoteIsNothingThatDoctorCallsWrong() throws IOException {
+    void theDoctorDoesNotCountANoteAsAProblem() throws IOException {
         try (ScriptedServer coordinator = coordinator(note())) {
-            kvBehindNode(coordinator, "doctor");
+            kvViaNode(coordinator, "doctor");
             assertThat(out())
                     .contains("NOTE   loss: no majority", "fine   health: HEALTHY")
                     .doesNotContain("WRONG  health", "restart the nodes");
