@@ -20,14 +20,14 @@ public final class CompletionTable {
      * One command.
      *
      * @param words the possible arguments, if they are a few fixed words
-     * @param ofNode whether the argument is a node id, which only a connected shell can complete
+     * @param takesNode whether the argument is a node id, which only a connected shell can complete
      */
     record Entry(
             String name,
             String description,
             List<String> options,
             List<String> words,
-            boolean ofNode) {}
+            boolean takesNode) {}
 
     private final Entry root;
     private final List<Entry> commands = new ArrayList<>();
@@ -60,9 +60,9 @@ public final class CompletionTable {
                 .flatMap(argument -> alternatives(argument).stream())
                 .toList();
         String[] description = command.usageMessage().description();
-        boolean ofNode = command.positionalParameters().stream()
+        boolean takesNode = command.positionalParameters().stream()
                 .anyMatch(argument -> argument.paramLabel().equals(Vocabulary.NODE_WORD));
-        return new Entry(command.name(), String.join(" ", description), options, words, ofNode);
+        return new Entry(command.name(), String.join(" ", description), options, words, takesNode);
     }
 
     private void addValues(CommandSpec command) {
@@ -118,11 +118,11 @@ public final class CompletionTable {
     }
 
     /** Returns the words that may follow each command: options with the values that can be listed, and arguments. */
-    public Map<String, List<String>> typedWords() {
+    public Map<String, List<String>> completions() {
         Map<String, List<String>> all = new LinkedHashMap<>();
         for (Entry command : commands) {
             List<String> words = new ArrayList<>(command.words());
-            if (command.ofNode()) {
+            if (command.takesNode()) {
                 words.add(Vocabulary.NODE_WORD);
             }
             for (String option : command.options()) {

@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 /** The texts of the {@code help} command in the shell and in piped input. They need no server. */
 public final class Help {
     /** Commands that cannot be run from within the shell. There, a line that starts with {@code call} is the verb. */
-    private static final Set<String> NO_LINES = Set.of("shell", "quickstart", "completion", "call");
+    private static final Set<String> NOT_IN_SHELL = Set.of("shell", "quickstart", "completion", "call");
 
     private Help() {}
 
     /** @param command the name of a command of {@code kv} */
-    public static boolean isLine(String command) {
-        return !NO_LINES.contains(command);
+    public static boolean isAvailableInShell(String command) {
+        return !NOT_IN_SHELL.contains(command);
     }
 
     /** Returns the verbs that users may send, key verbs before cluster verbs. */
@@ -46,7 +46,7 @@ public final class Help {
     }
 
     /** Returns a one-screen overview of the most important commands. */
-    public static String first() {
+    public static String overview() {
         return """
                 put KEY VALUE     stores a value; @FILE reads it from a file
                 get KEY           shows the value
@@ -69,7 +69,7 @@ public final class Help {
     static String lines(Collection<String> commands) {
         return all()
                 + "In lower case, these work as they do after kv, with options, @FILE and quotes:\n"
-                + commands.stream().filter(Help::isLine).collect(Collectors.joining(", ")) + ".\n"
+                + commands.stream().filter(Help::isAvailableInShell).collect(Collectors.joining(", ")) + ".\n"
                 + "A value may have several words: it is the rest of the line. Put -- before a\n"
                 + "value that begins with --. All other lines, and verbs in capitals, are lines of\n"
                 + "the protocol, where the value of a PUT is the rest of the line.\n"

@@ -51,41 +51,41 @@ public final class HelpCommand implements Callable<Integer> {
     public Integer call() {
         CommandLine parent = Objects.requireNonNull(spec).parent().commandLine();
         PrintStream out = Objects.requireNonNull(options).streams().out();
-        String asked = name;
-        if (asked == null) {
+        String topic = name;
+        if (topic == null) {
             out.print(parent.getUsageMessage());
             out.print("\nVerbs of the protocol, for lines and the shell:\n" + Help.all());
             return ExitCode.OK;
         }
-        if (asked.equalsIgnoreCase(ALL)) {
+        if (topic.equalsIgnoreCase(ALL)) {
             out.print(Help.lines(parent.getSubcommands().keySet()));
             return ExitCode.OK;
         }
         ServerPrograms.ServerProgram program =
-                ServerPrograms.ALL.get(asked.toLowerCase(Locale.ROOT));
+                ServerPrograms.ALL.get(topic.toLowerCase(Locale.ROOT));
         if (program != null) {
-            out.print(program.description() + "\nIts options: kv " + asked.toLowerCase(Locale.ROOT)
+            out.print(program.description() + "\nIts options: kv " + topic.toLowerCase(Locale.ROOT)
                     + " --help\n");
             return ExitCode.OK;
         }
-        if (asked.equalsIgnoreCase("exit")) {
+        if (topic.equalsIgnoreCase("exit")) {
             out.print("exit [CODE]\n  Ends the lines or the shell, with the given exit code, or "
                     + "that of the first failure.\n");
             return ExitCode.OK;
         }
-        CommandLine command = parent.getSubcommands().get(asked.toLowerCase(Locale.ROOT));
+        CommandLine command = parent.getSubcommands().get(topic.toLowerCase(Locale.ROOT));
         if (command != null) {
             out.print(command.getUsageMessage());
         }
-        if (Verb.named(asked) != null || RedisCommands.has(asked)) {
-            out.print((command == null ? "" : "\nAs a line of the protocol:\n") + Help.of(asked));
+        if (Verb.named(topic) != null || RedisCommands.has(topic)) {
+            out.print((command == null ? "" : "\nAs a line of the protocol:\n") + Help.of(topic));
         } else if (command == null) {
-            throw unknown(asked, parent);
+            throw unknown(topic, parent);
         }
         return ExitCode.OK;
     }
 
-    private static CommandException unknown(String asked, CommandLine parent) {
+    private static CommandException unknown(String topic, CommandLine parent) {
         List<String> names = Stream.of(
                         parent.getSubcommands().keySet().stream(),
                         ServerPrograms.ALL.keySet().stream(),
@@ -96,7 +96,7 @@ public final class HelpCommand implements Callable<Integer> {
                 .toList();
         return new CommandException(
                 ExitCode.USAGE,
-                "there is no command or verb '" + asked + "'" + UsageProblem.meant(asked, names)
+                "there is no command or verb '" + topic + "'" + UsageProblem.meant(topic, names)
                         + " (kv help lists them all)");
     }
 }

@@ -15,7 +15,7 @@ public final class ServerPrograms {
     /** @param options the options, each with its kind of value, if it has one */
     public record ServerProgram(String description, List<String> options) {}
 
-    private static final List<String> OF_EVERY_SERVER = List.of(
+    private static final List<String> COMMON_OPTIONS = List.of(
             "--port=PORT",
             "--host=HOST",
             "--advertise=HOST:PORT",
@@ -34,7 +34,7 @@ public final class ServerPrograms {
             "--help",
             "--version");
 
-    private static final String[] OF_COORDINATORS = {
+    private static final String[] COORDINATOR_OPTIONS = {
         "--id=ID",
         "--peers=ID=HOST:PORT",
         "--replicas=N",
@@ -50,7 +50,7 @@ public final class ServerPrograms {
         "--rebuild-without=ID"
     };
 
-    private static final String[] OF_NODES = {
+    private static final String[] NODE_OPTIONS = {
         "--zone=NAME",
         "--weight=N",
         "--store=log|rocksdb|memory",
@@ -69,17 +69,17 @@ public final class ServerPrograms {
     /** The programs by name. */
     public static final Map<String, ServerProgram> ALL = new TreeMap<>(Map.of(
             "coordinator",
-            server("Keeps the list of members, and assigns slots to nodes.", OF_COORDINATORS),
+            server("Keeps the list of members, and assigns slots to nodes.", COORDINATOR_OPTIONS),
             "node",
-            server("Stores data and serves it.", OF_NODES, "--id=ID", "--coordinator=HOST:PORT"),
+            server("Stores data and serves it.", NODE_OPTIONS, "--id=ID", "--coordinator=HOST:PORT"),
             "server",
             new ServerProgram(
                     "Runs a coordinator and a node in one process.",
                     Stream.of(
-                                    OF_EVERY_SERVER.stream(),
-                                    Stream.of(OF_COORDINATORS),
+                                    COMMON_OPTIONS.stream(),
+                                    Stream.of(COORDINATOR_OPTIONS),
                                     Stream.of("--coordinator-port=PORT"),
-                                    Stream.of(OF_NODES))
+                                    Stream.of(NODE_OPTIONS))
                             .flatMap(options -> options)
                             .toList()),
             "grpc",
@@ -135,7 +135,7 @@ public final class ServerPrograms {
     private ServerPrograms() {}
 
     private static ServerProgram server(String description, String[] own, String... more) {
-        List<String> options = new ArrayList<>(OF_EVERY_SERVER);
+        List<String> options = new ArrayList<>(COMMON_OPTIONS);
         options.addAll(Arrays.asList(own));
         options.addAll(Arrays.asList(more));
         return new ServerProgram(description, options);

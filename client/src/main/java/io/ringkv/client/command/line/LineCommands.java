@@ -73,7 +73,7 @@ final class LineCommands {
     boolean claims(byte[] line, int length) {
         String first = ScriptLine.firstWord(line);
         return commands.byName().containsKey(first)
-                && Help.isLine(first)
+                && Help.isAvailableInShell(first)
                 && !(isAboutKey(first) && announces(line, length));
     }
 
@@ -119,7 +119,7 @@ final class LineCommands {
         words.nextBare();
         List<String> given = KvLine.arguments(line, words.at(), length, command(name));
         if (name.equals(HELP) && given.isEmpty()) {
-            out.print(Help.first());
+            out.print(Help.overview());
             return ExitCode.OK;
         }
         List<String> arguments = new ArrayList<>();

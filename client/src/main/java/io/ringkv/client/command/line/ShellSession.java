@@ -117,8 +117,8 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
      */
     private static Map<String, List<String>> words(CommandSpec all) {
         Map<String, List<String>> words =
-                new LinkedHashMap<>(CompletionTable.of(all).typedWords());
-        words.keySet().removeIf(name -> !Help.isLine(name));
+                new LinkedHashMap<>(CompletionTable.of(all).completions());
+        words.keySet().removeIf(name -> !Help.isAvailableInShell(name));
         words.put("refresh", List.of());
         words.put("exit", List.of());
         return words;
