@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
                 "Shows a key's slot, its walk over the ring, the state of each replica, and the "
                         + "effect of its loss.")
 public final class ExplainCommand extends InspectCommand {
-    private static final List<String> ASKED = List.of("role", "synced-term", "position", "v");
+    private static final List<String> REPLICA_FIELDS = List.of("role", "synced-term", "position", "v");
 
     @Parameters(paramLabel = "KEY", description = "The key; it need not exist.")
     private String key = "";
@@ -37,7 +37,7 @@ public final class ExplainCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         Bounds.key(key);
-        Reply reply = explained(cluster);
+        Reply reply = fetchExplanation(cluster);
         Report report = new Report(
                 "replicas",
                 List.of(
@@ -50,19 +50,19 @@ public final class ExplainCommand extends InspectCommand {
                         "position",
                         "version",
                         "if-it-dies"));
-        Reply walked = reply;
+        Reply walkSource = reply;
         for (Item item : reply.items()) {
-            if (isPlace(item)) {
-                Reply held = held(cluster, item);
-                report.row(row(item, held, ifItDies(reply, item.word(1))));
-                walked = walked.field("term") == null ? held : walked;
+            if (isReplica(item)) {
+                Reply replicaState = replicaState(cluster, item);
+                report.row(row(item, replicaState, failureImpact(reply, item.word(1))));
+                walkSource = walkSource.field("term") == null ? replicaState : walkSource;
             }
         }
         report.fact("key", key);
         report.fact("slot", reply.longField("slot", 0));
-        report.fact("term", walked.longField("term", 0));
+        report.fact("term", walkSource.longField("term", 0));
         report.fact("epoch", reply.longField("epoch", 0));
-        report.fact("walk", walk(walked));
+        report.fact("walk", walk(walkSource));
         write(report);
         return partial ? ExitCode.CANNOT_CONNECT : ExitCode.OK;
     }
@@ -71,12 +71,12 @@ public final class ExplainCommand extends InspectCommand {
         return item.word(0).equals("WALK");
     }
 
-    private static boolean isPlace(Item item) {
+    private static boolean isReplica(Item item) {
         return !isWalk(item) && !item.word(0).equals("IF_DIES");
     }
 
     /** Returns the effect of a node's failure, which only a coordinator knows. */
-    private static String ifItDies(Reply reply, String node) {
+    private static String failureImpact(Reply reply, String node) {
         for (Item item : reply.items()) {
             if (item.word(0).equals("IF_DIES") && item.word(1).equals(node)) {
                 String awaited = item.field("awaits");
@@ -96,7 +96,7 @@ public final class ExplainCommand extends InspectCommand {
                 .collect(Collectors.joining(" > "));
     }
 
-    private Request question() {
+    private Request explainRequest() {
         return Request.builder(Verb.EXPLAIN).argument(key).build();
     }
 
@@ -104,9 +104,9 @@ public final class ExplainCommand extends InspectCommand {
      * Returns a coordinator's explanation. If none is reachable, any server supplies the replica set, and the replicas
      * supply the ring walk.
      */
-    private Reply explained(Cluster cluster) {
+    private Reply fetchExplanation(Cluster cluster) {
         try {
-            return cluster.sendChecked(question());
+            return cluster.sendChecked(explainRequest());
         } catch (CannotConnectException e) {
             return cluster.sendChecked(
                     Request.builder(Verb.GET_NODES_FOR_KEY).argument(key).build());
@@ -114,9 +114,9 @@ public final class ExplainCommand extends InspectCommand {
     }
 
     /** Returns a replica's state for the key; an empty reply if the node is unreachable. */
-    private Reply held(Cluster cluster, Item item) {
+    private Reply replicaState(Cluster cluster, Item item) {
         try {
-            return Cluster.throwIfError(cluster.send(question(), HostAndPort.parse(item.word(2))));
+            return Cluster.throwIfError(cluster.send(explainRequest(), HostAndPort.parse(item.word(2))));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;
             warn(Problem.text(e, "the other replicas are shown"));
@@ -124,18 +124,18 @@ public final class ExplainCommand extends InspectCommand {
         }
     }
 
-    private static Object[] row(Item item, Reply held, String ifItDies) {
-        Object[] row = new Object[5 + ASKED.size()];
+    private static Object[] row(Item item, Reply replicaState, String failureImpact) {
+        Object[] row = new Object[5 + REPLICA_FIELDS.size()];
         row[0] = item.word(1);
         row[1] = item.word(2);
         row[2] = item.word(0);
         String state = item.field("state");
         row[3] = state == null ? "-" : state;
-        for (int i = 0; i < ASKED.size(); i++) {
-            String value = held.field(ASKED.get(i));
+        for (int i = 0; i < REPLICA_FIELDS.size(); i++) {
+            String value = replicaState.field(REPLICA_FIELDS.get(i));
             row[4 + i] = value == null ? "-" : Report.cell(value);
         }
-        row[row.length - 1] = ifItDies;
+        row[row.length - 1] = failureImpact;
         return row;
     }
 }

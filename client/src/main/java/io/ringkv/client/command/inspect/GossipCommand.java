@@ -57,17 +57,17 @@ public final class GossipCommand extends InspectCommand {
         List<Servers.Server> given = options().servers().stream()
                 .map(address -> new Servers.Server(address.toString(), address))
                 .toList();
-        List<String> silent = new ArrayList<>();
-        Report told = firstToTell(cluster, given, silent);
-        if (told == null) {
-            told = firstToTell(cluster, others(cluster, given), silent);
+        List<String> errors = new ArrayList<>();
+        Report result = firstReport(cluster, given, errors);
+        if (result == null) {
+            result = firstReport(cluster, others(cluster, given), errors);
         }
-        silent.forEach(this::warn);
-        if (told == null) {
+        errors.forEach(this::warn);
+        if (result == null) {
             throw new CommandException(
                     ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
         }
-        write(told);
+        write(result);
         return ExitCode.OK;
     }
 
@@ -81,17 +81,17 @@ public final class GossipCommand extends InspectCommand {
     /**
      * Returns the report of the first node that replies, or null.
      *
-     * @param silent receives the errors of the nodes that did not reply
+     * @param errors receives the errors of the nodes that did not reply
      */
-    private static @Nullable Report firstToTell(
-            Cluster cluster, List<Servers.Server> servers, List<String> silent) {
+    private static @Nullable Report firstReport(
+            Cluster cluster, List<Servers.Server> servers, List<String> errors) {
         for (Servers.Server server : servers) {
             try {
                 return report(server.name(), table(cluster, server));
             } catch (KvException e) {
                 // A coordinator has no gossip table, which is not an error.
                 if (!e.code().equals(ErrorCode.UNSUPPORTED.name())) {
-                    silent.add(server.name() + ": " + Problem.text(e, "another one was asked"));
+                    errors.add(server.name() + ": " + Problem.text(e, "another one was asked"));
                 }
             }
         }

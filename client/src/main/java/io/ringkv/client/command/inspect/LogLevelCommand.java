@@ -64,48 +64,48 @@ public final class LogLevelCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         Bounds.text("--logger", logger, "[A-Za-z0-9_.$]+", "a package, a class, or root");
         Bounds.text("--node", node, "[A-Za-z0-9._-]{1,64}", "an id as kv nodes lists them");
-        String one = node;
-        List<Servers.Server> servers = one == null
+        String nodeId = node;
+        List<Servers.Server> servers = nodeId == null
                 ? Servers.all(cluster, options().servers())
-                : List.of(Servers.node(cluster, one));
+                : List.of(Servers.node(cluster, nodeId));
         Report report = new Report("servers", List.of("server", "logger", "old", "new"));
-        List<KvException> silent = new ArrayList<>();
+        List<KvException> failures = new ArrayList<>();
         for (Servers.Server server : servers) {
             try {
-                Reply reply = Cluster.throwIfError(cluster.send(question(), server.address()));
+                Reply reply = Cluster.throwIfError(cluster.send(request(), server.address()));
                 report.row(
                         server.name(),
-                        said(reply, "logger"),
-                        said(reply, "old"),
-                        said(reply, "new"));
+                        fieldOrDash(reply, "logger"),
+                        fieldOrDash(reply, "old"),
+                        fieldOrDash(reply, "new"));
             } catch (KvException e) {
                 if (e.errorClass() == ErrorClass.FATAL) {
                     // The request itself is invalid, so every server would refuse it.
                     throw e;
                 }
-                silent.add(e);
+                failures.add(e);
             }
         }
-        String meanwhile = silent.size() == servers.size()
+        String outcome = failures.size() == servers.size()
                 ? "no level was changed"
                 : "the other servers were told";
-        silent.forEach(e -> warn(Problem.text(e, meanwhile)));
-        if (silent.size() < servers.size()) {
+        failures.forEach(e -> warn(Problem.text(e, outcome)));
+        if (failures.size() < servers.size()) {
             write(report);
         }
-        return silent.isEmpty() ? ExitCode.OK : ExitCode.of(silent.get(silent.size() - 1));
+        return failures.isEmpty() ? ExitCode.OK : ExitCode.of(failures.get(failures.size() - 1));
     }
 
-    private Request question() {
-        Request.Builder question = Request.builder(Verb.LOG_LEVEL);
+    private Request request() {
+        Request.Builder request = Request.builder(Verb.LOG_LEVEL);
         String given = logger;
         if (given != null) {
-            question.argument(given);
+            request.argument(given);
         }
-        return question.argument(level.name()).build();
+        return request.argument(level.name()).build();
     }
 
-    private static String said(Reply reply, String name) {
+    private static String fieldOrDash(Reply reply, String name) {
         String value = reply.field(name);
         return value == null ? "-" : value;
     }

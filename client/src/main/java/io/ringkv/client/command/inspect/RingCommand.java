@@ -110,7 +110,7 @@ public final class RingCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         View view = cluster.view();
-        Reply counted = ViewReplies.nodes(view);
+        Reply nodeList = ViewReplies.nodes(view);
         Report report = new Report(
                 "nodes",
                 List.of(
@@ -128,12 +128,12 @@ public final class RingCommand extends InspectCommand {
                 .fact("replicas", view.replicas())
                 .fact("virtual-nodes", view.virtualNodes());
         double all = 0;
-        for (Item item : counted.items()) {
+        for (Item item : nodeList.items()) {
             all += slots(item);
         }
         for (int i = 0; i < view.members().size(); i++) {
             Member member = view.members().get(i);
-            Item item = counted.items().get(i);
+            Item item = nodeList.items().get(i);
             long primaries = item.longField("primaries", 0);
             report.row(
                     member.id(),

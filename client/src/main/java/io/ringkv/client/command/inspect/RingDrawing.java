@@ -15,7 +15,7 @@ import java.util.List;
 final class RingDrawing {
     private static final int CELLS = 64;
     private static final int BAR_CELLS = 40;
-    private static final int STRETCH = Slots.COUNT / CELLS;
+    private static final int SLOTS_PER_CELL = Slots.COUNT / CELLS;
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     private static final char NONE = '.';
 
@@ -48,18 +48,18 @@ final class RingDrawing {
      * the counts of their primaries.
      */
     private static int count(View view, int cell, int[] primaries) {
-        int[] here = new int[primaries.length];
-        for (int slot = cell * STRETCH; slot < (cell + 1) * STRETCH; slot++) {
+        int[] inCell = new int[primaries.length];
+        for (int slot = cell * SLOTS_PER_CELL; slot < (cell + 1) * SLOTS_PER_CELL; slot++) {
             Member primary = view.primaryOf(slot);
             if (primary != null) {
                 int index = view.members().indexOf(primary);
-                here[index]++;
+                inCell[index]++;
                 primaries[index]++;
             }
         }
-        int most = Arrays.stream(here).max().orElse(0);
-        for (int i = 0; i < here.length; i++) {
-            if (most > 0 && here[i] == most) {
+        int most = Arrays.stream(inCell).max().orElse(0);
+        for (int i = 0; i < inCell.length; i++) {
+            if (most > 0 && inCell[i] == most) {
                 return i;
             }
         }

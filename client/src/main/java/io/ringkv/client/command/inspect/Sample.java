@@ -22,13 +22,13 @@ import java.util.TreeMap;
  * @param nanos the sample time, by this process's monotonic clock
  * @param nodes the counters and latencies of each node, by name
  * @param health null if no server reported it
- * @param left the pending moves; null if no coordinator reported them
+ * @param pendingMoves the pending moves; null if no coordinator reported them
  */
 record Sample(
         long nanos,
         Map<String, Map<String, Long>> nodes,
         @Nullable String health,
-        @Nullable PendingMoves left) {
+        @Nullable PendingMoves pendingMoves) {
 
     static Sample take(Cluster cluster, List<Servers.Server> servers) {
         Map<String, Map<String, Long>> nodes = new TreeMap<>();
@@ -39,15 +39,15 @@ record Sample(
                 // The node's row shows it as "away".
             }
         }
-        return new Sample(System.nanoTime(), nodes, health(cluster), left(cluster));
+        return new Sample(System.nanoTime(), nodes, health(cluster), pendingMoves(cluster));
     }
 
     private static Map<String, Long> counts(Cluster cluster, Servers.Server server) {
         Map<String, Long> counts = new TreeMap<>();
         Request latency = Request.builder(Verb.INFO).argument("latency").build();
-        Reply spread = Cluster.throwIfError(cluster.send(latency, server.address()));
+        Reply percentiles = Cluster.throwIfError(cluster.send(latency, server.address()));
         for (String name : List.of("p50-us", "p99-us", "max-us")) {
-            counts.put(name, spread.longField(name, 0));
+            counts.put(name, percentiles.longField(name, 0));
         }
         Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
         for (Item item : stats.items()) {
@@ -66,7 +66,7 @@ record Sample(
         }
     }
 
-    private static @Nullable PendingMoves left(Cluster cluster) {
+    private static @Nullable PendingMoves pendingMoves(Cluster cluster) {
         try {
             Reply reply =
                     cluster.sendToCoordinator(PendingMoves.request("STATUS").build());

@@ -83,10 +83,10 @@ public final class SlowlogCommand extends InspectCommand {
         int answered = 0;
         for (Servers.Server server : servers) {
             try {
-                Request question = Request.builder(Verb.SLOWLOG)
+                Request request = Request.builder(Verb.SLOWLOG)
                         .argument(Integer.toString(count))
                         .build();
-                Reply reply = Cluster.throwIfError(cluster.send(question, server.address()));
+                Reply reply = Cluster.throwIfError(cluster.send(request, server.address()));
                 reply.items().forEach(item -> entries.add(new Entry(server.name(), item)));
                 answered++;
             } catch (KvException e) {

@@ -23,8 +23,8 @@ import java.util.List;
 public final class StatusCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
-        CoordinatorStatus word = CoordinatorStatus.fetch(cluster);
-        Reply reply = word.status();
+        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster);
+        Reply reply = coordinator.status();
         Health health = Health.of(reply);
         Report report = new Report("reasons", List.of("health", "about", "why"));
         Fields fields = reply.fields();
@@ -34,28 +34,28 @@ public final class StatusCommand extends InspectCommand {
         for (Item item : reply.items()) {
             String node = item.field("node");
             String slots = item.field("slots");
-            String about = slots == null ? "cluster" : slots + " slots";
-            String weight = item.word(0).equals("NOTE") ? "NOTE" : health.name();
-            report.row(weight, node == null ? about : node, item.line().text());
+            String subject = slots == null ? "cluster" : slots + " slots";
+            String severity = item.word(0).equals("NOTE") ? "NOTE" : health.name();
+            report.row(severity, node == null ? subject : node, item.line().text());
         }
-        String moves = word.fallbackWarning().isEmpty() ? moves(cluster, word) : "";
+        String moves = coordinator.fallbackWarning().isEmpty() ? moves(cluster, coordinator) : "";
         if (!moves.isEmpty()) {
             report.row("NOTE", "cluster", moves);
         } else if (reply.items().isEmpty() && format().rowsAlone()) {
             report.row(health.name(), "cluster", "nothing is wrong");
         }
         write(report);
-        if (!word.fallbackWarning().isEmpty()) {
-            warn(word.fallbackWarning());
+        if (!coordinator.fallbackWarning().isEmpty()) {
+            warn(coordinator.fallbackWarning());
         }
         return health.exitCode();
     }
 
     /** Describes the pending moves; empty if there are none, or no coordinator reports them. */
-    private static String moves(Cluster cluster, CoordinatorStatus word) {
+    private static String moves(Cluster cluster, CoordinatorStatus coordinator) {
         try {
-            PendingMoves left = PendingMoves.fetch(cluster, word);
-            return left.transfers() == 0 ? "" : left.text() + "; see: kv rebalance status";
+            PendingMoves pending = PendingMoves.fetch(cluster, coordinator);
+            return pending.transfers() == 0 ? "" : pending.text() + "; see: kv rebalance status";
         } catch (KvException e) {
             // The cluster has not formed yet, or the server has no such verb.
             return "";

@@ -72,12 +72,12 @@ public final class TopCommand extends InspectCommand {
                             + Durations.LARGEST + "; write --interval=1s");
         }
         boolean live = options().setting().screen() && format() == OutputFormat.table;
-        int looks = looks(live);
+        int updateCount = updateCount(live);
         List<Servers.Server> nodes = Servers.nodes(cluster);
         Sample before = Sample.take(cluster, nodes);
-        for (int look = 0;
-                look < looks && !Output.readerLeft(options().streams().out());
-                look++) {
+        for (int update = 0;
+                update < updateCount && !Output.readerLeft(options().streams().out());
+                update++) {
             pause(pauseNanos);
             nodes = Servers.nodes(cluster);
             Sample now = Sample.take(cluster, nodes);
@@ -85,7 +85,7 @@ public final class TopCommand extends InspectCommand {
                 options().streams().out().print(CLEAR_SCREEN);
             }
             write(report(nodes, before, now));
-            if (live && look + 1 < looks) {
+            if (live && update + 1 < updateCount) {
                 options().streams().out().print("Ctrl-C ends\n");
                 options().streams().out().flush();
             }
@@ -94,7 +94,7 @@ public final class TopCommand extends InspectCommand {
         return before.nodes().size() == nodes.size() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
     }
 
-    private int looks(boolean live) {
+    private int updateCount(boolean live) {
         Integer given = count;
         if (given != null) {
             Bounds.number("--count", given, 1, COUNT_MAX);
@@ -147,25 +147,25 @@ public final class TopCommand extends InspectCommand {
     /** Returns a counter's rate per second. The counters of a node that restarted between the samples start from 0. */
     private static long rate(Sample before, Sample now, String node, String name, double seconds) {
         long then = before.count(node, name);
-        long more = now.count(node, name) - then;
+        long delta = now.count(node, name) - then;
         return Math.round(
-                (more < 0 ? now.count(node, name) : before.nodes().containsKey(node) ? more : 0)
+                (delta < 0 ? now.count(node, name) : before.nodes().containsKey(node) ? delta : 0)
                         / seconds);
     }
 
     private static Report moves(Report report, Sample before, Sample now, double seconds) {
-        PendingMoves left = now.left();
-        PendingMoves leftBefore = before.left();
-        if (left == null || left.isEmpty()) {
+        PendingMoves pending = now.pendingMoves();
+        PendingMoves pendingBefore = before.pendingMoves();
+        if (pending == null || pending.isEmpty()) {
             return report;
         }
-        report.fact("copies-to-move", left.transfers()).fact("bytes-to-move", left.bytes());
-        long done = leftBefore == null ? 0 : leftBefore.transfers() - left.transfers();
+        report.fact("copies-to-move", pending.transfers()).fact("bytes-to-move", pending.bytes());
+        long done = pendingBefore == null ? 0 : pendingBefore.transfers() - pending.transfers();
         if (done <= 0) {
-            return report.draw(left.text());
+            return report.draw(pending.text());
         }
-        long secondsLeft = Math.round(left.transfers() * seconds / done);
+        long secondsLeft = Math.round(pending.transfers() * seconds / done);
         return report.fact("seconds-to-move", secondsLeft)
-                .draw(left.text() + "; about " + secondsLeft + " s");
+                .draw(pending.text() + "; about " + secondsLeft + " s");
     }
 }
