@@ -28,7 +28,7 @@ class ConfirmationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"y\n", "Yes\n"})
-    void aPersonIsAskedAndYesGoesOn(String typed) {
+    void aTerminalUserIsPromptedAndYesContinues(String typed) {
         assertThatCode(() -> demand(true, false, typed)).doesNotThrowAnyException();
         assertThat(err.toString(UTF_8)).startsWith("it is removed. Go on? [y/N] ");
     }
@@ -40,7 +40,7 @@ class ConfirmationTest {
     }
 
     @Test
-    void aScriptSaysBeforehandThatItIsMeant() {
+    void aScriptMustConfirmWithYes() {
         assertThatThrownBy(() -> demand(false, false, "y\n"))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("it is removed; there is no terminal to ask on")
@@ -51,15 +51,15 @@ class ConfirmationTest {
         assertThat(err.toString(UTF_8)).isEmpty();
     }
 
-    private void demandTyped(boolean terminal, @Nullable String said, String typed) {
+    private void demandTyped(boolean terminal, @Nullable String optionValue, String typed) {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(UTF_8));
         new Confirmation(Person.at(new Streams(in, stderr, stderr, terminal, Map.of())))
-                .demandTyped(said, "--losing", "17", "17 slots lose writes", "nothing was removed");
+                .demandTyped(optionValue, "--losing", "17", "17 slots lose writes", "nothing was removed");
     }
 
     @Test
-    void whatWouldBeLostIsTypedBackOrSaidBeforehand() {
+    void theNumberOfSlotsAtRiskMustBeTypedOrPassedAsAnOption() {
         assertThatCode(() -> demandTyped(true, null, "17\n")).doesNotThrowAnyException();
         assertThat(err.toString(UTF_8)).isEqualTo("17 slots lose writes. Type 17 to go on: ");
         assertThatCode(() -> demandTyped(false, "17", "")).doesNotThrowAnyException();
