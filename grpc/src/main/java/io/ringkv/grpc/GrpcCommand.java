@@ -114,7 +114,7 @@ public final class GrpcCommand implements ServerCommand {
             problems.add("--grpc-cert and --grpc-key belong together; give both, or neither");
         }
         try {
-            connection.refuseMalformed(System.getenv());
+            connection.validate(System.getenv());
             servers = connection.servers(System.getenv());
         } catch (CommandException e) {
             problems.add(String.valueOf(e.getMessage()));

@@ -11,7 +11,7 @@ import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
+import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.redis.Window;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.codec.RequestEncoder;
@@ -82,7 +82,7 @@ public final class BenchCommand extends InspectCommand {
             await(ended);
         };
         try (RingKvClient client = options().connect("kv-bench", servers(view));
-                Interruption interruption = new Interruption(end)) {
+                InterruptHook interruption = new InterruptHook(end)) {
             Objects.requireNonNull(interruption);
             return run(client.database(options().database()));
         } finally {
@@ -146,7 +146,7 @@ public final class BenchCommand extends InspectCommand {
                     + " nodes get requests; give each one with --connections=" + nodes);
         }
         try (LoadGenerator generator =
-                new LoadGenerator(targets.apply(view), bench.pipeline(), options().time())) {
+                new LoadGenerator(targets.apply(view), bench.pipeline(), options().requestTimeout())) {
             requireConnections(generator);
             Measurement measurement =
                     new Measurement(options(), client, generator, view.epoch(), targets);

@@ -7,7 +7,7 @@ import io.ringkv.client.Written;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.ProgressLine;
 import io.ringkv.client.command.redis.Window;
 
@@ -61,7 +61,7 @@ final class BenchKeys {
      */
     void checkDeletePermission() {
         try {
-            Window.await(client.deleteAll(prefix, options.time()));
+            Window.await(client.deleteAll(prefix, options.requestTimeout()));
         } catch (KvException e) {
             throw new CommandException(
                     ExitCode.of(e),
@@ -71,7 +71,7 @@ final class BenchKeys {
     }
 
     void write(Values values) {
-        Transfer transfer = new Transfer(options, "wrote");
+        TransferProgress transfer = new TransferProgress(options, "wrote");
         Window<Written> window = new Window<>(one -> {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CommandException(ExitCode.INTERRUPTED, "interrupted");
@@ -80,7 +80,7 @@ final class BenchKeys {
             transfer.show(written);
         });
         SplittableRandom random = new SplittableRandom();
-        WriteOptions writeOptions = WriteOptions.DEFAULT.withTimeout(options.time());
+        WriteOptions writeOptions = WriteOptions.DEFAULT.withTimeout(options.requestTimeout());
         try {
             for (int i = 0; i < keys.size(); i++) {
                 ByteBuffer value = ByteBuffer.allocate(values.bytes(random));
@@ -89,7 +89,7 @@ final class BenchKeys {
             }
             window.finish();
         } catch (CommandException | KvException e) {
-            transfer.interrupted();
+            transfer.clearLine();
             throw e;
         }
         transfer.end(written);
@@ -98,7 +98,7 @@ final class BenchKeys {
     /** Deletes the keys. If that fails, prints the command that deletes them. */
     void delete() {
         ProgressLine line = new ProgressLine(options.streams().err(), true);
-        if (options.setting().person().there()) {
+        if (options.context().prompter().isInteractive()) {
             line.show("deleting the keys of this run");
         }
         try {
@@ -120,10 +120,10 @@ final class BenchKeys {
     }
 
     private void printDeleteHint(String why) {
-        String where = options.words().stream()
+        String where = options.toArguments().stream()
                 .filter(word -> CONNECTION_OPTIONS.stream().anyMatch(word::startsWith))
                 .map(word -> " " + word)
                 .collect(Collectors.joining());
-        options.say(why + ". To delete them: kv delete-all " + prefix + " --yes" + where);
+        options.printMessage(why + ". To delete them: kv delete-all " + prefix + " --yes" + where);
     }
 }

@@ -126,7 +126,7 @@ final class Measurement {
         long now = System.nanoTime();
         long second = TimeUnit.NANOSECONDS.toSeconds(now - began);
         boolean shownInThisSecond = second == TimeUnit.NANOSECONDS.toSeconds(shownAt - began);
-        if (shownInThisSecond || !options.setting().person().there()) {
+        if (shownInThisSecond || !options.context().prompter().isInteractive()) {
             return;
         }
         Histogram micros = intervalStats.micros();

@@ -34,7 +34,7 @@ import io.ringkv.client.command.inspect.StatsCommand;
 import io.ringkv.client.command.inspect.StatusCommand;
 import io.ringkv.client.command.inspect.TopCommand;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.Setting;
+import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.AppendCommand;
 import io.ringkv.client.command.keys.BatchCommand;
@@ -134,7 +134,7 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
     @Mixin
     private final LineOptions lines = new LineOptions();
 
-    Kv(Streams streams, Setting context) {
+    Kv(Streams streams, RunContext context) {
         super(streams, context);
     }
 
@@ -147,12 +147,12 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
     /** Returns all commands and their options, without the server programs. */
     public static CommandSpec spec() {
         Streams streams = Streams.ofProcess();
-        return COMMANDS.commandLine(streams, Setting.alone(streams)).getCommandSpec();
+        return COMMANDS.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
     }
 
     /** Runs one command. Returns the exit code. */
     public static int run(Streams streams, String... args) {
-        return COMMANDS.run(streams, Setting.alone(streams), args);
+        return COMMANDS.run(streams, RunContext.standalone(streams), args);
     }
 
     LineOptions lines() {

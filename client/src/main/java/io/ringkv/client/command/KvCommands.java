@@ -8,8 +8,8 @@ import io.ringkv.client.command.help.ServerPrograms;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
-import io.ringkv.client.command.invocation.Setting;
+import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
@@ -83,7 +83,7 @@ public final class KvCommands implements Commands {
     }
 
     @Override
-    public int run(Streams streams, Setting context, String... args) {
+    public int run(Streams streams, RunContext context, String... args) {
         for (String arg : args) {
             if (arg.indexOf(REPLACEMENT_CHARACTER) >= 0) {
                 streams.err()
@@ -119,7 +119,7 @@ public final class KvCommands implements Commands {
         return words.toArray(String[]::new);
     }
 
-    private int execute(Streams streams, Setting context, String... args) {
+    private int execute(Streams streams, RunContext context, String... args) {
         try {
             return commandLine(streams, context, args).execute(args);
         } catch (OutOfMemoryError e) {
@@ -134,7 +134,7 @@ public final class KvCommands implements Commands {
     }
 
     @Override
-    public CommandLine commandLine(Streams streams, Setting context, String... args) {
+    public CommandLine commandLine(Streams streams, RunContext context, String... args) {
         Kv kv = new Kv(streams, context);
         CommandLine command = new CommandLine(kv);
         subcommandsFor(args).forEach(command::addSubcommand);
@@ -168,14 +168,14 @@ public final class KvCommands implements Commands {
                 addCommandsWithOptions(unmatched.getUnmatched(), command);
             }
             String name = error.getCommandLine().getCommandSpec().qualifiedName();
-            kv.say(RedisOptions.discreet(usageError(error, given)));
+            kv.printMessage(RedisOptions.discreet(usageError(error, given)));
             streams.err().print("See: " + name + " --help\n");
             streams.err().flush();
             return ExitCode.USAGE;
         });
         command.setExecutionExceptionHandler((failure, line, result) -> {
             streams.out().flush();
-            kv.say(Problem.text(failure));
+            kv.printMessage(FailureMessage.text(failure));
             return ExitCode.of(failure);
         });
         return command;
@@ -235,7 +235,7 @@ public final class KvCommands implements Commands {
 
     private static void validate(Kv kv, ParseResult parsed) {
         try {
-            kv.refuseMalformed();
+            kv.validate();
             kv.lines().refuseMalformed();
         } catch (CommandException e) {
             ParseResult last = parsed.hasSubcommand() ? parsed.subcommand() : parsed;

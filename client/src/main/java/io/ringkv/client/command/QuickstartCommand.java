@@ -6,7 +6,7 @@ import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Person;
+import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.core.HostAndPort;
@@ -257,8 +257,8 @@ final class QuickstartCommand implements Callable<Integer> {
 
     private int clean(Quickstart quickstart, Streams streams) throws IOException {
         if (quickstart.started() && !quickstart.runs()) {
-            new Confirmation(Person.at(streams))
-                    .demand(
+            new Confirmation(Prompter.at(streams))
+                    .require(
                             yes || !streams.terminal(),
                             "clean removes all data of the cluster in " + dir.toAbsolutePath(),
                             "nothing was removed");

@@ -57,8 +57,8 @@ public final class AcceptLossCommand extends InspectCommand {
         if (loss.slots() == 0) {
             return;
         }
-        new Confirmation(options().setting().person())
-                .demand(
+        new Confirmation(options().context().prompter())
+                .require(
                         yes,
                         loss.description() + ": " + loss.slots()
                                 + " slots go on with the remaining stores; writes that only the "

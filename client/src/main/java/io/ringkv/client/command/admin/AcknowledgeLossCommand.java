@@ -51,8 +51,8 @@ public final class AcknowledgeLossCommand extends InspectCommand {
 
     private void confirm(Item note) {
         if (!yes) {
-            new Confirmation(options().setting().person())
-                    .askIfPresent(
+            new Confirmation(options().context().prompter())
+                    .promptIfInteractive(
                             "of " + note.longField("slots", 0) + " slots, in epoch "
                                     + note.field("epoch") + ": " + description(note)
                                     + ". This is the only report of it, and it ends",

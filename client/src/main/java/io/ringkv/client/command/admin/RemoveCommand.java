@@ -8,7 +8,7 @@ import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Person;
+import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -67,9 +67,9 @@ public final class RemoveCommand extends InspectCommand {
     private final PlannedChange change = new PlannedChange();
 
     /** Asks for confirmation before a removal. Used for both the command and the protocol verb. */
-    public static void confirm(Person prompter, String node, boolean byForce) {
+    public static void confirm(Prompter prompter, String node, boolean byForce) {
         new Confirmation(prompter)
-                .askIfPresent(
+                .promptIfInteractive(
                         byForce
                                 ? node + " and its disk are given up for good, and slots that "
                                         + "lost a majority with it go on with the remaining data"
@@ -145,7 +145,7 @@ public final class RemoveCommand extends InspectCommand {
 
     private Request confirmedRequest(@Nullable Member member) {
         if (!yes) {
-            confirm(options().setting().person(), node, false);
+            confirm(options().context().prompter(), node, false);
         }
         Request.Builder request = request();
         return member == null || member.dataId().isEmpty()
@@ -179,15 +179,15 @@ public final class RemoveCommand extends InspectCommand {
 
     private void confirmLoss(SlotsAtRisk risk) {
         if (!risk.isNone()) {
-            new Confirmation(options().setting().person())
-                    .demandTyped(
+            new Confirmation(options().context().prompter())
+                    .requireTyped(
                             losing,
                             "--losing",
                             Long.toString(risk.slots()),
                             risk.warning(node),
                             "nothing was changed");
         } else if (!yes) {
-            confirm(options().setting().person(), node, true);
+            confirm(options().context().prompter(), node, true);
         }
     }
 }

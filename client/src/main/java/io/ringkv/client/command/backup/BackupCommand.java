@@ -4,8 +4,8 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.transport.process.FileProblem;
@@ -90,10 +90,10 @@ public final class BackupCommand extends InspectCommand {
     }
 
     private int create(Cluster cluster) {
-        Transfer transfer = new Transfer(options(), "saved");
+        TransferProgress transfer = new TransferProgress(options(), "saved");
         // Create the folder first, so that writes are paused only if the backup can be stored.
         try (BackupWriter backup = new BackupWriter(Path.of(path), this::warn);
-                Interruption interruption = new Interruption(() -> interrupted(backup));
+                InterruptHook interruption = new InterruptHook(() -> interrupted(backup));
                 BackupSnapshot snapshot = new BackupSnapshot(options())) {
             Objects.requireNonNull(interruption);
             snapshot.forEach((database, keys) -> {
@@ -171,7 +171,7 @@ public final class BackupCommand extends InspectCommand {
             restorer.requireEmpty(cluster);
         }
         if (!manifest.cluster().equals(cluster.view().clusterId())) {
-            EpochBump.raiseEpoch(cluster, manifest.epoch(), options().time());
+            EpochBump.raiseEpoch(cluster, manifest.epoch(), options().requestTimeout());
         }
         restorer.write();
         boolean isEqual = restorer.matches(this::write);

@@ -54,10 +54,10 @@ final class BackupSnapshot implements AutoCloseable {
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
     BackupSnapshot(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
-            pageTimeout = LargeValues.timeout(options.time(), cluster);
+            pageTimeout = LargeValues.timeout(options.requestTimeout(), cluster);
         }
         client = options.connect("kv-backup");
-        timeout = options.time();
+        timeout = options.requestTimeout();
         try {
             beginReply = await(client.request(
                     Request.builder(Verb.BACKUP).argument("BEGIN").build(), timeout));

@@ -4,7 +4,7 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -43,7 +43,7 @@ final class EpochBump {
                 }
             }
         } catch (KvException e) {
-            throw new CommandException(ExitCode.of(e), Problem.text(e) + "; no key was written");
+            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; no key was written");
         }
     }
 

@@ -7,9 +7,9 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
-import io.ringkv.client.command.invocation.Problem;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
@@ -60,11 +60,11 @@ final class Restorer {
     }
 
     void write() {
-        Transfer transfer = new Transfer(options, "restored");
+        TransferProgress transfer = new TransferProgress(options, "restored");
         long[] written = {0};
         long now = System.currentTimeMillis();
         RequestPipeline pipeline =
-                new RequestPipeline(options.time(), new RequestPipeline.ReplyHandler() {
+                new RequestPipeline(options.requestTimeout(), new RequestPipeline.ReplyHandler() {
                     @Override
                     public void onReply(Reply reply) {
                         if (reply.isError()) {
@@ -75,17 +75,17 @@ final class Restorer {
 
                     @Override
                     public void onFailure(KvException why) {
-                        end(ExitCode.of(why), Problem.text(why));
+                        end(ExitCode.of(why), FailureMessage.text(why));
                     }
 
                     private void end(int code, String why) {
-                        transfer.interrupted();
+                        transfer.clearLine();
                         throw new CommandException(code, why + "; " + RETRY_HINT);
                     }
                 });
         try (RingKvClient client = options.connect("kv-restore");
-                Interruption interruption =
-                        new Interruption(() -> options.say("interrupted; " + RETRY_HINT))) {
+                InterruptHook interruption =
+                        new InterruptHook(() -> options.printMessage("interrupted; " + RETRY_HINT))) {
             Objects.requireNonNull(interruption);
             for (Manifest.DataFile file : files.dataFiles()) {
                 RingKvClient database = client.database(file.database());
@@ -156,7 +156,7 @@ final class Restorer {
         List<String> users = lines.subList(1, lines.size());
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
         users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
-        options.say("restored " + users.size() + " users");
+        options.printMessage("restored " + users.size() + " users");
     }
 
     private static boolean isDefault(String user) {

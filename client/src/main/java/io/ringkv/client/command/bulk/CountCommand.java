@@ -3,7 +3,7 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -31,9 +31,9 @@ public final class CountCommand extends InspectCommand {
             keys = cluster.sendChecked(Request.of(Verb.COUNT)).longField("keys", 0);
         } else {
             KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
-            Transfer transfer = new Transfer(options(), "counted");
+            TransferProgress transfer = new TransferProgress(options(), "counted");
             pages.forEach(Long.MAX_VALUE, page -> transfer.show(pages.count()));
-            transfer.interrupted();
+            transfer.clearLine();
             keys = pages.count();
         }
         if (format().forPrograms()) {

@@ -43,8 +43,8 @@ public final class DeleteAllCommand extends InspectCommand {
         String given = prefix;
         KeySelection.refuseEmpty("PREFIX", given);
         int database = options().database();
-        new Confirmation(options().setting().person())
-                .demand(
+        new Confirmation(options().context().prompter())
+                .require(
                         yes,
                         given == null
                                 ? "this deletes every key of database " + database
@@ -53,7 +53,7 @@ public final class DeleteAllCommand extends InspectCommand {
         Request.Builder request = Request.builder(Verb.DELETE_ALL)
                 .option(
                         io.ringkv.protocol.Option.TIMEOUT,
-                        Math.max(1, options().time().toMillis()) + "ms");
+                        Math.max(1, options().requestTimeout().toMillis()) + "ms");
         if (given != null) {
             request.argument(given);
         }

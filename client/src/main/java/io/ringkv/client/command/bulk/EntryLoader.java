@@ -3,7 +3,7 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -68,6 +68,6 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
 
     @Override
     public void onFailure(KvException why) {
-        throw progress.failure(progress.done() + 1, ExitCode.of(why), Problem.text(why));
+        throw progress.failure(progress.done() + 1, ExitCode.of(why), FailureMessage.text(why));
     }
 }

@@ -4,8 +4,8 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 
@@ -44,14 +44,14 @@ public final class ExportCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         PrintStream out = options().streams().out();
         EntryWriter writer = new EntryWriter(
-                fileFormat, out, selection.cursor().isEmpty(), options().setting().screen());
+                fileFormat, out, selection.cursor().isEmpty(), options().context().screen());
         Request.Builder scan = selection.scan().option(Option.VALUES);
         scan.option(
-                Option.TIMEOUT, LargeValues.timeout(options().time(), cluster).toMillis() + "ms");
+                Option.TIMEOUT, LargeValues.timeout(options().requestTimeout(), cluster).toMillis() + "ms");
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
-        Transfer transfer = new Transfer(options(), "exported");
-        try (Interruption interruption =
-                new Interruption(() -> options().say("interrupted; " + pages.interrupted()))) {
+        TransferProgress transfer = new TransferProgress(options(), "exported");
+        try (InterruptHook interruption =
+                new InterruptHook(() -> options().printMessage("interrupted; " + pages.interrupted()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
                 writer.write(page);
@@ -59,7 +59,7 @@ public final class ExportCommand extends InspectCommand {
             });
         }
         transfer.end(pages.count());
-        writer.warning().ifPresent(options()::say);
+        writer.warning().ifPresent(options()::printMessage);
         return ExitCode.OK;
     }
 }

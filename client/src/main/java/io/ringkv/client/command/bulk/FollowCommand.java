@@ -92,8 +92,8 @@ public final class FollowCommand extends InspectCommand {
     private final class PrintingListener implements ChangeFollower.Listener {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
-                new ChangeWriter(format(), out, options().setting().screen());
-        private final long startDeadline = System.nanoTime() + options().time().toNanos();
+                new ChangeWriter(format(), out, options().context().screen());
+        private final long startDeadline = System.nanoTime() + options().requestTimeout().toNanos();
         private boolean hasCursor;
         /**
          * Whether a node has accepted the subscription and there is a cursor. Without a cursor, another node could not

@@ -4,7 +4,7 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -93,7 +93,7 @@ final class KeyPages {
                     .build());
         } catch (KvException e) {
             throw new CommandException(
-                    ExitCode.of(e), Problem.text(e) + (count == 0 ? "" : "; " + resumeHint()));
+                    ExitCode.of(e), FailureMessage.text(e) + (count == 0 ? "" : "; " + resumeHint()));
         }
     }
 }

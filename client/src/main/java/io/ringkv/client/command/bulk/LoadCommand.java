@@ -5,7 +5,7 @@ import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
+import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.redis.RedisOptions;
 import io.ringkv.transport.process.FileProblem;
 
@@ -115,8 +115,8 @@ public final class LoadCommand implements Callable<Integer> {
         LoadProgress progress = new LoadProgress(options(), format == FileFormat.resp, skip);
         try (InputStream in = new BufferedInputStream(input());
                 RingKvClient client = options().connect("kv-load");
-                Interruption interruption = new Interruption(
-                        () -> options().say("interrupted; " + progress.resumeHint()))) {
+                InterruptHook interruption = new InterruptHook(
+                        () -> options().printMessage("interrupted; " + progress.resumeHint()))) {
             Objects.requireNonNull(interruption);
             format.rejectBinaryFile(in);
             load(in, client.database(options().database()), names, progress);
@@ -137,13 +137,13 @@ public final class LoadCommand implements Callable<Integer> {
     private void load(
             InputStream in, RingKvClient client, List<String> names, LoadProgress progress)
             throws IOException {
-        EntryLoader entries = new EntryLoader(client, options().time(), progress);
+        EntryLoader entries = new EntryLoader(client, options().requestTimeout(), progress);
         EntryFields fields = new EntryFields(options().database(), names, progress::warnOnce);
         switch (format()) {
             case jsonl -> entries.load(new JsonEntries(in, fields), skip);
             case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
             case lines -> entries.load(new LineEntries(in, givenFormat == null), skip);
-            case resp -> new RespLoader(client, options().time(), progress).load(in);
+            case resp -> new RespLoader(client, options().requestTimeout(), progress).load(in);
         }
     }
 

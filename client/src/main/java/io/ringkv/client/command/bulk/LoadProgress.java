@@ -2,7 +2,7 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 
@@ -15,7 +15,7 @@ final class LoadProgress {
     private final CommonOptions options;
     private final boolean commands;
     private final long skipped;
-    private final Transfer transfer;
+    private final TransferProgress transfer;
     private final Set<String> warned = new HashSet<>();
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong sent = new AtomicLong();
@@ -29,7 +29,7 @@ final class LoadProgress {
         this.options = options;
         this.commands = commands;
         this.skipped = skipped;
-        this.transfer = new Transfer(options, "loaded", commands ? "commands" : "keys");
+        this.transfer = new TransferProgress(options, "loaded", commands ? "commands" : "keys");
     }
 
     /** Returns the number of entries or commands that are written or skipped. */
@@ -52,21 +52,21 @@ final class LoadProgress {
 
     void warnOnce(String warning) {
         if (warned.add(warning)) {
-            transfer.interrupted();
-            options.say(warning);
+            transfer.clearLine();
+            options.printMessage(warning);
         }
     }
 
     void end() {
         transfer.end(done() - skipped - (commands ? 0 : expired));
         if (expired > 0) {
-            options.say(expired + " keys had already expired, and are not stored");
+            options.printMessage(expired + " keys had already expired, and are not stored");
         }
     }
 
     /** Returns the exception that aborts the load at an entry or command. */
     CommandException failure(long number, int exitCode, String problem) {
-        transfer.interrupted();
+        transfer.clearLine();
         return new CommandException(
                 exitCode,
                 (commands ? "command " : "entry ") + number + ": " + problem + "; " + resumeHint());

@@ -8,7 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
@@ -134,7 +134,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
 
     @Override
     public void onFailure(KvException cause) {
-        throw progress.failure(commandNumbers.remove(), ExitCode.of(cause), Problem.text(cause));
+        throw progress.failure(commandNumbers.remove(), ExitCode.of(cause), FailureMessage.text(cause));
     }
 
     private void complete(long number, String reply, int exitCode) {

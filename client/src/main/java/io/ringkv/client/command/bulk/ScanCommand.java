@@ -74,7 +74,7 @@ public final class ScanCommand extends InspectCommand {
 
     private void write(ListedKey one, OutputFormat format, PrintStream out) {
         String text = new String(one.key(), StandardCharsets.UTF_8);
-        byte[] shown = Visible.on(options().setting().screen(), one.key());
+        byte[] shown = Visible.on(options().context().screen(), one.key());
         switch (format) {
             case table -> out.print(Visible.key(text) + "\n");
             case raw -> {

@@ -22,7 +22,7 @@ public final class DoctorCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         List<HostAndPort> servers = options().servers();
         DoctorChecks checks = new DoctorChecks(cluster);
-        checks.run(servers, !options().setting().known().get().isEmpty());
+        checks.run(servers, !options().context().knownServers().get().isEmpty());
         Report report = new Report("findings", List.of("level", "about", "finding", "fix"));
         report.fact("checked", checks.checked());
         report.fact("wrong", checks.problemCount());

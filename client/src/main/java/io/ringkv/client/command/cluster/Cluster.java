@@ -85,7 +85,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Connects to the cluster that the options name. */
     public static Cluster of(CommonOptions options) {
-        return of(options, options.setting().known().get());
+        return of(options, options.context().knownServers().get());
     }
 
     /** @param others further servers of the same cluster */
@@ -95,7 +95,7 @@ public final class Cluster implements AutoCloseable {
         return new Cluster(
                 loop(options.tls()),
                 all,
-                options.time(),
+                options.requestTimeout(),
                 options.database(),
                 options.credentials(),
                 ServerCache.of(options.streams().env()));

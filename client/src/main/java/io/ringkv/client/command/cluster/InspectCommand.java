@@ -32,7 +32,7 @@ public abstract class InspectCommand implements Callable<Integer> {
     }
 
     public final void warn(String text) {
-        options().say(text);
+        options().printMessage(text);
     }
 
     /** Inspects the cluster, writes the result, and returns the exit code. */

@@ -4,8 +4,8 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.ProgressLine;
 
 import java.util.function.Predicate;
@@ -40,12 +40,12 @@ public final class ProgressWaiter {
     public ProgressWaiter(CommonOptions options, String detachMessage) {
         this.options = options;
         this.detachMessage = detachMessage;
-        this.line = new ProgressLine(options.streams().err(), options.setting().screen());
+        this.line = new ProgressLine(options.streams().err(), options.context().screen());
     }
 
     /** Polls until the condition holds, and returns the last progress. */
     public <T extends Progress> T until(Supplier<T> poll, Predicate<T> done) {
-        try (Interruption ignored = new Interruption(this::printDetachMessage)) {
+        try (InterruptHook ignored = new InterruptHook(this::printDetachMessage)) {
             long pause = PAUSE_MILLIS_MIN;
             int stalledPolls = 0;
             T progress = poll.get();
@@ -59,7 +59,7 @@ public final class ProgressWaiter {
             }
             return progress;
         } catch (KvException | CommandException e) {
-            throw new CommandException(ExitCode.of(e), Problem.text(e) + "; " + detachMessage);
+            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; " + detachMessage);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandException(ExitCode.INTERRUPTED, "interrupted; " + detachMessage);
@@ -70,6 +70,6 @@ public final class ProgressWaiter {
 
     private void printDetachMessage() {
         line.end();
-        options.say(detachMessage);
+        options.printMessage(detachMessage);
     }
 }

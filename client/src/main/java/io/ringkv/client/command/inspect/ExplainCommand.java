@@ -6,7 +6,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Item;
@@ -119,7 +119,7 @@ public final class ExplainCommand extends InspectCommand {
             return Cluster.throwIfError(cluster.send(explainRequest(), HostAndPort.parse(item.word(2))));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;
-            warn(Problem.text(e, "the other replicas are shown"));
+            warn(FailureMessage.text(e, "the other replicas are shown"));
             return Reply.ok();
         }
     }

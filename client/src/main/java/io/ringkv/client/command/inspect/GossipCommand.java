@@ -7,7 +7,7 @@ import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.ErrorCode;
@@ -91,7 +91,7 @@ public final class GossipCommand extends InspectCommand {
             } catch (KvException e) {
                 // A coordinator has no gossip table, which is not an error.
                 if (!e.code().equals(ErrorCode.UNSUPPORTED.name())) {
-                    errors.add(server.name() + ": " + Problem.text(e, "another one was asked"));
+                    errors.add(server.name() + ": " + FailureMessage.text(e, "another one was asked"));
                 }
             }
         }

@@ -6,7 +6,7 @@ import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
@@ -89,7 +89,7 @@ public final class LogLevelCommand extends InspectCommand {
         String outcome = failures.size() == servers.size()
                 ? "no level was changed"
                 : "the other servers were told";
-        failures.forEach(e -> warn(Problem.text(e, outcome)));
+        failures.forEach(e -> warn(FailureMessage.text(e, outcome)));
         if (failures.size() < servers.size()) {
             write(report);
         }

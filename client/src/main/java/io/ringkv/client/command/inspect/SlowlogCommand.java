@@ -6,7 +6,7 @@ import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -90,7 +90,7 @@ public final class SlowlogCommand extends InspectCommand {
                 reply.items().forEach(item -> entries.add(new Entry(server.name(), item)));
                 answered++;
             } catch (KvException e) {
-                warn(Problem.text(e, "the other servers are shown"));
+                warn(FailureMessage.text(e, "the other servers are shown"));
             }
         }
         write(report(entries, answered));

@@ -6,7 +6,7 @@ import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
@@ -52,7 +52,7 @@ public final class StatsCommand extends InspectCommand {
                 Reply reply = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
                 byNode.put(member.id(), counters(reply, columns));
             } catch (KvException e) {
-                warn(Problem.text(e, "the other nodes are shown"));
+                warn(FailureMessage.text(e, "the other nodes are shown"));
             }
         }
         if (byNode.isEmpty()) {

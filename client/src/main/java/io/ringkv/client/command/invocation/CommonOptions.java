@@ -24,7 +24,7 @@ public abstract class CommonOptions {
     public static final String DATABASE = "--database";
 
     private final Streams streams;
-    private final Setting setting;
+    private final RunContext context;
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -51,17 +51,17 @@ public abstract class CommonOptions {
             description = "Format of the output; raw is the data alone.")
     private @Nullable OutputFormat output;
 
-    public CommonOptions(Streams streams, Setting setting) {
+    public CommonOptions(Streams streams, RunContext context) {
         this.streams = streams;
-        this.setting = setting;
+        this.context = context;
     }
 
     public final Streams streams() {
         return streams;
     }
 
-    public final Setting setting() {
-        return setting;
+    public final RunContext context() {
+        return context;
     }
 
     /** Returns the format of {@code --output}, or the given one if the option is absent. */
@@ -71,10 +71,10 @@ public abstract class CommonOptions {
     }
 
     /** Returns these options as arguments for another command line. */
-    public final List<String> words() {
+    public final List<String> toArguments() {
         List<String> all = new ArrayList<>();
         all.add("--timeout=" + timeout);
-        all.addAll(connection.words());
+        all.addAll(connection.toArguments());
         if (database != null) {
             all.add(DATABASE + "=" + database);
         }
@@ -85,21 +85,21 @@ public abstract class CommonOptions {
     }
 
     /** Writes a message to stderr. It may quote files and replies, so control characters are escaped. */
-    public final void say(String text) {
-        streams.err().print("kv: " + setting.place().get() + Visible.of(text) + "\n");
+    public final void printMessage(String text) {
+        streams.err().print("kv: " + context.errorPrefix().get() + Visible.of(text) + "\n");
         streams.err().flush();
     }
 
     /**
      * Rejects a malformed option even if the command does not use it, because the user expects it to have an effect.
      */
-    public final void refuseMalformed() {
-        time();
+    public final void validate() {
+        requestTimeout();
         database();
-        connection.refuseMalformed(streams.env());
+        connection.validate(streams.env());
     }
 
-    public final Duration time() {
+    public final Duration requestTimeout() {
         long nanos = Durations.nanos(timeout);
         if (nanos <= 0) {
             throw new CommandException(

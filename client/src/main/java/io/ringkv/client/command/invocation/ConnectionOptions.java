@@ -54,7 +54,7 @@ public final class ConnectionOptions {
     private final TlsOptions tls = new TlsOptions();
 
     /** Returns these options as arguments for another command line. */
-    List<String> words() {
+    List<String> toArguments() {
         List<String> all = new ArrayList<>();
         if (server != null) {
             all.add("--server=" + server);
@@ -65,12 +65,12 @@ public final class ConnectionOptions {
         if (passwordFile != null) {
             all.add(PASSWORD_FILE + "=" + passwordFile);
         }
-        all.addAll(tls.words());
+        all.addAll(tls.toArguments());
         return all;
     }
 
     /** Rejects a malformed option. {@code KV_SERVER} is validated only by the commands that connect. */
-    public void refuseMalformed(Map<String, String> environment) {
+    public void validate(Map<String, String> environment) {
         Credentials unused = credentials(environment);
         Tls unusedToo = tls(environment);
         if (server != null) {

@@ -18,7 +18,7 @@ public final class PasswordSource {
      * Caches passwords read from pipes, which can be read only once. A command needs its password several times, and a
      * shell for each line.
      */
-    private static final Map<Path, String> OF_PIPES = new ConcurrentHashMap<>();
+    private static final Map<Path, String> PIPE_CACHE = new ConcurrentHashMap<>();
 
     private PasswordSource() {}
 
@@ -35,7 +35,7 @@ public final class PasswordSource {
         }
         return Files.isRegularFile(file)
                 ? read(option, file)
-                : OF_PIPES.computeIfAbsent(file, pipe -> read(option, pipe));
+                : PIPE_CACHE.computeIfAbsent(file, pipe -> read(option, pipe));
     }
 
     private static String read(String option, Path file) {

@@ -12,18 +12,18 @@ public final class TlsFiles {
     private TlsFiles() {}
 
     /** Loads a TLS configuration from files. */
-    interface Reading {
+    interface Loader {
         Tls read() throws IOException;
     }
 
     /** Returns a TLS configuration that trusts the CAs in a file. */
-    public static Tls trusting(String option, Path authorities) {
-        return read(option + "=" + authorities, () -> Tls.trusting(authorities));
+    public static Tls trusting(String option, Path caFile) {
+        return read(option + "=" + caFile, () -> Tls.trusting(caFile));
     }
 
-    static Tls read(String option, Reading reading) {
+    static Tls read(String option, Loader loader) {
         try {
-            return reading.read();
+            return loader.read();
         } catch (FileSystemException e) {
             throw new CommandException(
                     ExitCode.USAGE,

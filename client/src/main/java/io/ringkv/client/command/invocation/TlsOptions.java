@@ -16,9 +16,9 @@ import java.util.Map;
 final class TlsOptions {
     private static final Tls SYSTEM = Tls.system();
     private static final String TLS = "--tls";
-    private static final String AUTHORITIES = "--tls-ca";
+    private static final String CA = "--tls-ca";
     private static final String VARIABLE = "RINGKV_TLS";
-    private static final String AUTHORITIES_VARIABLE = "RINGKV_TLS_CA";
+    private static final String CA_VARIABLE = "RINGKV_TLS_CA";
     private static final String CERTIFICATE = "--tls-cert";
     private static final String CERTIFICATE_VARIABLE = "RINGKV_TLS_CERT";
     private static final String KEY = "--tls-key";
@@ -31,12 +31,12 @@ final class TlsOptions {
     private boolean on;
 
     @Option(
-            names = AUTHORITIES,
+            names = CA,
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             description = "Uses TLS, and trusts the CAs in this PEM file instead of the"
-                    + " system's (default: $" + AUTHORITIES_VARIABLE + ").")
-    private @Nullable Path authorities;
+                    + " system's (default: $" + CA_VARIABLE + ").")
+    private @Nullable Path caFile;
 
     @Option(
             names = CERTIFICATE,
@@ -54,13 +54,13 @@ final class TlsOptions {
     private @Nullable Path key;
 
     /** Returns these options as arguments for another command line. */
-    List<String> words() {
+    List<String> toArguments() {
         List<String> all = new ArrayList<>();
         if (on) {
             all.add(TLS);
         }
-        if (authorities != null) {
-            all.add(AUTHORITIES + "=" + authorities);
+        if (caFile != null) {
+            all.add(CA + "=" + caFile);
         }
         if (certificate != null) {
             all.add(CERTIFICATE + "=" + certificate);
@@ -74,15 +74,15 @@ final class TlsOptions {
     /** Returns null for connections without TLS. */
     @Nullable
     Tls read(Map<String, String> environment) {
-        Tls tls = trusting(file(authorities, AUTHORITIES_VARIABLE, environment));
-        Path shown = file(certificate, CERTIFICATE_VARIABLE, environment);
-        Path itsKey = file(key, KEY_VARIABLE, environment);
-        if (shown != null && itsKey != null) {
+        Tls tls = trusting(file(caFile, CA_VARIABLE, environment));
+        Path certificateFile = file(certificate, CERTIFICATE_VARIABLE, environment);
+        Path keyFile = file(key, KEY_VARIABLE, environment);
+        if (certificateFile != null && keyFile != null) {
             return TlsFiles.read(
-                    CERTIFICATE + "=" + shown + " with " + KEY + "=" + itsKey,
-                    () -> tls.with(shown, itsKey));
+                    CERTIFICATE + "=" + certificateFile + " with " + KEY + "=" + keyFile,
+                    () -> tls.with(certificateFile, keyFile));
         }
-        if (shown != null || itsKey != null) {
+        if (certificateFile != null || keyFile != null) {
             throw new CommandException(
                     ExitCode.USAGE,
                     CERTIFICATE + " and " + KEY + " belong together; give both, or neither");
@@ -91,8 +91,8 @@ final class TlsOptions {
         return wanted ? tls : null;
     }
 
-    private static Tls trusting(@Nullable Path authorities) {
-        return authorities == null ? SYSTEM : TlsFiles.trusting(AUTHORITIES, authorities);
+    private static Tls trusting(@Nullable Path caFile) {
+        return caFile == null ? SYSTEM : TlsFiles.trusting(CA, caFile);
     }
 
     private static @Nullable Path file(

@@ -65,7 +65,7 @@ public final class BatchCommand implements Callable<Integer> {
         Request batch = batch();
         try (Cluster cluster = Cluster.of(options())) {
             Reply reply = Cluster.throwIfError(cluster.send(batch));
-            new ReplyWriter(options().streams().out(), options().setting().screen())
+            new ReplyWriter(options().streams().out(), options().context().screen())
                     .write(batch, reply, options().output(OutputFormat.table));
             return ExitCode.of(reply);
         }

@@ -48,7 +48,7 @@ public final class CallCommand implements Callable<Integer> {
         Request request = request(words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
         try (Cluster cluster = Cluster.of(common)) {
             Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
-            new ReplyWriter(common.streams().out(), common.setting().screen()).write(request, reply, common.output(OutputFormat.table));
+            new ReplyWriter(common.streams().out(), common.context().screen()).write(request, reply, common.output(OutputFormat.table));
             return ExitCode.of(reply);
         }
     }

@@ -4,7 +4,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
+import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.ReplyWriter;
@@ -52,7 +52,7 @@ public abstract class DataCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Request request = request();
-        ToIntFunction<Request> shared = options().setting().shared();
+        ToIntFunction<Request> shared = options().context().sharedSender();
         if (shared != null) {
             return shared.applyAsInt(request);
         }
@@ -70,7 +70,7 @@ public abstract class DataCommand implements Callable<Integer> {
     private Reply ask(Cluster cluster, Request request) {
         boolean write = request.verb().supports(Option.REQUEST_ID);
         String said = "interrupted" + (write ? "; the write may have been applied" : "");
-        try (Interruption interruption = new Interruption(() -> options().say(said))) {
+        try (InterruptHook interruption = new InterruptHook(() -> options().printMessage(said))) {
             Objects.requireNonNull(interruption);
             return Cluster.throwIfError(cluster.send(request));
         }
@@ -78,7 +78,7 @@ public abstract class DataCommand implements Callable<Integer> {
 
     private void write(Request request, Reply reply, OutputFormat format) {
         Streams streams = options().streams();
-        ReplyWriter writer = new ReplyWriter(streams.out(), options().setting().screen());
+        ReplyWriter writer = new ReplyWriter(streams.out(), options().context().screen());
         byte[] value = reply.block();
         boolean asked = options().output(OutputFormat.table) == options().output(OutputFormat.raw);
         if (value == null || asked) {
@@ -90,7 +90,7 @@ public abstract class DataCommand implements Callable<Integer> {
         boolean open = value.length == 0 || value[value.length - 1] != '\n';
         // The newline only keeps the prompt off the value's line; it is not part of the value.
         boolean person =
-                options().setting().person().there() && options().setting().screen();
+                options().context().prompter().isInteractive() && options().context().screen();
         streams.out().print(person && open ? "\n" : "");
         streams.out().flush();
     }

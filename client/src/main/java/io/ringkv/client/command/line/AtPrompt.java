@@ -1,6 +1,6 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.command.invocation.Person;
+import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.shell.Screen;
 
 import org.jspecify.annotations.Nullable;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Supplier;
 
 /** Prompts the user of the shell through the line editor, because no other code may read the terminal's input. */
-final class AtPrompt implements Person {
+final class AtPrompt implements Prompter {
     private final Supplier<@Nullable Screen> screen;
 
     AtPrompt(Supplier<@Nullable Screen> screen) {
@@ -16,12 +16,12 @@ final class AtPrompt implements Person {
     }
 
     @Override
-    public boolean there() {
+    public boolean isInteractive() {
         return screen.get() != null;
     }
 
     @Override
-    public @Nullable String answer(String question) {
+    public @Nullable String prompt(String question) {
         Screen at = screen.get();
         return at == null ? null : at.ask(question);
     }

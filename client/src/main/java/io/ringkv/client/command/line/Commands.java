@@ -1,6 +1,6 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.command.invocation.Setting;
+import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 
 import picocli.CommandLine;
@@ -16,8 +16,8 @@ public interface Commands {
     boolean isAboutKeys(String command);
 
     /** Parses and runs a command. Returns the exit code. */
-    int run(Streams streams, Setting setting, String... args);
+    int run(Streams streams, RunContext setting, String... args);
 
     /** Returns a parser that can be reused for several commands. */
-    CommandLine commandLine(Streams streams, Setting setting, String... args);
+    CommandLine commandLine(Streams streams, RunContext setting, String... args);
 }

@@ -8,8 +8,8 @@ import io.ringkv.client.command.help.Help;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Person;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.Prompter;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.output.OutputFormat;
@@ -39,7 +39,7 @@ final class LineAnswers {
     private final Cluster cluster;
     private final PrintStream err;
     private final OutputFormat format;
-    private final Person person;
+    private final Prompter person;
     private final Supplier<String> place;
     private final Commands commands;
     private final RedisLines redis;
@@ -65,7 +65,7 @@ final class LineAnswers {
             Cluster cluster,
             Streams streams,
             OutputFormat format,
-            Person person,
+            Prompter person,
             Supplier<String> place,
             Commands commands) {
         this.cluster = cluster;
@@ -160,7 +160,7 @@ final class LineAnswers {
             return ask(request);
         } catch (KvException | CommandException e) {
             cutOff |= e instanceof KvException && ExitCode.of(e) == ExitCode.CANNOT_CONNECT;
-            return fail(ExitCode.of(e), Problem.text(e));
+            return fail(ExitCode.of(e), FailureMessage.text(e));
         }
     }
 
@@ -202,7 +202,7 @@ final class LineAnswers {
     private void confirm(Request request) {
         if (typed && request.verb() == Verb.ACCEPT_LOSS) {
             new Confirmation(person)
-                    .askIfPresent(
+                    .promptIfInteractive(
                             "slots that lost their majority go on with the remaining stores; "
                                     + "writes that only the lost stores had are gone",
                             "nothing was changed");
@@ -210,7 +210,7 @@ final class LineAnswers {
             RemoveCommand.confirm(person, request.argument(0), request.has(Option.FORCE));
         } else if (typed && request.verb() == Verb.ACKNOWLEDGE_LOSS) {
             new Confirmation(person)
-                    .askIfPresent("the report of the possible loss ends", "the report goes on");
+                    .promptIfInteractive("the report of the possible loss ends", "the report goes on");
         }
     }
 

@@ -3,7 +3,7 @@ package io.ringkv.client.command.line;
 import io.ringkv.client.command.help.Help;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Setting;
+import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.DataCommand;
 import io.ringkv.client.core.HostAndPort;
@@ -141,7 +141,7 @@ final class LineCommands {
         arguments.addAll(given);
         return commands.run(
                 own(out),
-                new Setting(source.person(), null, place, screen, known(given)),
+                new RunContext(source.person(), null, place, screen, known(given)),
                 arguments.toArray(String[]::new));
     }
 
@@ -153,7 +153,7 @@ final class LineCommands {
 
     private CommandSpec command(String name) {
         CommandLine all =
-                known == null ? commands.commandLine(streams, Setting.alone(streams)) : known;
+                known == null ? commands.commandLine(streams, RunContext.standalone(streams)) : known;
         known = all;
         return Objects.requireNonNull(all.getSubcommands().get(name)).getCommandSpec();
     }
@@ -177,7 +177,7 @@ final class LineCommands {
         CommandLine last = prepared;
         if (last == null || preparedFor != out) {
             last = commands.commandLine(
-                    own(out), new Setting(source.person(), shared, place, false, List::of));
+                    own(out), new RunContext(source.person(), shared, place, false, List::of));
             prepared = last;
             preparedFor = out;
         }

@@ -7,7 +7,7 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.protocol.Inbound;
@@ -230,7 +230,7 @@ final class LineRunner {
                 answers.note(commands.run(
                         line, ScriptLine.lengthWithoutEnd(line), answers.out(), answers.screen()));
             } catch (KvException | CommandException e) {
-                answers.fail(ExitCode.of(e), Problem.text(e));
+                answers.fail(ExitCode.of(e), FailureMessage.text(e));
             }
             ended |= answers.endsScript(typed);
         }

@@ -2,7 +2,7 @@ package io.ringkv.client.command.line;
 
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.NoInput;
-import io.ringkv.client.command.invocation.Person;
+import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.core.HostAndPort;
 
@@ -22,29 +22,29 @@ import java.util.function.Supplier;
 record LineSource(
         InputStream in,
         List<String> common,
-        Person person,
+        Prompter person,
         boolean numbered,
         Supplier<List<HostAndPort>> known) {
     /** The single line of {@code --command}. Its command may read stdin, because no other code does. */
     static LineSource option(CommonOptions options) {
         Streams streams = options.streams();
-        return new LineSource(streams.in(), options.words(), Person.at(streams), false, List::of);
+        return new LineSource(streams.in(), options.toArguments(), Prompter.at(streams), false, List::of);
     }
 
     static LineSource input(CommonOptions options) {
         return new LineSource(
                 new NoInput("it contains the lines"),
-                options.words(),
-                Person.at(options.streams()),
+                options.toArguments(),
+                Prompter.at(options.streams()),
                 true,
                 List::of);
     }
 
     static LineSource shell(
-            CommonOptions options, Person person, Supplier<List<HostAndPort>> known) {
+            CommonOptions options, Prompter person, Supplier<List<HostAndPort>> known) {
         return new LineSource(
                 new NoInput("in the shell, the next input is a line"),
-                options.words(),
+                options.toArguments(),
                 person,
                 false,
                 known);

@@ -9,8 +9,8 @@ import io.ringkv.client.command.help.Help;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Problem;
-import io.ringkv.client.command.invocation.Setting;
+import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.core.HostAndPort;
@@ -88,7 +88,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 options.output(OutputFormat.table),
                 LineSource.shell(options, new AtPrompt(() -> screen), () -> members),
                 commands);
-        CommandSpec all = commands.commandLine(streams, Setting.alone(streams)).getCommandSpec();
+        CommandSpec all = commands.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
         this.vocabulary = new Vocabulary(words(all), CompletionTable.arguments(all));
         this.prompt = new HealthPrompt(this::health);
     }
@@ -221,7 +221,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
             learnNodes(view);
             out.print("epoch " + view.epoch() + ", " + view.members().size() + " nodes\n");
         } catch (KvException | CommandException e) {
-            say(Problem.text(e));
+            say(FailureMessage.text(e));
         }
     }
 

@@ -26,7 +26,7 @@ record Destination(String cluster, int database, long valueBytesMax) {
             long least = view.members().stream()
                     .filter(Member::isUp)
                     .mapToLong(node ->
-                            LargeValues.limit(cluster, node, options.time()).orElse(Long.MAX_VALUE))
+                            LargeValues.limit(cluster, node, options.requestTimeout()).orElse(Long.MAX_VALUE))
                     .min()
                     .orElse(Limits.DEFAULT.valueBytesMax());
             return new Destination(view.clusterId(), options.database(), least);

@@ -1,6 +1,6 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.Version;
 
@@ -24,7 +24,7 @@ final class Pass {
     private final Target target;
     private final long valueBytesMax;
     private final CopiedKeys copied;
-    private final Transfer transfer;
+    private final TransferProgress transfer;
 
     private final List<Difference> differences = new ArrayList<>();
     private final Map<String, Long> writtenByDifference = new TreeMap<>();
@@ -39,7 +39,7 @@ final class Pass {
             Target target,
             long valueBytesMax,
             CopiedKeys copied,
-            Transfer transfer) {
+            TransferProgress transfer) {
         this.redis = redis;
         this.target = target;
         this.valueBytesMax = valueBytesMax;

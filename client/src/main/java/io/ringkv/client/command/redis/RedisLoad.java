@@ -6,10 +6,10 @@ import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Interruption;
-import io.ringkv.client.command.invocation.Person;
-import io.ringkv.client.command.invocation.Problem;
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.invocation.Prompter;
+import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.TransferProgress;
 
 import java.util.List;
 import java.util.Objects;
@@ -45,19 +45,19 @@ final class RedisLoad {
 
     /** Returns the exit code. */
     static int run(CommonOptions options, RedisOptions chosen, RedisAddress address) {
-        try (RedisSource redis = new RedisSource(address, chosen.tls(address), options.time())) {
+        try (RedisSource redis = new RedisSource(address, chosen.tls(address), options.requestTimeout())) {
             Destination destination = Destination.of(options);
             try (CopiedKeys copied = CopiedKeys.open(
                             destination.list(address, options.streams().env()));
                     RingKvClient client = options.connect("kv-load");
-                    Interruption interruption = new Interruption(() -> {
+                    InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
-                        options.say("interrupted; " + whatNext(copied));
+                        options.printMessage("interrupted; " + whatNext(copied));
                     })) {
                 Objects.requireNonNull(interruption);
                 Target target = new Target(
                         client.database(options.database()),
-                        LargeValues.timeout(options.time(), destination.valueBytesMax()));
+                        LargeValues.timeout(options.requestTimeout(), destination.valueBytesMax()));
                 return new RedisLoad(
                                 options, chosen, redis, target, destination.valueBytesMax(), copied)
                         .run();
@@ -81,19 +81,19 @@ final class RedisLoad {
                 return finish();
             }
             Pass pass = copyWhileOthersWrite();
-            Person person = options.setting().person();
-            String answer = person.there()
-                    ? person.answer("Stop every program that writes to " + redis
+            Prompter person = options.context().prompter();
+            String answer = person.isInteractive()
+                    ? person.prompt("Stop every program that writes to " + redis
                             + ", then answer y for the last pass. [y/N] ")
                     : null;
             if (answer != null && (answer.startsWith("y") || answer.startsWith("Y"))) {
                 return finish();
             }
-            options.say("for the last pass, stop every program that writes to " + redis
+            options.printMessage("for the last pass, stop every program that writes to " + redis
                     + ", and repeat the command with --final");
             return new RedisLoadReport(options, passes, copied).copied(pass);
         } catch (CommandException | KvException e) {
-            throw new CommandException(ExitCode.of(e), Problem.text(e) + "; " + whatNext(copied));
+            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; " + whatNext(copied));
         }
     }
 
@@ -101,15 +101,15 @@ final class RedisLoad {
     private void tellDatabases() {
         Optional<List<String>> known = redis.otherDatabases();
         if (known.isEmpty()) {
-            options.say(
+            options.printMessage(
                     redis + " refuses INFO, so check yourself whether other databases have keys");
         }
         List<String> others = known.orElse(List.of());
         if (options.database() != 0 || !others.isEmpty()) {
-            options.say("copying " + redis + " into database " + options.database());
+            options.printMessage("copying " + redis + " into database " + options.database());
         }
         if (!others.isEmpty() && !chosen.last()) {
-            options.say("this Redis has keys in database " + String.join(", ", others)
+            options.printMessage("this Redis has keys in database " + String.join(", ", others)
                     + " too; copy each by itself, with --from-redis=HOST:PORT/N and --database=N");
         }
     }
@@ -120,18 +120,18 @@ final class RedisLoad {
      */
     private void tellIfNoList() {
         if (chosen.amongOthers() && !copied.any() && !target.isEmpty()) {
-            options.say("no keys are known to have been copied from " + redis
+            options.printMessage("no keys are known to have been copied from " + redis
                     + ", so none will be deleted; after an earlier load, write its address as you did"
                     + " then, as the same user on the same machine");
         }
     }
 
     private void survey() {
-        Transfer transfer = new Transfer(options, "looked at");
+        TransferProgress transfer = new TransferProgress(options, "looked at");
         Survey survey = new Survey(transfer);
         survey.run(redis, valueBytesMax);
         transfer.end(survey.keys());
-        survey.lines().forEach(options::say);
+        survey.lines().forEach(options::printMessage);
         if (survey.leftOut() > 0 && !chosen.partial()) {
             throw new CommandException(
                     ExitCode.REJECTED,
@@ -150,18 +150,18 @@ final class RedisLoad {
     private Pass pass() {
         passes++;
         String name = "pass " + passes + ": ";
-        Transfer transfer = new Transfer(options, name + "compared");
+        TransferProgress transfer = new TransferProgress(options, name + "compared");
         Pass pass = new Pass(redis, target, valueBytesMax, copied, transfer);
         try {
             pass.run();
         } finally {
-            transfer.interrupted();
+            transfer.clearLine();
             copied.flush();
         }
         transfer.end(pass.keys());
-        options.say(name + pass.summary());
+        options.printMessage(name + pass.summary());
         if (passes == 1) {
-            pass.warning().ifPresent(options::say);
+            pass.warning().ifPresent(options::printMessage);
         }
         return pass;
     }

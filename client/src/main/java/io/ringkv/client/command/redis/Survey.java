@@ -1,6 +1,6 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.client.command.invocation.Transfer;
+import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.protocol.keys.KeyText;
 
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ final class Survey {
     private record Seen(byte[] key, String obstacle) {}
 
     private final Map<String, Left> left = new TreeMap<>();
-    private final Transfer transfer;
+    private final TransferProgress transfer;
     private long keys;
 
-    Survey(Transfer transfer) {
+    Survey(TransferProgress transfer) {
         this.transfer = transfer;
     }
 

@@ -22,8 +22,8 @@ class ConfirmationTest {
     private void demand(boolean terminal, boolean yes, String typed) {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(UTF_8));
-        new Confirmation(Person.at(new Streams(in, stderr, stderr, terminal, Map.of())))
-                .demand(yes, "it is removed", "nothing was removed");
+        new Confirmation(Prompter.at(new Streams(in, stderr, stderr, terminal, Map.of())))
+                .require(yes, "it is removed", "nothing was removed");
     }
 
     @ParameterizedTest
@@ -54,8 +54,8 @@ class ConfirmationTest {
     private void demandTyped(boolean terminal, @Nullable String optionValue, String typed) {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(UTF_8));
-        new Confirmation(Person.at(new Streams(in, stderr, stderr, terminal, Map.of())))
-                .demandTyped(optionValue, "--losing", "17", "17 slots lose writes", "nothing was removed");
+        new Confirmation(Prompter.at(new Streams(in, stderr, stderr, terminal, Map.of())))
+                .requireTyped(optionValue, "--losing", "17", "17 slots lose writes", "nothing was removed");
     }
 
     @Test

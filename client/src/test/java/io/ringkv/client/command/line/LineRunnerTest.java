@@ -8,7 +8,7 @@ import io.ringkv.client.ScriptedServer;
 import io.ringkv.client.command.KvCommands;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.NoInput;
-import io.ringkv.client.command.invocation.Person;
+import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.protocol.ErrorCode;
@@ -46,7 +46,7 @@ class LineRunnerTest {
             Map.of());
 
     private final LineSource source =
-            new LineSource(new NoInput("no test"), List.of(), Person.at(streams), false, List::of);
+            new LineSource(new NoInput("no test"), List.of(), Prompter.at(streams), false, List::of);
 
     private static byte[] line(String line) {
         return (line + "\n").getBytes(UTF_8);
@@ -74,14 +74,14 @@ class LineRunnerTest {
                 Reply.ok().with("health", "UNAVAILABLE").with("epoch", "5").withItem(lost);
         List<String> questions = new ArrayList<>();
         Deque<String> typed = new ArrayDeque<>(List.of("no", "yes", "y", "no", "no"));
-        Person person = new Person() {
+        Prompter person = new Prompter() {
             @Override
-            public boolean there() {
+            public boolean isInteractive() {
                 return true;
             }
 
             @Override
-            public String answer(String question) {
+            public String prompt(String question) {
                 questions.add(question);
                 return typed.remove();
             }

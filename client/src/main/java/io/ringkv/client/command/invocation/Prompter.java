@@ -6,30 +6,30 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Prompts the user at the terminal. In a script there is no user to prompt. */
-public interface Person {
-    boolean there();
+public interface Prompter {
+    boolean isInteractive();
 
     /** Shows a prompt and returns the user's answer, or null without one. */
     @Nullable
-    String answer(String question);
+    String prompt(String question);
 
-    static Person at(Streams streams) {
-        return new Person() {
+    static Prompter at(Streams streams) {
+        return new Prompter() {
             @Override
-            public boolean there() {
+            public boolean isInteractive() {
                 return streams.terminal();
             }
 
             @Override
-            public @Nullable String answer(String question) {
+            public @Nullable String prompt(String question) {
                 streams.err().print(question);
                 streams.err().flush();
-                return line(streams);
+                return readLine(streams);
             }
         };
     }
 
-    private static @Nullable String line(Streams streams) {
+    private static @Nullable String readLine(Streams streams) {
         StringBuilder text = new StringBuilder();
         try {
             int next = streams.in().read();

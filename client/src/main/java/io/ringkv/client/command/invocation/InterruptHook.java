@@ -6,16 +6,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A shutdown hook that runs if the command is interrupted, as by Ctrl-C, before this is closed. Commands use it to
  * report an unknown outcome or to clean up.
  */
-public final class Interruption implements AutoCloseable {
-    private final AtomicBoolean waiting = new AtomicBoolean(true);
+public final class InterruptHook implements AutoCloseable {
+    private final AtomicBoolean armed = new AtomicBoolean(true);
     private final Thread hook;
 
-    /** @param say runs on the shutdown hook's thread */
-    public Interruption(Runnable say) {
+    /** @param onInterrupt runs on the shutdown hook's thread */
+    public InterruptHook(Runnable onInterrupt) {
         hook = new Thread(
                 () -> {
-                    if (waiting.get()) {
-                        say.run();
+                    if (armed.get()) {
+                        onInterrupt.run();
                     }
                 },
                 "interruption");
@@ -24,7 +24,7 @@ public final class Interruption implements AutoCloseable {
 
     @Override
     public void close() {
-        waiting.set(false);
+        armed.set(false);
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {

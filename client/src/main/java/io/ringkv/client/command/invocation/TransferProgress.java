@@ -5,33 +5,33 @@ import io.ringkv.client.command.output.ProgressLine;
 import java.util.Locale;
 
 /** Shows how many keys have been transferred, and how fast. */
-public final class Transfer {
-    private static final long EVERY_NANOS = 500_000_000L;
+public final class TransferProgress {
+    private static final long UPDATE_INTERVAL_NANOS = 500_000_000L;
 
     private final CommonOptions options;
-    private final String doing;
+    private final String verb;
     private final String unit;
     private final ProgressLine line;
     private final long began = System.nanoTime();
     private long shownAt = began;
 
-    /** @param doing a past-tense verb, such as {@code loaded} */
-    public Transfer(CommonOptions options, String doing) {
-        this(options, doing, "keys");
+    /** @param verb a past-tense verb, such as {@code loaded} */
+    public TransferProgress(CommonOptions options, String verb) {
+        this(options, verb, "keys");
     }
 
     /** @param unit what is counted */
-    public Transfer(CommonOptions options, String doing, String unit) {
+    public TransferProgress(CommonOptions options, String verb, String unit) {
         this.unit = unit;
         this.options = options;
-        this.doing = doing;
+        this.verb = verb;
         this.line = new ProgressLine(options.streams().err(), true);
     }
 
     /** Shows progress in an interactive session; otherwise only the final total is printed. */
     public void show(long keys) {
         long now = System.nanoTime();
-        if (now - shownAt > EVERY_NANOS && options.setting().person().there()) {
+        if (now - shownAt > UPDATE_INTERVAL_NANOS && options.context().prompter().isInteractive()) {
             shownAt = now;
             line.show(text(keys, now));
         }
@@ -39,10 +39,10 @@ public final class Transfer {
 
     public void end(long keys) {
         line.end();
-        options.say(text(keys, System.nanoTime()));
+        options.printMessage(text(keys, System.nanoTime()));
     }
 
-    public void interrupted() {
+    public void clearLine() {
         line.end();
     }
 
@@ -51,7 +51,7 @@ public final class Transfer {
         return String.format(
                 Locale.ROOT,
                 "%s %,d %s in %.1f s, %,.0f a second",
-                doing,
+                verb,
                 keys,
                 unit,
                 seconds,
