@@ -87,14 +87,14 @@ public final class BatchCommand implements Callable<Integer> {
         if (found instanceof Request batch) {
             return batch;
         }
-        Reply why = found instanceof Refusal refusal ? refusal.reply() : null;
+        Reply error = found instanceof Refusal refusal ? refusal.reply() : null;
         String at =
-                why == null || why.field("at") == null ? "" : "request " + why.field("at") + ": ";
+                error == null || error.field("at") == null ? "" : "request " + error.field("at") + ": ";
         throw new CommandException(
                 ExitCode.USAGE,
                 at
-                        + (why == null
+                        + (error == null
                                 ? "a request announces a block; write its value in the line"
-                                : why.text()));
+                                : error.text()));
     }
 }

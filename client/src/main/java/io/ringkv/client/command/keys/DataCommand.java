@@ -57,20 +57,20 @@ public abstract class DataCommand implements Callable<Integer> {
             return shared.applyAsInt(request);
         }
         try (Cluster cluster = Cluster.of(options())) {
-            Reply reply = ask(cluster, request);
+            Reply reply = send(cluster, request);
             OutputFormat format = options().output(format());
             if (ExitCode.of(reply) == ExitCode.NOT_FOUND && !format.forPrograms()) {
-                throw new CommandException(ExitCode.NOT_FOUND, why(request, reply));
+                throw new CommandException(ExitCode.NOT_FOUND, failureMessage(request, reply));
             }
             write(request, reply, format);
             return ExitCode.of(reply);
         }
     }
 
-    private Reply ask(Cluster cluster, Request request) {
+    private Reply send(Cluster cluster, Request request) {
         boolean write = request.verb().supports(Option.REQUEST_ID);
-        String said = "interrupted" + (write ? "; the write may have been applied" : "");
-        try (InterruptHook interruption = new InterruptHook(() -> options().printMessage(said))) {
+        String message = "interrupted" + (write ? "; the write may have been applied" : "");
+        try (InterruptHook interruption = new InterruptHook(() -> options().printMessage(message))) {
             Objects.requireNonNull(interruption);
             return Cluster.throwIfError(cluster.send(request));
         }
@@ -80,22 +80,22 @@ public abstract class DataCommand implements Callable<Integer> {
         Streams streams = options().streams();
         ReplyWriter writer = new ReplyWriter(streams.out(), options().context().screen());
         byte[] value = reply.block();
-        boolean asked = options().output(OutputFormat.table) == options().output(OutputFormat.raw);
-        if (value == null || asked) {
+        boolean formatGiven = options().output(OutputFormat.table) == options().output(OutputFormat.raw);
+        if (value == null || formatGiven) {
             writer.write(request, reply, format);
             return;
         }
         // The user did not choose a format.
         writer.value(value);
-        boolean open = value.length == 0 || value[value.length - 1] != '\n';
+        boolean lacksNewline = value.length == 0 || value[value.length - 1] != '\n';
         // The newline only keeps the prompt off the value's line; it is not part of the value.
-        boolean person =
+        boolean interactive =
                 options().context().prompter().isInteractive() && options().context().screen();
-        streams.out().print(person && open ? "\n" : "");
+        streams.out().print(interactive && lacksNewline ? "\n" : "");
         streams.out().flush();
     }
 
-    private String why(Request request, Reply reply) {
+    private String failureMessage(Request request, Reply reply) {
         String version = reply.field("v");
         String key = Visible.key(keyOptions.key());
         if (reply.status() == Status.NOT_FOUND) {

@@ -50,10 +50,10 @@ final class KeyOptions {
 
     static void set(Request.Builder request, Option option, String value) {
         if (!option.kind().accepts(value)) {
-            throw wrong(option, value, option.kind().expectation());
+            throw invalidValue(option, value, option.kind().expectation());
         }
         if (option == Option.REQUEST_ID && RequestId.parse(value) == null) {
-            throw wrong(
+            throw invalidValue(
                     option,
                     value,
                     "needs <milliseconds>-<hex>-<number>, as in the error of an earlier write");
@@ -61,7 +61,7 @@ final class KeyOptions {
         request.option(option, value);
     }
 
-    private static CommandException wrong(Option option, String value, String expectation) {
+    private static CommandException invalidValue(Option option, String value, String expectation) {
         return new CommandException(
                 ExitCode.USAGE,
                 option + "=" + value + " is not valid: " + option + " " + expectation);

@@ -31,7 +31,7 @@ import java.util.Locale;
 
 /** Reads a value from the command line, stdin or a file, either raw or encoded as hex or Base64. */
 public final class ValueOptions {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     /** The command that uses this mixin; error messages name it. */
     @Spec(Spec.Target.MIXEE)
@@ -56,12 +56,12 @@ public final class ValueOptions {
 
     /** @param source the VALUE argument of {@code kv put}, or the TEXT of {@code kv append} */
     public byte[] bytes(String source, InputStream stdin) {
-        byte[] given = given(source, stdin);
+        byte[] rawBytes = rawBytes(source, stdin);
         if (!encoding.hex && !encoding.base64) {
-            return given;
+            return rawBytes;
         }
         try {
-            String text = String.join("", TextLines.of(new ByteArrayInputStream(given)))
+            String text = String.join("", TextLines.of(new ByteArrayInputStream(rawBytes)))
                     .replaceAll("[\\s\\p{Z}]", "");
             return encoding.hex
                     ? HexFormat.of().parseHex(text)
@@ -83,21 +83,21 @@ public final class ValueOptions {
         }
     }
 
-    private String inCapitals() {
+    private String protocolVerbHint() {
         return name().toUpperCase(Locale.ROOT) + " in capitals in the shell";
     }
 
-    private byte[] given(String source, InputStream stdin) {
+    private byte[] rawBytes(String source, InputStream stdin) {
         try {
             if (source.equals("-")) {
-                return bounded(stdin);
+                return readLimited(stdin);
             }
             if (source.equals("@")) {
                 throw new CommandException(
                         ExitCode.USAGE,
                         "@ needs the name of a file; nothing was written. Write @FILE; to store "
                                 + "a bare @, pipe it into kv " + name() + " KEY -, or use "
-                                + inCapitals());
+                                + protocolVerbHint());
             }
             return source.startsWith("@")
                     ? file(Path.of(source.substring(1)))
@@ -122,30 +122,30 @@ public final class ValueOptions {
         // Files.newInputStream and an unbuffered FileInputStream query their position, which fails
         // on a pipe.
         try (InputStream in = new BufferedInputStream(new FileInputStream(path.toFile()))) {
-            return bounded(in);
+            return readLimited(in);
         }
     }
 
     /** Reads in chunks, so that an oversized value is rejected before the chunks are joined. */
-    private static byte[] bounded(InputStream in) throws IOException {
-        List<byte[]> pieces = new ArrayList<>();
+    private static byte[] readLimited(InputStream in) throws IOException {
+        List<byte[]> chunks = new ArrayList<>();
         int length = 0;
-        byte[] piece;
+        byte[] chunk;
         do {
-            piece = in.readNBytes(PIECE_BYTES);
-            pieces.add(piece);
-            length += piece.length;
+            chunk = in.readNBytes(CHUNK_BYTES);
+            chunks.add(chunk);
+            length += chunk.length;
             if (length > Limits.VALUE_BYTES_CEILING) {
                 throw tooLarge();
             }
             // A short chunk is the last. Do not read on: a terminal delivers more input after EOF.
-        } while (piece.length == PIECE_BYTES);
-        return pieces.size() == 1 ? pieces.get(0) : joined(pieces, length);
+        } while (chunk.length == CHUNK_BYTES);
+        return chunks.size() == 1 ? chunks.get(0) : joined(chunks, length);
     }
 
-    private static byte[] joined(List<byte[]> pieces, int length) {
+    private static byte[] joined(List<byte[]> chunks, int length) {
         ByteBuffer all = ByteBuffer.allocate(length);
-        pieces.forEach(all::put);
+        chunks.forEach(all::put);
         return all.array();
     }
 
@@ -167,6 +167,6 @@ public final class ValueOptions {
                                         + name().toUpperCase(Locale.ROOT)
                                         + " in capitals as a line"
                                 : "Check the path; to store a value that begins with @, pipe it "
-                                        + "into kv " + name() + " KEY -, or use " + inCapitals()));
+                                        + "into kv " + name() + " KEY -, or use " + protocolVerbHint()));
     }
 }
