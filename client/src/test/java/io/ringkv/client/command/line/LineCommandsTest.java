@@ -32,11 +32,11 @@ class LineCommandsTest extends InProcessKv {
     private Path file;
 
     @BeforeEach
-    void aFileToPut() throws IOException {
+    void createValueFile() throws IOException {
         file = Files.writeString(dir.resolve("file"), "from a file");
     }
 
-    private List<Request> asked(String line, boolean piped) throws IOException {
+    private List<Request> sentRequests(String line, boolean piped) throws IOException {
         err.reset();
         String text = line.replace("FILE", file.toString());
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok().with("v", "3.1"))) {
@@ -85,9 +85,9 @@ class LineCommandsTest extends InProcessKv {
                 "PUT k 00 --hex; k; 00 --hex",
                 "PUT k @FILE and; k; @FILE and"
             })
-    void aPutStoresWhatItMeans(String line, String key, String value) throws IOException {
+    void putParsesItsKeyAndValue(String line, String key, String value) throws IOException {
         for (boolean piped : List.of(true, false)) {
-            assertThat(asked(line, piped)).hasSize(1).allSatisfy(request -> {
+            assertThat(sentRequests(line, piped)).hasSize(1).allSatisfy(request -> {
                 assertThat(request.argument(0)).isEqualTo(key);
                 assertThat(new String(request.requiredValue(), UTF_8))
                         .isEqualTo(value.replace("FILE", file.toString()));
@@ -105,8 +105,8 @@ class LineCommandsTest extends InProcessKv {
                 "put h --if absent zz",
                 "put h --if=\"absent\" zz"
             })
-    void aConditionIsOneWhereverItStands(String line) throws IOException {
-        assertThat(asked(line, true)).hasSize(1).allSatisfy(request -> {
+    void aConditionIsRecognisedInAnyPosition(String line) throws IOException {
+        assertThat(sentRequests(line, true)).hasSize(1).allSatisfy(request -> {
             assertThat(request.option(Option.IF)).isEqualTo("absent");
             assertThat(request.requiredValue()).asString(UTF_8).isEqualTo("zz");
         });
@@ -135,9 +135,9 @@ class LineCommandsTest extends InProcessKv {
                 "get a b; 'b' is one word too many",
                 "get k --if=absent; it goes with kv put, kv delete"
             })
-    void whatCouldMeanSomethingElseIsRefused(String line, String why) throws IOException {
+    void ambiguousLinesAreRejected(String line, String why) throws IOException {
         for (boolean piped : List.of(true, false)) {
-            assertThat(asked(line, piped)).isEmpty();
+            assertThat(sentRequests(line, piped)).isEmpty();
             assertThat(err()).contains(why);
         }
     }
@@ -158,21 +158,21 @@ class LineCommandsTest extends InProcessKv {
     }
 
     @Test
-    void quotedKeysAndOptionsBehindThemGoWithEveryCommand() throws IOException {
-        assertThat(asked("get \"a b\" --level one", true)).hasSize(1).allSatisfy(request -> {
+    void everyCommandAcceptsAQuotedKeyFollowedByOptions() throws IOException {
+        assertThat(sentRequests("get \"a b\" --level one", true)).hasSize(1).allSatisfy(request -> {
             assertThat(request.argument(0)).isEqualTo("a b");
             assertThat(request.option(Option.LEVEL)).isEqualTo("one");
         });
-        assertThat(asked("exists --output json \"x y\"", true))
+        assertThat(sentRequests("exists --output json \"x y\"", true))
                 .anyMatch(request ->
                         request.verb() == Verb.EXISTS && request.argument(0).equals("x y"));
         assertThat(out()).contains("\"key\":\"x y\"");
-        assertThat(asked("explain \"k\\x1b[31mQ\"", true))
+        assertThat(sentRequests("explain \"k\\x1b[31mQ\"", true))
                 .allMatch(request -> request.argument(0).equals("k\u001b[31mQ"));
     }
 
     @Test
-    void oneLineLeavesNothingToTheNext() throws IOException {
+    void optionsOfOneLineDoNotCarryOverToTheNext() throws IOException {
         input = "put --hex --if=absent a 41\nput b 42\ndelete c\n".getBytes(UTF_8);
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {
             server = node.address().toString();
@@ -186,7 +186,7 @@ class LineCommandsTest extends InProcessKv {
     }
 
     @Test
-    void blocksAreTheProtocolsInAnyCase() throws IOException {
+    void lowerCaseLinesWithBlocksUseTheProtocolSyntax() throws IOException {
         input = "put --length=5 k\na\nb c\nput --key-length=1 --length=1\nk\nv\n".getBytes(UTF_8);
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {
             server = node.address().toString();
@@ -198,7 +198,7 @@ class LineCommandsTest extends InProcessKv {
     }
 
     @Test
-    void aLineDoesNotReadTheLinesBehindIt() throws IOException {
+    void aLineDoesNotConsumeTheFollowingLinesAsItsValue() throws IOException {
         input = "put k -\nGET k\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.notFound())).isEqualTo(ExitCode.USAGE);
         assertThat(err())
@@ -213,14 +213,14 @@ class LineCommandsTest extends InProcessKv {
     }
 
     @Test
-    void commandsThatLookWorkInLinesAsWell() throws IOException {
+    void inspectionCommandsAlsoWorkFromStdin() throws IOException {
         input = "nodes\nring --simulate 2\nhelp all\nhelp put\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.ok())).as(err()).isZero();
         assertThat(out()).contains("address", "PUT", "Usage: kv put", "exit [CODE]");
     }
 
     @Test
-    void helpBeginsWithWhatPeopleNeedFirstAndFitsOnAScreen() {
+    void helpStartsWithTheCommonCommandsAndFitsOnAScreen() {
         input = "help\n".getBytes(UTF_8);
         assertThat(kv()).as(err()).isZero();
         assertThat(out()).startsWith("put KEY VALUE").contains("get KEY", "help all", "exit");
@@ -232,7 +232,7 @@ class LineCommandsTest extends InProcessKv {
     }
 
     @Test
-    void exitNamesItsCode() throws IOException {
+    void exitSetsTheExitCode() throws IOException {
         input = "GET gone\nexit 3\nGET gone\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.notFound())).isEqualTo(3);
         assertThat(err()).hasLineCount(1);

@@ -23,7 +23,7 @@ class LineFuzzTest {
             "PUT --length=1 -- k");
 
     @Test
-    void everyWordIsRefusedOrMovesOn() {
+    void theTokenizerRejectsAWordOrAdvances() {
         Fuzz.run(5_000, IllegalArgumentException.class, LINES, line -> {
             QuotedWords words = new QuotedWords(line, 0, line.length);
             while (words.more()) {
@@ -35,7 +35,7 @@ class LineFuzzTest {
     }
 
     @Test
-    void aWordInSingleQuotesComesBackAfterAnOption() {
+    void aSingleQuotedOptionValueRoundTrips() {
         Fuzz.run(2_000, LINES, input -> {
             String word = new String(input, UTF_8).replace("'", "");
             byte[] line = ("--match '" + word + "'").getBytes(UTF_8);

@@ -53,7 +53,7 @@ class LineRunnerTest {
     }
 
     @Test
-    void aProgramIsNotHandedAMessageForAValue() throws IOException {
+    void aPipeGetsNoMessageInPlaceOfAMissingValue() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.notFound());
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
@@ -111,7 +111,7 @@ class LineRunnerTest {
     }
 
     @Test
-    void whatABlockLacksIsCounted() throws IOException {
+    void theMissingBytesOfABlockAreCounted() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok());
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
@@ -145,7 +145,7 @@ class LineRunnerTest {
 
     /** {@code get k | wc -c} must count only the value's bytes; on a screen, a newline is added. */
     @Test
-    void aProgramIsHandedExactlyTheBytesOfAValue() throws IOException {
+    void aPipeGetsExactlyTheBytesOfAValue() throws IOException {
         Reply value = Reply.value("abc".getBytes(UTF_8));
         try (ScriptedServer node = ScriptedServer.node(request -> value);
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
@@ -163,10 +163,10 @@ class LineRunnerTest {
      * next.
      */
     @Test
-    void whatWasInterruptedIsNotSentLater() throws IOException {
-        Thread asking = Thread.currentThread();
+    void anInterruptedWriteIsNotRetried() throws IOException {
+        Thread caller = Thread.currentThread();
         List<String> puts = Collections.synchronizedList(new ArrayList<>());
-        Function<Request, Reply> answers = request -> {
+        Function<Request, Reply> handler = request -> {
             if (request.verb() != Verb.PUT) {
                 return Reply.notFound();
             }
@@ -174,10 +174,10 @@ class LineRunnerTest {
             if (puts.size() > 1) {
                 return Reply.ok().with("v", "3.1");
             }
-            asking.interrupt();
+            caller.interrupt();
             return Reply.error(ErrorCode.UNAVAILABLE, "its primary is changing");
         };
-        try (ScriptedServer node = ScriptedServer.node(answers::apply);
+        try (ScriptedServer node = ScriptedServer.node(handler::apply);
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
