@@ -78,7 +78,7 @@ public final class KvCommands implements Commands {
     }
 
     @Override
-    public boolean isAboutKeys(String command) {
+    public boolean acceptsDatabase(String command) {
         return KEY_COMMANDS.contains(command);
     }
 
@@ -236,7 +236,7 @@ public final class KvCommands implements Commands {
     private static void validate(Kv kv, ParseResult parsed) {
         try {
             kv.validate();
-            kv.lines().refuseMalformed();
+            kv.lines().validate();
         } catch (CommandException e) {
             ParseResult last = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
             throw new ParameterException(last.commandSpec().commandLine(), e.getMessage(), e);
@@ -252,7 +252,7 @@ public final class KvCommands implements Commands {
         String name = command.commandSpec().name();
         boolean given = parsed.hasMatchedOption(CommonOptions.DATABASE)
                 || command.hasMatchedOption(CommonOptions.DATABASE);
-        if (given && !isAboutKeys(name)) {
+        if (given && !acceptsDatabase(name)) {
             throw new ParameterException(
                     command.commandSpec().commandLine(),
                     CommonOptions.DATABASE + " is about keys, and kv " + name

@@ -32,14 +32,14 @@ final class AnnouncedBlocks {
         decoder.next(Unpooled.wrappedBuffer(line));
         byte[] lineEnds = new byte[CHUNK_BYTES];
         Arrays.fill(lineEnds, (byte) '\n');
-        long taken = 0;
+        long consumed = 0;
         ByteBuf rest = Unpooled.wrappedBuffer(lineEnds);
-        while (taken <= Limits.VALUE_BYTES_CEILING * 2L && decoder.next(rest) == null) {
-            taken += CHUNK_BYTES;
+        while (consumed <= Limits.VALUE_BYTES_CEILING * 2L && decoder.next(rest) == null) {
+            consumed += CHUNK_BYTES;
             rest = Unpooled.wrappedBuffer(lineEnds);
         }
         // The line ending after the last block is not part of any block length.
-        return new AnnouncedBlocks(taken + rest.readerIndex() - 1);
+        return new AnnouncedBlocks(consumed + rest.readerIndex() - 1);
     }
 
     /**
@@ -52,8 +52,8 @@ final class AnnouncedBlocks {
         return decoder;
     }
 
-    void received(long more) {
-        received += more;
+    void received(long count) {
+        received += count;
     }
 
     /** Returns the number of missing bytes, not counting the final line ending. */

@@ -13,11 +13,11 @@ public interface Commands {
     Map<String, Class<?>> byName();
 
     /** Whether the command operates on keys, and so accepts a database option. */
-    boolean isAboutKeys(String command);
+    boolean acceptsDatabase(String command);
 
     /** Parses and runs a command. Returns the exit code. */
-    int run(Streams streams, RunContext setting, String... args);
+    int run(Streams streams, RunContext context, String... args);
 
     /** Returns a parser that can be reused for several commands. */
-    CommandLine commandLine(Streams streams, RunContext setting, String... args);
+    CommandLine commandLine(Streams streams, RunContext context, String... args);
 }

@@ -16,14 +16,14 @@ import java.util.List;
  * else in a system shell is rejected.
  */
 final class KvLine {
-    private static final String CAPITALS =
+    private static final String UPPER_CASE_HINT =
             "; or write the verb in capitals, which takes the line unchanged";
 
     private final QuotedWords words;
     private final CommandSpec command;
     private final List<String> arguments = new ArrayList<>();
     /** Whether {@code --}, which ends the options, has been read. */
-    private boolean literal;
+    private boolean optionsEnded;
 
     private KvLine(QuotedWords words, CommandSpec command) {
         this.words = words;
@@ -41,26 +41,26 @@ final class KvLine {
             read.readAll();
             return List.copyOf(read.arguments);
         } catch (IllegalArgumentException e) {
-            throw refused(e.getMessage() + CAPITALS);
+            throw usageError(e.getMessage() + UPPER_CASE_HINT);
         }
     }
 
     private void readAll() {
         // The last argument of put and append is a value, which may contain spaces.
-        boolean valued = command.positionalParameters().stream()
+        boolean takesValue = command.positionalParameters().stream()
                 .anyMatch(word -> word.paramLabel().endsWith("@FILE"));
         // ACL rules contain words such as >PASSWORD and +config|get.
-        boolean ruled = command.positionalParameters().stream()
+        boolean takesAclRules = command.positionalParameters().stream()
                 .anyMatch(word -> word.paramLabel().contains("RULE"));
         while (words.more()) {
             if (!readOption()) {
                 int from = words.at();
                 TypedWord word = words.next();
-                if (!valued && !ruled && !word.quoted()) {
+                if (!takesValue && !takesAclRules && !word.quoted()) {
                     refuseRedirection(word.text(), from);
                 }
                 add(word);
-                if (valued) {
+                if (takesValue) {
                     readUpToValue();
                     return;
                 }
@@ -71,11 +71,11 @@ final class KvLine {
     /** Rejects words that a system shell would interpret as a redirection or a pipe. */
     private void refuseRedirection(String word, int from) {
         if (word.startsWith(">") || word.startsWith("<")) {
-            throw refused("'" + word + "' does not redirect output here. In the shell write "
+            throw usageError("'" + word + "' does not redirect output here. In the shell write "
                     + "LINE | cat > FILE; put a key that begins like this into double quotes");
         }
         if (word.contains("|") && (from > 0 && words.more() || word.equals("|"))) {
-            throw refused("'" + word + "' has a bar, which makes a pipe only in the shell and "
+            throw usageError("'" + word + "' has a bar, which makes a pipe only in the shell and "
                     + "between spaces. Write LINE | PROGRAM there; put a key with a bar into "
                     + "double quotes");
         }
@@ -97,9 +97,9 @@ final class KvLine {
             return false;
         }
         TypedWord word = words.next();
-        boolean valued = takesNext(word);
+        boolean takesValue = takesArgument(word);
         add(word);
-        if (valued && words.more()) {
+        if (takesValue && words.more()) {
             add(words.next());
         }
         return true;
@@ -110,7 +110,7 @@ final class KvLine {
         TypedWord first = words.next();
         if (!words.more()) {
             add(first);
-        } else if (!literal && nextIsDashed()) {
+        } else if (!optionsEnded && nextStartsWithDashes()) {
             add(first);
             while (words.more()) {
                 add(words.next());
@@ -122,13 +122,13 @@ final class KvLine {
 
     private boolean isOption() {
         int at = words.at();
-        boolean option = !literal && words.next().dashed();
+        boolean option = !optionsEnded && words.next().dashed();
         words.moveTo(at);
         return option;
     }
 
     /** Peeks at the next word without checking its quotes, because it may be part of an unquoted value. */
-    private boolean nextIsDashed() {
+    private boolean nextStartsWithDashes() {
         int at = words.at();
         boolean dashed = words.nextBare().dashed();
         words.moveTo(at);
@@ -138,34 +138,34 @@ final class KvLine {
     /** Returns a value of several words: the rest of the line as it was typed. An ambiguous line is rejected. */
     private String text(TypedWord first, int from) {
         if (first.quoted() || first.text().startsWith("@")) {
-            throw refused("'" + first.text() + "' begins a value of several words, and could be "
+            throw usageError("'" + first.text() + "' begins a value of several words, and could be "
                     + (first.text().startsWith("@") && !first.quoted()
                             ? "a file"
                             : "a whole value in quotes")
-                    + "; nothing was written. Put the whole value into quotes" + CAPITALS);
+                    + "; nothing was written. Put the whole value into quotes" + UPPER_CASE_HINT);
         }
         while (words.more()) {
             TypedWord word = words.nextBare();
-            if (word.dashed() && !literal) {
-                throw refused("'" + word.text() + "' is part of a value of several words, and "
+            if (word.dashed() && !optionsEnded) {
+                throw usageError("'" + word.text() + "' is part of a value of several words, and "
                         + "could be an option; nothing was written. Put options before the key, "
-                        + "and -- before a value that contains such a word" + CAPITALS);
+                        + "and -- before a value that contains such a word" + UPPER_CASE_HINT);
             }
         }
         return words.rest(from);
     }
 
     private void add(TypedWord word) {
-        literal |= word.text().equals("--");
+        optionsEnded |= word.text().equals("--");
         arguments.add(word.text());
     }
 
-    private boolean takesNext(TypedWord word) {
+    private boolean takesArgument(TypedWord word) {
         OptionSpec option = command.findOption(word.text());
         return option != null && option.arity().min() > 0;
     }
 
-    private static CommandException refused(String text) {
+    private static CommandException usageError(String text) {
         return new CommandException(ExitCode.USAGE, text);
     }
 }

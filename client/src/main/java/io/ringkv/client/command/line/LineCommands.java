@@ -32,36 +32,36 @@ import java.util.function.ToIntFunction;
 final class LineCommands {
     private static final String HELP = "help";
     /** A command with one of these options opens its own connection, or uses its own output format. */
-    private static final List<String> OWN =
+    private static final List<String> UNSHARED_OPTIONS =
             List.of("--server", "--timeout", "--output", CommonOptions.DATABASE);
 
-    private static final List<String> FRAMING = List.of("--length", "--key-length");
+    private static final List<String> LENGTH_OPTIONS = List.of("--length", "--key-length");
 
     private final Commands commands;
     private final Streams streams;
     private final LineSource source;
-    private final Supplier<String> place;
-    private final ToIntFunction<Request> shared;
+    private final Supplier<String> errorPrefix;
+    private final ToIntFunction<Request> sharedSender;
     private @Nullable CommandLine known;
-    private @Nullable CommandLine prepared;
-    private @Nullable PrintStream preparedFor;
+    private @Nullable CommandLine cachedParser;
+    private @Nullable PrintStream cachedParserOut;
 
-    /** @param shared sends a request on the connection that all lines share */
+    /** @param sharedSender sends a request on the connection that all lines share */
     LineCommands(
             Commands commands,
             Streams streams,
             LineSource source,
-            Supplier<String> place,
-            ToIntFunction<Request> shared) {
+            Supplier<String> errorPrefix,
+            ToIntFunction<Request> sharedSender) {
         this.commands = commands;
         this.streams = streams;
         this.source = source;
-        this.place = place;
-        this.shared = shared;
+        this.errorPrefix = errorPrefix;
+        this.sharedSender = sharedSender;
     }
 
     /** Whether the command operates on a key, so that its request can use the shared connection. */
-    private boolean isAboutKey(String name) {
+    private boolean isDataCommand(String name) {
         Class<?> command = commands.byName().get(name);
         return command != null && DataCommand.class.isAssignableFrom(command);
     }
@@ -70,18 +70,18 @@ final class LineCommands {
      * Whether the line is a subcommand. A line that announces a data block belongs to the text protocol, even in lower
      * case.
      */
-    boolean claims(byte[] line, int length) {
+    boolean isSubcommand(byte[] line, int length) {
         String first = ScriptLine.firstWord(line);
         return commands.byName().containsKey(first)
                 && Help.isAvailableInShell(first)
-                && !(isAboutKey(first) && announces(line, length));
+                && !(isDataCommand(first) && announcesBlock(line, length));
     }
 
     /**
      * Whether the line announces a data block with a length option. Options belong before the key. A length option
      * after the key also counts, so that the decoder rejects the line together with its block.
      */
-    private static boolean announces(byte[] line, int length) {
+    private static boolean announcesBlock(byte[] line, int length) {
         try {
             TypedWords words = new TypedWords(line, 0, length);
             words.nextBare();
@@ -92,7 +92,7 @@ final class LineCommands {
                     return false;
                 }
                 keySeen |= !word.dashed();
-                if (word.dashed() && FRAMING.contains(optionName(word.text()))) {
+                if (word.dashed() && LENGTH_OPTIONS.contains(optionName(word.text()))) {
                     return true;
                 }
             }
@@ -110,45 +110,45 @@ final class LineCommands {
     /**
      * Runs the command, and returns the exit code.
      *
-     * @param screen whether the output goes to a terminal
+     * @param toTerminal whether the output goes to a terminal
      * @throws CommandException if the line is ambiguous
      */
-    int run(byte[] line, int length, PrintStream out, boolean screen) {
+    int run(byte[] line, int length, PrintStream out, boolean toTerminal) {
         String name = ScriptLine.firstWord(line);
         TypedWords words = new TypedWords(line, 0, length);
         words.nextBare();
-        List<String> given = KvLine.arguments(line, words.at(), length, command(name));
-        if (name.equals(HELP) && given.isEmpty()) {
+        List<String> lineArguments = KvLine.arguments(line, words.at(), length, command(name));
+        if (name.equals(HELP) && lineArguments.isEmpty()) {
             out.print(Help.overview());
             return ExitCode.OK;
         }
         List<String> arguments = new ArrayList<>();
-        boolean ownWay = given.stream().anyMatch(word -> OWN.contains(optionName(word)));
-        if (isAboutKey(name) && !ownWay) {
+        boolean unshared = lineArguments.stream().anyMatch(word -> UNSHARED_OPTIONS.contains(optionName(word)));
+        if (isDataCommand(name) && !unshared) {
             arguments.add(name);
-            arguments.addAll(given);
-            int code = prepared(out).execute(arguments.toArray(String[]::new));
-            prepared = grouped(name, given) ? null : prepared;
+            arguments.addAll(lineArguments);
+            int code = cachedParser(out).execute(arguments.toArray(String[]::new));
+            cachedParser = usesArgGroup(name, lineArguments) ? null : cachedParser;
             return code;
         }
-        source.common().stream()
-                .filter(option -> commands.isAboutKeys(name)
+        source.commonOptions().stream()
+                .filter(option -> commands.acceptsDatabase(name)
                         || !optionName(option).equals(CommonOptions.DATABASE))
-                .filter(option -> given.stream()
+                .filter(option -> lineArguments.stream()
                         .noneMatch(word -> optionName(word).equals(optionName(option))))
                 .forEach(arguments::add);
         arguments.add(name);
-        arguments.addAll(given);
+        arguments.addAll(lineArguments);
         return commands.run(
-                own(out),
-                new RunContext(source.person(), null, place, screen, known(given)),
+                streamsFor(out),
+                new RunContext(source.prompter(), null, errorPrefix, toTerminal, known(lineArguments)),
                 arguments.toArray(String[]::new));
     }
 
     /** Returns the fallback servers; none if the line names a server with {@code --server}. */
-    private Supplier<List<HostAndPort>> known(List<String> given) {
-        boolean named = given.stream().anyMatch(word -> optionName(word).equals("--server"));
-        return named ? List::of : source.known();
+    private Supplier<List<HostAndPort>> known(List<String> lineArguments) {
+        boolean named = lineArguments.stream().anyMatch(word -> optionName(word).equals("--server"));
+        return named ? List::of : source.knownServers();
     }
 
     private CommandSpec command(String name) {
@@ -162,10 +162,10 @@ final class LineCommands {
      * Whether the line uses an option of a picocli argument group. The parser does not reset such an option for the
      * next command.
      */
-    private boolean grouped(String name, List<String> given) {
+    private boolean usesArgGroup(String name, List<String> lineArguments) {
         return command(name).argGroups().stream()
                 .flatMap(group -> group.allOptionsNested().stream())
-                .anyMatch(option -> given.stream()
+                .anyMatch(option -> lineArguments.stream()
                         .anyMatch(word -> option.longestName().equals(optionName(word))));
     }
 
@@ -173,18 +173,18 @@ final class LineCommands {
      * Returns a parser that is reused for many lines. Building one for each of thousands of lines would take longer
      * than running them.
      */
-    private CommandLine prepared(PrintStream out) {
-        CommandLine last = prepared;
-        if (last == null || preparedFor != out) {
+    private CommandLine cachedParser(PrintStream out) {
+        CommandLine last = cachedParser;
+        if (last == null || cachedParserOut != out) {
             last = commands.commandLine(
-                    own(out), new RunContext(source.person(), shared, place, false, List::of));
-            prepared = last;
-            preparedFor = out;
+                    streamsFor(out), new RunContext(source.prompter(), sharedSender, errorPrefix, false, List::of));
+            cachedParser = last;
+            cachedParserOut = out;
         }
         return last;
     }
 
-    private Streams own(PrintStream out) {
+    private Streams streamsFor(PrintStream out) {
         return new Streams(source.in(), out, streams.err(), false, streams.env());
     }
 }

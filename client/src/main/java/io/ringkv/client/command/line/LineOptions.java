@@ -38,7 +38,7 @@ public final class LineOptions {
         CONTINUE
     }
 
-    public void refuseMalformed() {
+    public void validate() {
         if (line != null && line.isBlank()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -48,12 +48,12 @@ public final class LineOptions {
 
     /** Runs the line of {@code --command}, or else {@link #runInput}. Returns the exit code. */
     public int run(CommonOptions options, Commands commands) {
-        String one = line;
-        if (one == null) {
+        String singleLine = line;
+        if (singleLine == null) {
             return runInput(options, commands);
         }
         try (Cluster cluster = Cluster.of(options)) {
-            byte[] bytes = (one + "\n").getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = (singleLine + "\n").getBytes(StandardCharsets.UTF_8);
             return new LineRunner(
                             cluster,
                             options.streams(),

@@ -25,30 +25,30 @@ import java.io.PrintStream;
  * {@code exit}. Stops at the end of the input, or when the output pipe is closed.
  */
 final class LineRunner {
-    private final LineAnswers answers;
+    private final LineExecutor executor;
     private final LineCommands commands;
     private final boolean numbered;
-    private final ScriptBytes bytes = new ScriptBytes();
+    private final LineBuffer bytes = new LineBuffer();
     private RequestDecoder decoder = decoder();
-    private @Nullable AnnouncedBlocks awaited;
+    private @Nullable AnnouncedBlocks pendingBlocks;
     /** The number of the line that is being executed. */
     private long lineNumber;
 
     private boolean ended;
-    private String whyNotOn = "";
+    private String abortReason = "";
 
-    private boolean foreignLettersSaid;
+    private boolean encodingWarningShown;
     /** Whether a user is typing the lines. The shell continues after an error that would abort a script. */
-    private boolean typed;
+    private boolean interactive;
 
     LineRunner(
             Cluster cluster, Streams streams, OutputFormat format, LineSource source, Commands kv) {
         numbered = source.numbered();
-        answers = new LineAnswers(cluster, streams, format, source.person(), this::place, kv);
-        commands = new LineCommands(kv, streams, source, this::place, answers::answer);
+        executor = new LineExecutor(cluster, streams, format, source.prompter(), this::errorPrefix, kv);
+        commands = new LineCommands(kv, streams, source, this::errorPrefix, executor::execute);
     }
 
-    private String place() {
+    private String errorPrefix() {
         return numbered ? "line " + lineNumber + ": " : "";
     }
 
@@ -61,23 +61,23 @@ final class LineRunner {
     int run(byte[] input) {
         feed(input, input.length, true);
         if (waitsForBlock()) {
-            answers.fail(
+            executor.fail(
                     ExitCode.USAGE,
                     "the line announces a block, which a single line cannot carry;"
                             + " pipe it into kv instead");
         }
         if (waitsForBatch()) {
-            answers.fail(
+            executor.fail(
                     ExitCode.USAGE,
                     "BATCH needs its requests on the next lines; pipe them into kv, or use: kv batch");
         }
         failIfInTransaction();
-        return answers.exitCode();
+        return executor.exitCode();
     }
 
     /** Reports an error if the input ended between {@code MULTI} and {@code EXEC}. */
     void failIfInTransaction() {
-        if (answers.isInTransaction()) {
+        if (executor.isInTransaction()) {
             fail("the input ended before the EXEC of a MULTI, so nothing of that transaction was applied");
         }
     }
@@ -89,15 +89,15 @@ final class LineRunner {
      *     that it could mistake for a value
      */
     boolean runLine(byte[] line, PrintStream to, boolean program) {
-        answers.typedLine(to, program);
-        typed = true;
+        executor.startInteractiveLine(to, program);
+        interactive = true;
         feed(line, line.length, false);
         return !waitsForBlock();
     }
 
     /** Whether a line announced a block that has not arrived yet. */
     boolean waitsForBlock() {
-        return awaited != null && !ended;
+        return pendingBlocks != null && !ended;
     }
 
     /** Whether a BATCH still needs more requests. */
@@ -109,27 +109,27 @@ final class LineRunner {
      * Returns the number of missing bytes of an announced block; 0 if there is no block, or only its line ending is
      * missing.
      */
-    long missing() {
-        AnnouncedBlocks blocks = awaited;
+    long missingBlockBytes() {
+        AnnouncedBlocks blocks = pendingBlocks;
         return blocks == null || ended ? 0 : blocks.missing();
     }
 
     /** Drops the announced block, so that the next input is a new line. */
-    void forgetBlock() {
+    void cancelBlock() {
         decoder = decoder();
         bytes.clear();
-        awaited = null;
+        pendingBlocks = null;
     }
 
     /** Returns the key of the last line, if that line had a key and got a reply. */
     @Nullable
     String lastKey() {
-        return answers.lastKey();
+        return executor.lastKey();
     }
 
     /** Returns the exit code so far. */
     int exitCode() {
-        return answers.exitCode();
+        return executor.exitCode();
     }
 
     boolean ended() {
@@ -137,8 +137,8 @@ final class LineRunner {
     }
 
     /** Returns why the remaining lines cannot run; empty if they can. */
-    String whyNotOn() {
-        return answers.endsScript(typed) ? "no server can be reached" : whyNotOn;
+    String abortReason() {
+        return executor.abortsScript(interactive) ? "no server can be reached" : abortReason;
     }
 
     /** Whether unread input remains after the last executed line. */
@@ -148,34 +148,34 @@ final class LineRunner {
 
     /** Reports a usage error in the current line, or in the input after it. */
     void fail(String text) {
-        answers.fail(ExitCode.USAGE, text);
+        executor.fail(ExitCode.USAGE, text);
     }
 
-    void say(String text) {
-        answers.say(text);
+    void printError(String text) {
+        executor.printError(text);
     }
 
     /** Appends the bytes to the input, and runs every complete line. */
     void feed(byte[] input, int count, boolean stopOnError) {
         bytes.add(input, count);
-        while (!ended && advanceCounted()) {
+        while (!ended && advanceAndCountLines()) {
             // Stops when the reader has closed the pipe, as SIGPIPE would.
-            ended |= stopOnError && answers.exitCode() != 0 || answers.readerLeft();
+            ended |= stopOnError && executor.exitCode() != 0 || executor.isPipeClosed();
         }
-        answers.flush();
+        executor.flush();
     }
 
-    private boolean advanceCounted() {
-        lineNumber = awaited == null ? bytes.lineNumber() : lineNumber;
+    private boolean advanceAndCountLines() {
+        lineNumber = pendingBlocks == null ? bytes.lineNumber() : lineNumber;
         int from = bytes.unread().readerIndex();
         boolean advanced = advance();
-        bytes.countFrom(from);
+        bytes.countLinesFrom(from);
         return advanced;
     }
 
     /** Handles the next line, or more of its blocks. Returns false if more bytes are needed. */
     private boolean advance() {
-        if (awaited != null || decoder.gathersBatch()) {
+        if (pendingBlocks != null || decoder.gathersBatch()) {
             return advanceProtocol(null);
         }
         byte[] line = bytes.line();
@@ -183,19 +183,19 @@ final class LineRunner {
             refuseTooLong(line == null ? ByteBufUtil.getBytes(bytes.unread()) : line);
             return true;
         }
-        if (line == null || !isOurs(line)) {
+        if (line == null || !isHandledByClient(line)) {
             return line != null && advanceProtocol(line);
         }
         bytes.skipLine();
-        runOurs(line);
+        runInClient(line);
         return true;
     }
 
     /** Whether the client handles the line itself: a blank line, a comment, {@code exit} or a subcommand. */
-    private boolean isOurs(byte[] line) {
+    private boolean isHandledByClient(byte[] line) {
         return ScriptLine.isIgnored(line)
                 || ScriptLine.isExit(line)
-                || commands.claims(line, ScriptLine.lengthWithoutEnd(line));
+                || commands.isSubcommand(line, ScriptLine.lengthWithoutLineEnding(line));
     }
 
     /** @param line the part of the line that has arrived */
@@ -205,40 +205,40 @@ final class LineRunner {
             fail("the line is longer than " + Limits.DEFAULT.lineBytesMax() + " bytes, the "
                     + "limit of a line; nothing was done for it. Put a long value from a file: "
                     + "put KEY @FILE");
-            endAtUnknownBlock(line);
+            abortOnUnknownBlockLength(line);
         }
     }
 
     /** @param line null if the error was found in the line's blocks */
-    private void endAtUnknownBlock(byte @Nullable [] line) {
+    private void abortOnUnknownBlockLength(byte @Nullable [] line) {
         // The shell continues, because its user sees the effect on the next line.
-        if (!typed && (line == null || ScriptLine.announces(line))) {
-            whyNotOn = "it announces a block of unknown length, so the start of the next line "
+        if (!interactive && (line == null || ScriptLine.mayAnnounceBlock(line))) {
+            abortReason = "it announces a block of unknown length, so the start of the next line "
                     + "is unknown";
             ended = true;
         }
     }
 
-    private void runOurs(byte[] line) {
-        String foreign = ScriptLine.isIgnored(line) ? null : ScriptLine.foreignLetters(line);
-        if (foreign != null) {
-            fail(foreign + "; nothing was done for it");
+    private void runInClient(byte[] line) {
+        String encodingProblem = ScriptLine.isIgnored(line) ? null : ScriptLine.encodingProblem(line);
+        if (encodingProblem != null) {
+            fail(encodingProblem + "; nothing was done for it");
         } else if (ScriptLine.isExit(line)) {
-            ended |= answers.exit(ScriptLine.exitStatus(line));
+            ended |= executor.exit(ScriptLine.exitStatus(line));
         } else if (!ScriptLine.isIgnored(line)) {
             try {
-                answers.note(commands.run(
-                        line, ScriptLine.lengthWithoutEnd(line), answers.out(), answers.screen()));
+                executor.recordExitCode(commands.run(
+                        line, ScriptLine.lengthWithoutLineEnding(line), executor.out(), executor.toTerminal()));
             } catch (KvException | CommandException e) {
-                answers.fail(ExitCode.of(e), FailureMessage.text(e));
+                executor.fail(ExitCode.of(e), FailureMessage.text(e));
             }
-            ended |= answers.endsScript(typed);
+            ended |= executor.abortsScript(interactive);
         }
     }
 
     /** @param line null while the line's blocks or the requests of a BATCH are being read */
     private boolean advanceProtocol(byte @Nullable [] line) {
-        AnnouncedBlocks blocks = awaited;
+        AnnouncedBlocks blocks = pendingBlocks;
         ByteBuf unread = bytes.unread();
         int before = unread.readableBytes();
         Inbound found = decoder.next(unread);
@@ -246,23 +246,23 @@ final class LineRunner {
             if (blocks == null && line != null && !decoder.gathersBatch()) {
                 blocks = AnnouncedBlocks.of(line);
                 blocks.received(-line.length);
-                awaited = blocks;
+                pendingBlocks = blocks;
             }
             if (blocks != null) {
                 blocks.received(before - unread.readableBytes());
             }
             return false;
         }
-        awaited = null;
+        pendingBlocks = null;
         if (found instanceof Request request) {
-            noteForeignLetters(line);
-            answers.answer(request);
-            ended |= answers.quit() || answers.endsScript(typed);
+            warnAboutEncoding(line);
+            executor.execute(request);
+            ended |= executor.quit() || executor.abortsScript(interactive);
         } else if (found instanceof Refusal refusal) {
             if (unread.readableBytes() == before) {
                 bytes.skipLine();
             }
-            refuse(refusal, line);
+            reportRefusal(refusal, line);
         }
         return true;
     }
@@ -271,31 +271,31 @@ final class LineRunner {
      * Warns about invalid UTF-8 only once, because a file usually has one encoding throughout. The bytes may be
      * intended, so the line still runs.
      */
-    private void noteForeignLetters(byte @Nullable [] line) {
-        String foreign = line == null || !numbered || foreignLettersSaid
+    private void warnAboutEncoding(byte @Nullable [] line) {
+        String encodingProblem = line == null || !numbered || encodingWarningShown
                 ? null
-                : ScriptLine.foreignLetters(line);
-        if (foreign != null) {
-            foreignLettersSaid = true;
-            answers.say(foreign + ", unless you mean these bytes: they are taken unchanged, "
+                : ScriptLine.encodingProblem(line);
+        if (encodingProblem != null) {
+            encodingWarningShown = true;
+            executor.printError(encodingProblem + ", unless you mean these bytes: they are taken unchanged, "
                     + "here and in the lines after it");
         }
     }
 
     /** @param line null if the error was found in the line's blocks */
-    private void refuse(Refusal refusal, byte @Nullable [] line) {
-        String foreign = line == null ? null : ScriptLine.foreignLetters(line);
-        if (foreign == null) {
-            answers.refuse(refusal.reply(), line == null ? "" : ScriptLine.firstWord(line));
+    private void reportRefusal(Refusal refusal, byte @Nullable [] line) {
+        String encodingProblem = line == null ? null : ScriptLine.encodingProblem(line);
+        if (encodingProblem == null) {
+            executor.reportRefusal(refusal.reply(), line == null ? "" : ScriptLine.firstWord(line));
         } else {
-            fail(foreign);
+            fail(encodingProblem);
         }
-        if (refusal.closes() && typed) {
-            forgetBlock();
+        if (refusal.closes() && interactive) {
+            cancelBlock();
         } else if (refusal.closes()) {
             // There is no connection to close here, and the next line may be valid.
             decoder = decoder();
-            endAtUnknownBlock(line);
+            abortOnUnknownBlockLength(line);
         }
     }
 }

@@ -14,17 +14,17 @@ import java.util.function.Supplier;
  * Where lines come from, and the context that subcommands in those lines run with.
  *
  * @param in the input that a command may read
- * @param common the server and output options, which a line may override
- * @param person prompts the user for confirmations
- * @param known returns fallback servers, in addition to those named by options
+ * @param commonOptions the server and output options, which a line may override
+ * @param prompter prompts the user for confirmations
+ * @param knownServers returns fallback servers, in addition to those named by options
  * @param numbered whether error messages include the line number
  */
 record LineSource(
         InputStream in,
-        List<String> common,
-        Prompter person,
+        List<String> commonOptions,
+        Prompter prompter,
         boolean numbered,
-        Supplier<List<HostAndPort>> known) {
+        Supplier<List<HostAndPort>> knownServers) {
     /** The single line of {@code --command}. Its command may read stdin, because no other code does. */
     static LineSource option(CommonOptions options) {
         Streams streams = options.streams();
@@ -41,12 +41,12 @@ record LineSource(
     }
 
     static LineSource shell(
-            CommonOptions options, Prompter person, Supplier<List<HostAndPort>> known) {
+            CommonOptions options, Prompter prompter, Supplier<List<HostAndPort>> knownServers) {
         return new LineSource(
                 new NoInput("in the shell, the next input is a line"),
                 options.toArguments(),
-                person,
+                prompter,
                 false,
-                known);
+                knownServers);
     }
 }

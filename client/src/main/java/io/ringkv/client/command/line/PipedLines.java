@@ -26,8 +26,8 @@ final class PipedLines {
         try {
             InputStream text = TextInput.behindMark(input);
             feed(text);
-            if (!runner.whyNotOn().isEmpty() && (runner.hasMore() || text.available() > 0)) {
-                runner.say("the lines after it were not run: " + runner.whyNotOn());
+            if (!runner.abortReason().isEmpty() && (runner.hasMore() || text.available() > 0)) {
+                runner.printError("the lines after it were not run: " + runner.abortReason());
             }
         } catch (IOException e) {
             throw new CommandException(
@@ -49,7 +49,7 @@ final class PipedLines {
     }
 
     private void finish() {
-        long missing = runner.missing();
+        long missing = runner.missingBlockBytes();
         if (missing > 0) {
             runner.fail("the input ended " + (missing == 1 ? "one byte" : missing + " bytes")
                     + " before the end of the block that a line announced, so nothing was "

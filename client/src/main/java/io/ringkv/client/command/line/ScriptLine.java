@@ -13,20 +13,20 @@ final class ScriptLine {
 
     /** Whether the line is empty or a comment. White space before it has been skipped already. */
     static boolean isIgnored(byte[] line) {
-        return lengthWithoutEnd(line) == 0 || line[0] == '#';
+        return lengthWithoutLineEnding(line) == 0 || line[0] == '#';
     }
 
     /**
      * Returns the length of a leading program name with its space; usually 0. Lines copied from a command line have
      * one, as in {@code kv get k} and {@code bin/kv get k}.
      */
-    static int programLength(byte[] line) {
+    static int programPrefixLength(byte[] line) {
         int end = 0;
         while (end < line.length && line[end] != ' ' && line[end] != '\n') {
             end++;
         }
-        boolean named = end >= 2 && end < line.length && line[end] == ' ';
-        boolean program = named
+        boolean hasFirstWord = end >= 2 && end < line.length && line[end] == ' ';
+        boolean program = hasFirstWord
                 && line[end - 1] == 'v'
                 && line[end - 2] == 'k'
                 && (end == 2 || line[end - 3] == '/');
@@ -34,25 +34,25 @@ final class ScriptLine {
     }
 
     /** Removes a leading {@code kv} from a typed line. */
-    static String withoutProgram(String line) {
+    static String stripProgramPrefix(String line) {
         byte[] bytes = line.stripLeading().getBytes(StandardCharsets.UTF_8);
-        int program = programLength(bytes);
+        int program = programPrefixLength(bytes);
         return program == 0
                 ? line
                 : new String(bytes, program, bytes.length - program, StandardCharsets.UTF_8);
     }
 
     /** Describes why the line is not valid UTF-8, as in a file with another encoding; null if it is valid. */
-    static @Nullable String foreignLetters(byte[] line) {
-        String wrong = Utf8.problem(line);
-        return wrong == null ? null : "the line " + wrong;
+    static @Nullable String encodingProblem(byte[] line) {
+        String problem = Utf8.problem(line);
+        return problem == null ? null : "the line " + problem;
     }
 
     /**
      * Whether the line seems to announce a data block. Without the block's length, the start of the next line cannot be
      * found.
      */
-    static boolean announces(byte[] line) {
+    static boolean mayAnnounceBlock(byte[] line) {
         return new String(line, StandardCharsets.ISO_8859_1)
                 .toLowerCase(Locale.ROOT)
                 .contains("length=");
@@ -64,7 +64,7 @@ final class ScriptLine {
         return end < 0 ? text : text.substring(0, end);
     }
 
-    static int lengthWithoutEnd(byte[] line) {
+    static int lengthWithoutLineEnding(byte[] line) {
         int length = line.length;
         length -= length > 0 && line[length - 1] == '\n' ? 1 : 0;
         return length > 0 && line[length - 1] == '\r' ? length - 1 : length;

@@ -41,13 +41,13 @@ import java.util.Set;
 /** One session of the interactive shell: its line runner, its prompt, and one connection to the cluster. */
 final class ShellSession implements Shell.Handler, AutoCloseable {
     /** A longer wait would make the shell slow to start. */
-    private static final Duration LEARNING_MOST = Duration.ofMillis(500);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofMillis(500);
 
     /**
      * Commands that report on the cluster or change it. The health shown in the prompt is refreshed after them, so that
      * it does not contradict their output.
      */
-    private static final List<String> TELLING = List.of(
+    private static final List<String> CLUSTER_COMMANDS = List.of(
             "status",
             "nodes",
             "top",
@@ -63,7 +63,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
             "remove-node");
 
     /** Commands with live output, which must not go through a pager. */
-    private static final Set<String> LIVE = Set.of("top", "follow");
+    private static final Set<String> LIVE_COMMANDS = Set.of("top", "follow");
 
     private static final String HISTORY = ".ringkv_history";
 
@@ -86,7 +86,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 cluster,
                 streams,
                 options.output(OutputFormat.table),
-                LineSource.shell(options, new AtPrompt(() -> screen), () -> members),
+                LineSource.shell(options, new ShellPrompter(() -> screen), () -> members),
                 commands);
         CommandSpec all = commands.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
         this.vocabulary = new Vocabulary(words(all), CompletionTable.arguments(all));
@@ -101,7 +101,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         Path history =
                 Path.of(home.isEmpty() ? System.getProperty("user.home", ".") : home, HISTORY);
         Cluster cluster = Cluster.of(options);
-        cluster.discoverMembers(LEARNING_MOST);
+        cluster.discoverMembers(DISCOVERY_TIMEOUT);
         try (ShellSession session = new ShellSession(options, cluster, commands)) {
             PrintStream out = options.streams().out();
             out.print("help lists what can be typed, Tab completes, exit leaves.\n");
@@ -126,9 +126,9 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
 
     /** Queries the cluster's health, on a separate thread and connection. Also updates the list of nodes. */
     private @Nullable Health health() {
-        try (Cluster own = Cluster.of(options, members)) {
-            Health health = Health.of(CoordinatorStatus.fetch(own).status());
-            learnNodes(own.view());
+        try (Cluster healthConnection = Cluster.of(options, members)) {
+            Health health = Health.of(CoordinatorStatus.fetch(healthConnection).status());
+            updateNodes(healthConnection.view());
             return health;
         } catch (KvException | CommandException e) {
             return null;
@@ -142,7 +142,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
 
     @Override
     public String blockPrompt() {
-        long missing = runner.missing();
+        long missing = runner.missingBlockBytes();
         return missing == 0 ? "a line end to come  > " : missing + " bytes to come  > ";
     }
 
@@ -152,30 +152,30 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         if (runner.waitsForBlock()) {
             return answer(typed, streams.out(), false);
         }
-        String line = ScriptLine.withoutProgram(typed);
+        String line = ScriptLine.stripProgramPrefix(typed);
         if (line.stripTrailing().contains("\n")) {
-            return pasted(line, terminal);
+            return runPasted(line, terminal);
         }
         PipedLine piped = PipedLine.of(line);
         String program = piped.program();
         try (LineOutput output = program == null
-                ? terminal.output(LIVE.contains(firstWord(line)))
-                : LineOutput.toProgram(program, this::say)) {
+                ? terminal.output(LIVE_COMMANDS.contains(firstWord(line)))
+                : LineOutput.toProgram(program, this::printError)) {
             return answer(piped.command(), output.stream(), program != null);
         } catch (IOException e) {
-            say(String.valueOf(e.getMessage()));
+            printError(String.valueOf(e.getMessage()));
             return Shell.State.READY;
         }
     }
 
     /** Asks for confirmation before running pasted lines one by one, because they may be one multi-line value. */
-    private Shell.State pasted(String text, Screen terminal) {
+    private Shell.State runPasted(String text, Screen terminal) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
         String answer = terminal.ask(lines.size()
                 + " lines were pasted, and each would run by itself; for a value of several "
                 + "lines use a file: put KEY @FILE. Run each? [y/N] ");
         if (answer == null || !(answer.startsWith("y") || answer.startsWith("Y"))) {
-            say("nothing was run");
+            printError("nothing was run");
             return Shell.State.READY;
         }
         Shell.State state = Shell.State.READY;
@@ -192,7 +192,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         }
         boolean complete =
                 runner.runLine((line + "\n").getBytes(StandardCharsets.UTF_8), out, toProgram);
-        if (TELLING.contains(firstWord(line))) {
+        if (CLUSTER_COMMANDS.contains(firstWord(line))) {
             prompt.renew();
         }
         String key = runner.lastKey();
@@ -218,28 +218,28 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         prompt.renew();
         try {
             View view = cluster.view();
-            learnNodes(view);
+            updateNodes(view);
             out.print("epoch " + view.epoch() + ", " + view.members().size() + " nodes\n");
         } catch (KvException | CommandException e) {
-            say(FailureMessage.text(e));
+            printError(FailureMessage.text(e));
         }
     }
 
-    private void learnNodes(View view) {
+    private void updateNodes(View view) {
         members = view.members().stream()
                 .map(member -> new HostAndPort(member.host(), member.port()))
                 .toList();
         vocabulary.nodes(view.members().stream().map(Member::id).toList());
     }
 
-    private void say(String text) {
+    private void printError(String text) {
         streams.err().print("kv: " + text + "\n");
         streams.err().flush();
     }
 
     @Override
     public void forgetBlock() {
-        runner.forgetBlock();
+        runner.cancelBlock();
     }
 
     @Override

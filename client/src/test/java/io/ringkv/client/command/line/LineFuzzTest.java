@@ -49,13 +49,13 @@ class LineFuzzTest {
     void anyLineOfAScriptIsClassified() {
         Fuzz.run(5_000, LINES, line -> {
             String text = new String(line, UTF_8);
-            assertThat(ScriptLine.programLength(line)).isBetween(0, line.length);
-            assertThat(text).endsWith(ScriptLine.withoutProgram(text));
+            assertThat(ScriptLine.programPrefixLength(line)).isBetween(0, line.length);
+            assertThat(text).endsWith(ScriptLine.stripProgramPrefix(text));
             assertThat(ScriptLine.isIgnored(line) && ScriptLine.isExit(line)).isFalse();
             if (ScriptLine.isExit(line)) {
                 assertThat(new String(line, ISO_8859_1)).contains(ScriptLine.exitStatus(line));
             }
-            if (ScriptLine.foreignLetters(line) == null) {
+            if (ScriptLine.encodingProblem(line) == null) {
                 assertThat(text.getBytes(UTF_8)).isEqualTo(line);
             }
         });

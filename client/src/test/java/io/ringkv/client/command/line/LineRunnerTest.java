@@ -117,11 +117,11 @@ class LineRunnerTest {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             assertThat(runner.runLine(line("put --length=5 k"), to, false)).isFalse();
-            assertThat(runner.missing()).isEqualTo(5);
+            assertThat(runner.missingBlockBytes()).isEqualTo(5);
             runner.runLine(line("he"), to, false);
-            assertThat(runner.missing()).isEqualTo(2);
+            assertThat(runner.missingBlockBytes()).isEqualTo(2);
             assertThat(runner.runLine(line("lo"), to, false)).isTrue();
-            assertThat(runner.missing()).isZero();
+            assertThat(runner.missingBlockBytes()).isZero();
         }
     }
 

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Supplier;
 
 /** Prompts the user of the shell through the line editor, because no other code may read the terminal's input. */
-final class AtPrompt implements Prompter {
+final class ShellPrompter implements Prompter {
     private final Supplier<@Nullable Screen> screen;
 
-    AtPrompt(Supplier<@Nullable Screen> screen) {
+    ShellPrompter(Supplier<@Nullable Screen> screen) {
         this.screen = screen;
     }
 
@@ -22,7 +22,7 @@ final class AtPrompt implements Prompter {
 
     @Override
     public @Nullable String prompt(String question) {
-        Screen at = screen.get();
-        return at == null ? null : at.ask(question);
+        Screen terminal = screen.get();
+        return terminal == null ? null : terminal.ask(question);
     }
 }

@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
  * Buffers input and splits it into lines. Leading white space is skipped, and so is a leading {@code kv}. If the input
  * starts with a CR line ending and no LF, CR is treated as a line ending throughout.
  */
-final class ScriptBytes {
+final class LineBuffer {
     private static final int LINE_BYTES_MAX = Limits.DEFAULT.lineBytesMax();
 
     private static final byte LF = '\n';
     private static final byte CR = '\r';
 
     /** The UTF-8 byte order mark. It also appears in the middle of concatenated files. */
-    private static final byte[] MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+    private static final byte[] BOM = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
     private static final byte[] NO_BREAK_SPACE = {(byte) 0xC2, (byte) 0xA0};
 
     private final ByteBuf bytes = Unpooled.buffer();
-    private boolean endsKnown;
-    private boolean endsWithCr;
+    private boolean lineEndingKnown;
+    private boolean crLineEndings;
     /** Whether the rest of an overlong line is being skipped. */
-    private boolean skips;
+    private boolean skippingLine;
 
-    private long lineEnds;
+    private long lineCount;
 
     void add(byte[] input, int count) {
         bytes.discardReadBytes().writeBytes(input, 0, count);
@@ -41,7 +41,7 @@ final class ScriptBytes {
 
     /** Returns the next line with its line ending, without consuming it; null if the line is incomplete. */
     byte @Nullable [] line() {
-        if (skips) {
+        if (skippingLine) {
             skipLine();
         }
         skipWhiteSpace();
@@ -50,20 +50,20 @@ final class ScriptBytes {
             return null;
         }
         byte[] line = ByteBufUtil.getBytes(bytes, bytes.readerIndex(), length + 1);
-        int program = ScriptLine.programLength(line);
+        int program = ScriptLine.programPrefixLength(line);
         bytes.skipBytes(program);
         return program == 0 ? line : line();
     }
 
     private int lineLength() {
         int lf = bytes.bytesBefore(LF);
-        if (!endsKnown) {
+        if (!lineEndingKnown) {
             int cr = bytes.bytesBefore(CR);
-            boolean lone = cr >= 0 && cr + 1 < bytes.readableBytes() && cr + 1 != lf;
-            endsKnown = lone || lf >= 0;
-            endsWithCr = lone && lf < 0;
+            boolean loneCr = cr >= 0 && cr + 1 < bytes.readableBytes() && cr + 1 != lf;
+            lineEndingKnown = loneCr || lf >= 0;
+            crLineEndings = loneCr && lf < 0;
         }
-        int cr = endsWithCr ? bytes.bytesBefore(CR) : -1;
+        int cr = crLineEndings ? bytes.bytesBefore(CR) : -1;
         if (cr < 0 || lf >= 0 && lf < cr) {
             return lf;
         }
@@ -78,7 +78,7 @@ final class ScriptBytes {
             byte first = bytes.getByte(bytes.readerIndex());
             int width = first == ' ' || first == '\t'
                     ? 1
-                    : startsWith(MARK) ? MARK.length : startsWith(NO_BREAK_SPACE) ? 2 : 0;
+                    : startsWith(BOM) ? BOM.length : startsWith(NO_BREAK_SPACE) ? 2 : 0;
             bytes.skipBytes(width);
             skipped = width > 0;
         }
@@ -100,32 +100,32 @@ final class ScriptBytes {
     boolean tooLong(byte @Nullable [] line) {
         return line == null
                 ? bytes.readableBytes() > LINE_BYTES_MAX + 1
-                : ScriptLine.lengthWithoutEnd(line) > LINE_BYTES_MAX;
+                : ScriptLine.lengthWithoutLineEnding(line) > LINE_BYTES_MAX;
     }
 
     /** Skips the next line, including the part that has not arrived yet. */
     void skipLine() {
         int length = lineLength();
-        skips = length < 0;
-        bytes.skipBytes(skips ? bytes.readableBytes() : length + 1);
+        skippingLine = length < 0;
+        bytes.skipBytes(skippingLine ? bytes.readableBytes() : length + 1);
     }
 
     void clear() {
         bytes.clear();
-        skips = false;
+        skippingLine = false;
     }
 
     /** Adds the line endings between this index and the next unread byte to the line count. */
-    void countFrom(int readerIndex) {
+    void countLinesFrom(int readerIndex) {
         int to = bytes.readerIndex();
         for (int at = bytes.indexOf(readerIndex, to, LF); at >= 0; ) {
-            lineEnds++;
+            lineCount++;
             at = bytes.indexOf(at + 1, to, LF);
         }
     }
 
     /** Returns the number of the next line, starting at 1. */
     long lineNumber() {
-        return lineEnds + 1;
+        return lineCount + 1;
     }
 }

@@ -32,27 +32,27 @@ import java.util.function.Supplier;
  * the protocol's format. A value is printed as its bytes and a newline. Errors go to stderr, and the first error
  * determines the exit code.
  */
-final class LineAnswers {
+final class LineExecutor {
     /** A no-break space in UTF-8, as it appears when each byte of the line is read as one character. */
     private static final String NO_BREAK_SPACE = "\u00C2\u00A0";
 
     private final Cluster cluster;
     private final PrintStream err;
     private final OutputFormat format;
-    private final Prompter person;
-    private final Supplier<String> place;
+    private final Prompter prompter;
+    private final Supplier<String> errorPrefix;
     private final Commands commands;
     private final RedisLines redis;
     private PrintStream out;
     private ReplyWriter writer;
     private @Nullable String lastKey;
     private int exitCode;
-    private boolean cutOff;
+    private boolean unreachable;
     private boolean quit;
     /** Whether the output goes to a terminal. */
-    private boolean screen;
+    private boolean toTerminal;
 
-    private boolean typed;
+    private boolean interactive;
 
     /**
      * Whether a program reads the output. A program must not mistake a message for a value; a user at the terminal sees
@@ -60,40 +60,40 @@ final class LineAnswers {
      */
     private boolean toProgram = true;
 
-    /** @param place returns the prefix for error messages, which identifies the line */
-    LineAnswers(
+    /** @param errorPrefix returns the prefix for error messages, which identifies the line */
+    LineExecutor(
             Cluster cluster,
             Streams streams,
             OutputFormat format,
-            Prompter person,
-            Supplier<String> place,
+            Prompter prompter,
+            Supplier<String> errorPrefix,
             Commands commands) {
         this.cluster = cluster;
         this.format = format;
-        this.person = person;
-        this.place = place;
+        this.prompter = prompter;
+        this.errorPrefix = errorPrefix;
         this.commands = commands;
         this.redis = new RedisLines(cluster);
         this.out = streams.out();
-        this.screen = streams.screen();
-        this.writer = new ReplyWriter(out, screen);
+        this.toTerminal = streams.screen();
+        this.writer = new ReplyWriter(out, toTerminal);
         this.err = streams.err();
     }
 
     /** Resets the state for a line typed in the shell. Earlier lines do not affect its exit code. */
-    void typedLine(PrintStream to, boolean program) {
+    void startInteractiveLine(PrintStream to, boolean program) {
         out = to;
-        screen = !program;
-        writer = new ReplyWriter(to, screen);
+        toTerminal = !program;
+        writer = new ReplyWriter(to, toTerminal);
         toProgram = program;
-        typed = true;
+        interactive = true;
         exitCode = 0;
-        cutOff = false;
+        unreachable = false;
         lastKey = null;
     }
 
-    boolean screen() {
-        return screen;
+    boolean toTerminal() {
+        return toTerminal;
     }
 
     PrintStream out() {
@@ -105,7 +105,7 @@ final class LineAnswers {
     }
 
     /** Whether the reader of the output closed the pipe. */
-    boolean readerLeft() {
+    boolean isPipeClosed() {
         return Output.readerLeft(out);
     }
 
@@ -128,12 +128,12 @@ final class LineAnswers {
     }
 
     /** Whether to skip the rest of a script because no server is reachable, so that each line would only time out. */
-    boolean endsScript(boolean byPerson) {
-        return cutOff && !byPerson;
+    boolean abortsScript(boolean atPrompt) {
+        return unreachable && !atPrompt;
     }
 
     /** Records the exit code of a command, unless an earlier one has failed. */
-    int note(int code) {
+    int recordExitCode(int code) {
         exitCode = exitCode == 0 ? code : exitCode;
         return code;
     }
@@ -155,16 +155,16 @@ final class LineAnswers {
     }
 
     /** Executes a request, prints the reply, and returns the exit code. */
-    int answer(Request request) {
+    int execute(Request request) {
         try {
-            return ask(request);
+            return dispatch(request);
         } catch (KvException | CommandException e) {
-            cutOff |= e instanceof KvException && ExitCode.of(e) == ExitCode.CANNOT_CONNECT;
+            unreachable |= e instanceof KvException && ExitCode.of(e) == ExitCode.CANNOT_CONNECT;
             return fail(ExitCode.of(e), FailureMessage.text(e));
         }
     }
 
-    private int ask(Request request) {
+    private int dispatch(Request request) {
         switch (request.verb()) {
             case QUIT -> quit = true;
             case HELP ->
@@ -200,16 +200,16 @@ final class LineAnswers {
 
     /** Asks for confirmation of an irreversible request that was typed in the shell. */
     private void confirm(Request request) {
-        if (typed && request.verb() == Verb.ACCEPT_LOSS) {
-            new Confirmation(person)
+        if (interactive && request.verb() == Verb.ACCEPT_LOSS) {
+            new Confirmation(prompter)
                     .promptIfInteractive(
                             "slots that lost their majority go on with the remaining stores; "
                                     + "writes that only the lost stores had are gone",
                             "nothing was changed");
-        } else if (typed && request.verb() == Verb.REMOVE_NODE && !request.has(Option.PLAN)) {
-            RemoveCommand.confirm(person, request.argument(0), request.has(Option.FORCE));
-        } else if (typed && request.verb() == Verb.ACKNOWLEDGE_LOSS) {
-            new Confirmation(person)
+        } else if (interactive && request.verb() == Verb.REMOVE_NODE && !request.has(Option.PLAN)) {
+            RemoveCommand.confirm(prompter, request.argument(0), request.has(Option.FORCE));
+        } else if (interactive && request.verb() == Verb.ACKNOWLEDGE_LOSS) {
+            new Confirmation(prompter)
                     .promptIfInteractive("the report of the possible loss ends", "the report goes on");
         }
     }
@@ -223,11 +223,11 @@ final class LineAnswers {
         if (toProgram && noValue && !format.forPrograms()) {
             return fail(code, "there is no " + Visible.key(request.argument(0)));
         }
-        boolean bare = typed && toProgram && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
+        boolean rawOutput = interactive && toProgram && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
         writer.write(
                 request,
                 reply.withTag(request.tag()),
-                bare && format == OutputFormat.table ? OutputFormat.raw : format);
+                rawOutput && format == OutputFormat.table ? OutputFormat.raw : format);
         exitCode = exitCode == 0 ? code : exitCode;
         return code;
     }
@@ -237,19 +237,19 @@ final class LineAnswers {
      *
      * @param word the first word of the line
      */
-    void refuse(@Nullable Reply refusal, String word) {
+    void reportRefusal(@Nullable Reply refusal, String word) {
         if (refusal == null) {
             fail(ExitCode.USAGE, "this is not a line of the protocol");
             return;
         }
         // A verb that this build does not support is still valid syntax, so it is not a usage
         // error.
-        boolean later = refusal.isError(ErrorCode.UNSUPPORTED);
-        fail(later ? ExitCode.REJECTED : ExitCode.USAGE, refusal.text() + insteadOf(word));
+        boolean unsupported = refusal.isError(ErrorCode.UNSUPPORTED);
+        fail(unsupported ? ExitCode.REJECTED : ExitCode.USAGE, refusal.text() + hintFor(word));
     }
 
     /** Returns a hint for a line whose first word is not a verb. */
-    private String insteadOf(String word) {
+    private String hintFor(String word) {
         if (word.contains(NO_BREAK_SPACE)) {
             return "; the line has no-break spaces, as in text copied from a web page: type "
                     + "plain spaces";
@@ -260,14 +260,14 @@ final class LineAnswers {
 
     int fail(int code, String text) {
         exitCode = exitCode == 0 ? code : exitCode;
-        say(text);
+        printError(text);
         return code;
     }
 
     /** Prints a message to stderr, with the prefix that identifies the line. */
-    void say(String text) {
+    void printError(String text) {
         out.flush();
-        err.print("kv: " + place.get() + text + "\n");
+        err.print("kv: " + errorPrefix.get() + text + "\n");
         err.flush();
     }
 }
