@@ -34,14 +34,14 @@ final class BenchReport {
             OutputFormat format) {
         List<LatencyBucket> buckets = LatencyBucket.of(stats);
         Report report = new Report("operations", COLUMNS)
-                .fact("requests/s", perSecond(stats.micros(), run))
-                .fact("seconds", decimal(run.seconds(), 1))
-                .fact("errors", sum(stats.errors()));
+                .field("requests/s", perSecond(stats.micros(), run))
+                .field("seconds", decimal(run.seconds(), 1))
+                .field("errors", sum(stats.errors()));
         if (format == OutputFormat.json) {
-            report.fact("errors-by-code", stats.errors())
-                    .fact("client-busy", decimal(run.busy(), 2))
-                    .fact("settings", settings)
-                    .fact("latencies", buckets.stream().map(BenchReport::document).toList());
+            report.field("errors-by-code", stats.errors())
+                    .field("client-busy", decimal(run.busy(), 2))
+                    .field("settings", settings)
+                    .field("latencies", buckets.stream().map(BenchReport::document).toList());
         }
         for (Operation operation : Operation.values()) {
             Histogram micros = stats.micros(operation);
@@ -58,9 +58,9 @@ final class BenchReport {
             }
         }
         if (!stats.errors().isEmpty()) {
-            report.draw("errors: " + text(stats.errors()));
+            report.footer("errors: " + text(stats.errors()));
         }
-        HistogramChart.of(buckets).forEach(report::draw);
+        HistogramChart.of(buckets).forEach(report::footer);
         return report;
     }
 

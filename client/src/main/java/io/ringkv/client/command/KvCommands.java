@@ -95,7 +95,7 @@ public final class KvCommands implements Commands {
             }
         }
         int exitCode = execute(streams, context, withCall(args));
-        boolean outputFailed = streams.out().checkError() && !Output.readerLeft(streams.out());
+        boolean outputFailed = streams.out().checkError() && !Output.isBrokenPipe(streams.out());
         if (outputFailed && exitCode == ExitCode.OK) {
             streams.err()
                     .print("kv: the output could not be written completely; is the disk full?\n");

@@ -38,7 +38,7 @@ final class LocalStatusWriter {
         String health = status.health().name();
         Report report =
                 new Report("servers", List.of("health", "server", "address", "state", "process"));
-        report.fact("health", health).fact("reasons", status.reasons());
+        report.field("health", health).field("reasons", status.reasons());
         for (LocalStatus.Server server : status.servers()) {
             Object process = server.runs() ? (Object) server.process() : "-";
             String state = server.runs() ? "RUNNING" : "STOPPED";

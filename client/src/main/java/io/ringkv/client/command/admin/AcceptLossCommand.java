@@ -38,7 +38,7 @@ public final class AcceptLossCommand extends InspectCommand {
         Report report = new Report("losses", List.of("epoch", "slots", "what"));
         Loss first = Loss.read(cluster);
         if (first.slots() == 0) {
-            write(report.draw("no slot has lost a majority of its stores"));
+            write(report.footer("no slot has lost a majority of its stores"));
             return ExitCode.OK;
         }
         write(ConfirmedChange.decide(

@@ -45,7 +45,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
                     note.longField("slots", 0),
                     "acknowledged, and the report is ended: " + description(note));
         }
-        write(notes.isEmpty() ? report.draw("no loss is reported") : report);
+        write(notes.isEmpty() ? report.footer("no loss is reported") : report);
         return ExitCode.OK;
     }
 

@@ -67,7 +67,7 @@ public final class DrainCommand extends InspectCommand {
                             ? "it is out of the cluster already"
                             : "kv remove " + node + " takes it out of the cluster");
         }
-        write(snapshot.report().draw(message));
+        write(snapshot.report().footer(message));
         return ExitCode.OK;
     }
 }

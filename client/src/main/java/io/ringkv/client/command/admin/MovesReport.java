@@ -29,7 +29,7 @@ final class MovesReport {
     /** Like {@link #of}, plus a hint on how to apply the planned change. */
     static Report ofPlan(PendingMoves moves, long throttle) {
         return of(moves, throttle)
-                .draw("--if-epoch=" + moves.reply().longField(EPOCH, 0)
+                .footer("--if-epoch=" + moves.reply().longField(EPOCH, 0)
                         + " instead of --plan makes this change, unless the cluster has "
                         + "changed by then");
     }
@@ -40,15 +40,15 @@ final class MovesReport {
         long seconds = rate > 0 ? moves.bytes() / rate : moves.reply().longField("seconds", -1);
         Report report = new Report(
                 "nodes", List.of("node", "now", "coming", "going", "then", "primaries-then"));
-        report.fact("slots", moves.reply().longField("slots", 0))
-                .fact("copies", moves.transfers())
-                .fact("bytes", moves.bytes());
+        report.field("slots", moves.reply().longField("slots", 0))
+                .field("copies", moves.transfers())
+                .field("bytes", moves.bytes());
         if (seconds >= 0) {
-            report.fact("seconds", seconds);
+            report.field("seconds", seconds);
         }
         String mode = moves.mode();
         if (mode != null) {
-            report.fact("moves", mode).fact("throttle", rate);
+            report.field("moves", mode).field("throttle", rate);
         }
         for (Item item : moves.reply().items()) {
             Object[] cells = new Object[1 + FIELDS.size()];
@@ -58,7 +58,7 @@ final class MovesReport {
             }
             report.row(cells);
         }
-        report.draw(summary(moves, rate, seconds));
+        report.footer(summary(moves, rate, seconds));
         addPrediction(moves, report);
         return report;
     }
@@ -81,11 +81,11 @@ final class MovesReport {
         }
         long survives = moves.reply().longField("survives", 0);
         long sameZone = moves.reply().longField("same-zone", 0);
-        report.fact(EPOCH, moves.reply().longField(EPOCH, 0))
-                .fact("balance", Double.valueOf(balance))
-                .fact("same-zone", sameZone)
-                .fact("survives", survives);
-        report.draw("then the busiest primary has " + balance + " times its share"
+        report.field(EPOCH, moves.reply().longField(EPOCH, 0))
+                .field("balance", Double.valueOf(balance))
+                .field("same-zone", sameZone)
+                .field("survives", survives);
+        report.footer("then the busiest primary has " + balance + " times its share"
                 + (sameZone == 0 ? "" : ", " + sameZone + " slots have replicas that share a zone")
                 + (survives == 0
                         ? ", and one more node that fails takes its slots out of service"

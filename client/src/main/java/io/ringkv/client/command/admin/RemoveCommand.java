@@ -106,7 +106,7 @@ public final class RemoveCommand extends InspectCommand {
         if (snapshot.removed()) {
             message = isCoordinator(cluster) ? node + STILL_COORDINATOR : removedMessage();
         }
-        write(snapshot.report().draw(message));
+        write(snapshot.report().footer(message));
         return ExitCode.OK;
     }
 

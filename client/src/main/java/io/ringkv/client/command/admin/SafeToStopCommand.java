@@ -39,7 +39,7 @@ public final class SafeToStopCommand extends InspectCommand {
         String atRisk = block == null ? "" : new String(block, StandardCharsets.US_ASCII);
         Report report = new Report("nodes", List.of("node", "safe", "slots-at-risk", "slots"))
                 .row(node, safe ? "yes" : "no", reply.longField("slots", 0), atRisk);
-        write(report.draw(
+        write(report.footer(
                 safe
                         ? node + " can be stopped: every slot is served without it"
                         : "without " + node + " the slots " + atRisk

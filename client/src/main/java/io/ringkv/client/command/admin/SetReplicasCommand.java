@@ -73,7 +73,7 @@ public final class SetReplicasCommand extends InspectCommand {
         message += moves.pausedNote();
         write(new Report("replicas", List.of("replicas", "copies-to-move", "bytes"))
                 .row(replicas, moves.transfers(), moves.bytes())
-                .draw(message));
+                .footer(message));
         return ExitCode.OK;
     }
 }

@@ -74,16 +74,16 @@ record SlotsAtRisk(long slots, long bytes, long blockedSlots, long epoch, List<G
 
     /** Adds the slots to a report, as fields and as text. */
     void addedTo(Report report) {
-        report.fact("at-risk", slots).fact("at-risk-bytes", bytes).fact("waiting", blockedSlots);
-        groups.forEach(group -> report.fact("left-" + group.survivors, group.slots));
-        report.draw(
+        report.field("at-risk", slots).field("at-risk-bytes", bytes).field("waiting", blockedSlots);
+        groups.forEach(group -> report.field("left-" + group.survivors, group.slots));
+        report.footer(
                 slots == 0
                         ? "no slot loses its majority, so nothing that was acknowledged is lost"
                         : slots + " slots" + sizeText()
                                 + " may lose writes; --output json names them all");
-        groups.forEach(group -> report.draw("  " + group.text()));
+        groups.forEach(group -> report.footer("  " + group.text()));
         if (blockedSlots > 0) {
-            report.draw(blocked(blockedSlots) + ", which may lose writes that only those had");
+            report.footer(blocked(blockedSlots) + ", which may lose writes that only those had");
         }
     }
 

@@ -122,11 +122,11 @@ public final class BackupCommand extends InspectCommand {
             return;
         }
         Report report = new Report("databases", List.of("database", "keys"))
-                .fact("path", folder)
-                .fact("at", Instant.ofEpochMilli(manifest.atMs()))
-                .fact("keys", manifest.keys())
-                .fact("bytes", manifest.bytes())
-                .fact("held-us", manifest.heldMicros());
+                .field("path", folder)
+                .field("at", Instant.ofEpochMilli(manifest.atMs()))
+                .field("keys", manifest.keys())
+                .field("bytes", manifest.bytes())
+                .field("held-us", manifest.heldMicros());
         manifest.databases().forEach(one -> report.row(one.number(), one.keys()));
         write(report);
     }

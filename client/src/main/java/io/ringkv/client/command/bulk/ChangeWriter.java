@@ -3,7 +3,7 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.OutputFormat;
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.core.ChangeFollower;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.record.Row;
@@ -62,13 +62,13 @@ final class ChangeWriter {
                 out.print(push.event() + " " + displayText(key)
                         + (value == null ? "" : " " + displayText(value)) + "\n");
             case raw -> {
-                out.writeBytes(Visible.on(screen, key));
+                out.writeBytes(TerminalEscaper.escapeIf(screen, key));
                 out.print("\n");
             }
             case csv -> {
                 List<String> cells = EntryWriter.csvCells(
-                        Visible.on(screen, key),
-                        Visible.on(screen, value == null ? new byte[0] : value),
+                        TerminalEscaper.escapeIf(screen, key),
+                        TerminalEscaper.escapeIf(screen, value == null ? new byte[0] : value),
                         push.longField(EntryWriter.UNTIL, Row.NEVER));
                 out.print(event + "," + Csv.line(cells) + "\n");
             }
@@ -92,6 +92,6 @@ final class ChangeWriter {
     }
 
     private static String displayText(byte[] bytes) {
-        return Visible.key(new String(bytes, StandardCharsets.UTF_8));
+        return TerminalEscaper.key(new String(bytes, StandardCharsets.UTF_8));
     }
 }

@@ -36,7 +36,7 @@ public final class CountCommand extends InspectCommand {
             transfer.clearLine();
             keys = pages.count();
         }
-        if (format().forPrograms()) {
+        if (format().isMachineReadable()) {
             Report report = new Report("counts", List.of("keys"));
             report.row(keys);
             write(report);

@@ -1,6 +1,6 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -156,7 +156,7 @@ final class EntryFields {
 
     /** Truncates and escapes a text from the file, for use in a message. */
     static String excerpt(String text) {
-        return Visible.key(
+        return TerminalEscaper.key(
                 text.length() > SHOWN_CHARS_MAX
                         ? text.substring(0, SHOWN_CHARS_MAX) + "..."
                         : text);

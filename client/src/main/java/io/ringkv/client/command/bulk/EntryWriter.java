@@ -4,7 +4,7 @@ import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.transport.text.Utf8;
@@ -91,7 +91,7 @@ public final class EntryWriter {
     }
 
     private byte[] escapeForTerminal(byte[] bytes) {
-        return Visible.on(screen, bytes);
+        return TerminalEscaper.escapeIf(screen, bytes);
     }
 
     private void json(byte[] key, byte[] value, long expiryMs) throws IOException {
@@ -130,7 +130,7 @@ public final class EntryWriter {
         if (!LineEntries.canHold(key, value)) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    Visible.key(utf8(key))
+                    TerminalEscaper.key(utf8(key))
                             + " has a space in the key, a line end, or bytes that are not text, and cannot be"
                             + " loaded from a line; the export is incomplete. Use --format=jsonl");
         }

@@ -7,7 +7,7 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.OutputFormat;
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.ListedKey;
@@ -74,9 +74,9 @@ public final class ScanCommand extends InspectCommand {
 
     private void write(ListedKey one, OutputFormat format, PrintStream out) {
         String text = new String(one.key(), StandardCharsets.UTF_8);
-        byte[] shown = Visible.on(options().context().screen(), one.key());
+        byte[] shown = TerminalEscaper.escapeIf(options().context().screen(), one.key());
         switch (format) {
-            case table -> out.print(Visible.key(text) + "\n");
+            case table -> out.print(TerminalEscaper.key(text) + "\n");
             case raw -> {
                 out.writeBytes(shown);
                 out.print("\n");

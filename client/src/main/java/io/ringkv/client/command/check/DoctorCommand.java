@@ -24,8 +24,8 @@ public final class DoctorCommand extends InspectCommand {
         DoctorChecks checks = new DoctorChecks(cluster);
         checks.run(servers, !options().context().knownServers().get().isEmpty());
         Report report = new Report("findings", List.of("level", "about", "finding", "fix"));
-        report.fact("checked", checks.checked());
-        report.fact("wrong", checks.problemCount());
+        report.field("checked", checks.checked());
+        report.field("wrong", checks.problemCount());
         for (Finding finding : checks.findings()) {
             report.row(finding.level().name(), finding.subject(), finding.text(), finding.fix());
         }

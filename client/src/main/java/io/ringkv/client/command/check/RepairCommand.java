@@ -69,9 +69,9 @@ public final class RepairCommand extends InspectCommand {
         }
         scrubs.unreachable().forEach(this::warn);
         write(scrubs.report()
-                .fact("read-match", scrubs.total("read-match"))
-                .fact("read-repaired", scrubs.total("read-repaired"))
-                .fact("read-not-comparable", scrubs.total("read-not-comparable")));
+                .field("read-match", scrubs.total("read-match"))
+                .field("read-repaired", scrubs.total("read-repaired"))
+                .field("read-not-comparable", scrubs.total("read-not-comparable")));
         if (!scrubs.unreachable().isEmpty()) {
             return ExitCode.CANNOT_CONNECT;
         }

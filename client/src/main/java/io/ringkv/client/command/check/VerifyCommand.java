@@ -43,18 +43,18 @@ public final class VerifyCommand extends InspectCommand {
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster);
         long underReplicated = coordinator.status().longField("under-replicated", 0);
         Report report = scrub.report();
-        report.fact("slots", scrub.total("checked"))
-                .fact("match", scrub.total("match"))
-                .fact("repaired", repaired)
-                .fact("not-comparable", scrub.total("not-comparable"))
-                .fact("under-replicated", underReplicated);
+        report.field("slots", scrub.total("checked"))
+                .field("match", scrub.total("match"))
+                .field("repaired", repaired)
+                .field("not-comparable", scrub.total("not-comparable"))
+                .field("under-replicated", underReplicated);
         long orphans = awaitOrphans(cluster);
-        report.fact("orphaned", orphans);
+        report.field("orphaned", orphans);
         List<String> problems = problems(scrub, repaired, underReplicated, orphans);
         if (problems.isEmpty()) {
-            report.draw("every slot was compared with all of its replicas, and all of them match");
+            report.footer("every slot was compared with all of its replicas, and all of them match");
         }
-        problems.forEach(report::draw);
+        problems.forEach(report::footer);
         write(report);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }

@@ -58,11 +58,11 @@ public final class ExplainCommand extends InspectCommand {
                 walkSource = walkSource.field("term") == null ? replicaState : walkSource;
             }
         }
-        report.fact("key", key);
-        report.fact("slot", reply.longField("slot", 0));
-        report.fact("term", walkSource.longField("term", 0));
-        report.fact("epoch", reply.longField("epoch", 0));
-        report.fact("walk", walk(walkSource));
+        report.field("key", key);
+        report.field("slot", reply.longField("slot", 0));
+        report.field("term", walkSource.longField("term", 0));
+        report.field("epoch", reply.longField("epoch", 0));
+        report.field("walk", walk(walkSource));
         write(report);
         return partial ? ExitCode.CANNOT_CONNECT : ExitCode.OK;
     }

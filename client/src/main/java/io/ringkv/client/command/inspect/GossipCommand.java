@@ -106,8 +106,8 @@ public final class GossipCommand extends InspectCommand {
     private static Report report(String asked, Reply table) {
         String id = table.field("node");
         Report report = new Report("members", COLUMNS)
-                .fact("told-by", id == null ? asked : id)
-                .fact("epoch", table.longField("epoch", 0));
+                .field("told-by", id == null ? asked : id)
+                .field("epoch", table.longField("epoch", 0));
         for (Item item : table.items()) {
             long epoch = item.longField("epoch", 0);
             report.row(

@@ -37,7 +37,7 @@ public final class NodesCommand extends InspectCommand {
                         "going",
                         "primaries",
                         "store"));
-        report.fact("epoch", reply.longField("epoch", 0));
+        report.field("epoch", reply.longField("epoch", 0));
         for (Item item : reply.items()) {
             Object[] cells = new Object[2 + FIELDS.size()];
             cells[0] = item.word(1);

@@ -77,7 +77,7 @@ public final class RingCommand extends InspectCommand {
                         "busiest-replica",
                         "moved-by-join",
                         "ideal"));
-        report.fact("nodes", count).fact("replicas", replicas);
+        report.field("nodes", count).field("replicas", replicas);
         RingSettings bounded = RingSettings.DEFAULT;
         add(report, "plain", count, replicas, UNBOUNDED);
         add(report, "bounded", count, replicas, bounded.loadBound());
@@ -124,9 +124,9 @@ public final class RingCommand extends InspectCommand {
                         "going",
                         "primaries",
                         "of-primaries"));
-        report.fact("epoch", view.epoch())
-                .fact("replicas", view.replicas())
-                .fact("virtual-nodes", view.virtualNodes());
+        report.field("epoch", view.epoch())
+                .field("replicas", view.replicas())
+                .field("virtual-nodes", view.virtualNodes());
         double all = 0;
         for (Item item : nodeList.items()) {
             all += slots(item);
@@ -147,7 +147,7 @@ public final class RingCommand extends InspectCommand {
                     primaries,
                     percent((double) primaries / SlotSet.SLOTS));
         }
-        RingDrawing.of(view).forEach(report::draw);
+        RingDrawing.of(view).forEach(report::footer);
         write(report);
         return ExitCode.OK;
     }

@@ -110,11 +110,11 @@ public final class SlowlogCommand extends InspectCommand {
                         "from",
                         "forwarded",
                         "trace"));
-        report.fact("servers", answered);
+        report.field("servers", answered);
         entries.stream()
                 .sorted(Comparator.comparingLong(Entry::atMillis).reversed())
                 .limit(count)
                 .forEach(entry -> entry.writeTo(report));
-        return entries.isEmpty() ? report.draw("no request was slow") : report;
+        return entries.isEmpty() ? report.footer("no request was slow") : report;
     }
 }

@@ -62,10 +62,10 @@ public final class StatsCommand extends InspectCommand {
         Report report = report(byNode, columns);
         TOTALS.forEach((name, counter) -> {
             if (columns.contains(counter)) {
-                report.fact(name, total(byNode, counter));
+                report.field(name, total(byNode, counter));
             }
         });
-        write(format() == OutputFormat.table ? report.turned("counter") : report);
+        write(format() == OutputFormat.table ? report.transposed("counter") : report);
         return byNode.size() == members.size() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
     }
 

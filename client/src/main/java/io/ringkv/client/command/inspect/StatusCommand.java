@@ -29,7 +29,7 @@ public final class StatusCommand extends InspectCommand {
         Report report = new Report("reasons", List.of("health", "about", "why"));
         Fields fields = reply.fields();
         for (int i = 0; i < fields.size(); i++) {
-            report.fact(fields.name(i), Report.cell(fields.value(i)));
+            report.field(fields.name(i), Report.cell(fields.value(i)));
         }
         for (Item item : reply.items()) {
             String node = item.field("node");
@@ -41,7 +41,7 @@ public final class StatusCommand extends InspectCommand {
         String moves = coordinator.fallbackWarning().isEmpty() ? moves(cluster, coordinator) : "";
         if (!moves.isEmpty()) {
             report.row("NOTE", "cluster", moves);
-        } else if (reply.items().isEmpty() && format().rowsAlone()) {
+        } else if (reply.items().isEmpty() && format().isRowsOnly()) {
             report.row(health.name(), "cluster", "nothing is wrong");
         }
         write(report);

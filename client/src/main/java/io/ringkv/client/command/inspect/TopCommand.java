@@ -76,7 +76,7 @@ public final class TopCommand extends InspectCommand {
         List<Servers.Server> nodes = Servers.nodes(cluster);
         Sample before = Sample.take(cluster, nodes);
         for (int update = 0;
-                update < updateCount && !Output.readerLeft(options().streams().out());
+                update < updateCount && !Output.isBrokenPipe(options().streams().out());
                 update++) {
             pause(pauseNanos);
             nodes = Servers.nodes(cluster);
@@ -138,9 +138,9 @@ public final class TopCommand extends InspectCommand {
             writes += rate(before, now, node, "writes", seconds);
             reads += rate(before, now, node, "reads", seconds);
         }
-        report.fact("health", now.health() == null ? "unknown" : now.health())
-                .fact("writes/s", writes)
-                .fact("reads/s", reads);
+        report.field("health", now.health() == null ? "unknown" : now.health())
+                .field("writes/s", writes)
+                .field("reads/s", reads);
         return moves(report, before, now, seconds);
     }
 
@@ -159,13 +159,13 @@ public final class TopCommand extends InspectCommand {
         if (pending == null || pending.isEmpty()) {
             return report;
         }
-        report.fact("copies-to-move", pending.transfers()).fact("bytes-to-move", pending.bytes());
+        report.field("copies-to-move", pending.transfers()).field("bytes-to-move", pending.bytes());
         long done = pendingBefore == null ? 0 : pendingBefore.transfers() - pending.transfers();
         if (done <= 0) {
-            return report.draw(pending.text());
+            return report.footer(pending.text());
         }
         long secondsLeft = Math.round(pending.transfers() * seconds / done);
-        return report.fact("seconds-to-move", secondsLeft)
-                .draw(pending.text() + "; about " + secondsLeft + " s");
+        return report.field("seconds-to-move", secondsLeft)
+                .footer(pending.text() + "; about " + secondsLeft + " s");
     }
 }

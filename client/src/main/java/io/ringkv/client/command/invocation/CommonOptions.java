@@ -4,7 +4,7 @@ import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.output.OutputFormat;
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.core.Durations;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
@@ -86,7 +86,7 @@ public abstract class CommonOptions {
 
     /** Writes a message to stderr. It may quote files and replies, so control characters are escaped. */
     public final void printMessage(String text) {
-        streams.err().print("kv: " + context.errorPrefix().get() + Visible.of(text) + "\n");
+        streams.err().print("kv: " + context.errorPrefix().get() + TerminalEscaper.escape(text) + "\n");
         streams.err().flush();
     }
 

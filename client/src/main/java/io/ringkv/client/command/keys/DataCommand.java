@@ -8,7 +8,7 @@ import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.ReplyWriter;
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -59,7 +59,7 @@ public abstract class DataCommand implements Callable<Integer> {
         try (Cluster cluster = Cluster.of(options())) {
             Reply reply = send(cluster, request);
             OutputFormat format = options().output(format());
-            if (ExitCode.of(reply) == ExitCode.NOT_FOUND && !format.forPrograms()) {
+            if (ExitCode.of(reply) == ExitCode.NOT_FOUND && !format.isMachineReadable()) {
                 throw new CommandException(ExitCode.NOT_FOUND, failureMessage(request, reply));
             }
             write(request, reply, format);
@@ -97,7 +97,7 @@ public abstract class DataCommand implements Callable<Integer> {
 
     private String failureMessage(Request request, Reply reply) {
         String version = reply.field("v");
-        String key = Visible.key(keyOptions.key());
+        String key = TerminalEscaper.key(keyOptions.key());
         if (reply.status() == Status.NOT_FOUND) {
             return "there is no " + key;
         }

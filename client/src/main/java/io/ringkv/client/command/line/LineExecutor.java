@@ -14,7 +14,7 @@ import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.ReplyWriter;
-import io.ringkv.client.command.output.Visible;
+import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -106,7 +106,7 @@ final class LineExecutor {
 
     /** Whether the reader of the output closed the pipe. */
     boolean isPipeClosed() {
-        return Output.readerLeft(out);
+        return Output.isBrokenPipe(out);
     }
 
     int exitCode() {
@@ -220,8 +220,8 @@ final class LineExecutor {
             return fail(code, reply.text() + " (" + reply.errorCode() + ")");
         }
         boolean noValue = request.verb() == Verb.GET && reply.status() == Status.NOT_FOUND;
-        if (toProgram && noValue && !format.forPrograms()) {
-            return fail(code, "there is no " + Visible.key(request.argument(0)));
+        if (toProgram && noValue && !format.isMachineReadable()) {
+            return fail(code, "there is no " + TerminalEscaper.key(request.argument(0)));
         }
         boolean rawOutput = interactive && toProgram && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
         writer.write(

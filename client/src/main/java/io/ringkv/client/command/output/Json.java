@@ -17,7 +17,7 @@ public final class Json {
     /** Stands for JSON's null. */
     static final Object NULL = new Object();
 
-    private static final int PIECE_CHARS = 8_192;
+    private static final int CHUNK_CHARS = 8_192;
 
     private Json() {}
 
@@ -73,15 +73,15 @@ public final class Json {
 
     private static void writeText(String text, Writer out) throws IOException {
         // Buffered, because one writer call per character is several times slower.
-        StringBuilder piece = new StringBuilder().append('"');
+        StringBuilder chunk = new StringBuilder().append('"');
         for (int i = 0; i < text.length(); i++) {
-            append(piece, text.charAt(i));
-            if (piece.length() >= PIECE_CHARS) {
-                out.append(piece);
-                piece.setLength(0);
+            append(chunk, text.charAt(i));
+            if (chunk.length() >= CHUNK_CHARS) {
+                out.append(chunk);
+                chunk.setLength(0);
             }
         }
-        out.append(piece.append('"'));
+        out.append(chunk.append('"'));
     }
 
     private static void append(StringBuilder out, char c) {

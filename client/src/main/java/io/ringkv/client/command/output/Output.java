@@ -11,10 +11,10 @@ import java.nio.charset.StandardCharsets;
 /** Standard output that records why a write failed. A closed pipe is not an error, but a full disk is. */
 public final class Output extends PrintStream {
     /** Records the cause of a failure, which {@link PrintStream} discards. */
-    private static final class Watched extends FilterOutputStream {
-        private @Nullable String problem;
+    private static final class ErrorRecordingStream extends FilterOutputStream {
+        private @Nullable String lastError;
 
-        Watched(OutputStream to) {
+        ErrorRecordingStream(OutputStream to) {
             super(to);
         }
 
@@ -23,39 +23,39 @@ public final class Output extends PrintStream {
             try {
                 out.write(bytes, from, count);
             } catch (IOException e) {
-                problem = String.valueOf(e.getMessage());
+                lastError = String.valueOf(e.getMessage());
                 throw e;
             }
         }
     }
 
-    private final Watched watched;
+    private final ErrorRecordingStream recorder;
 
-    private Output(Watched watched) {
-        super(watched, false, StandardCharsets.UTF_8);
-        this.watched = watched;
+    private Output(ErrorRecordingStream recorder) {
+        super(recorder, false, StandardCharsets.UTF_8);
+        this.recorder = recorder;
     }
 
     public static Output to(OutputStream stream) {
-        return new Output(new Watched(stream));
+        return new Output(new ErrorRecordingStream(stream));
     }
 
     /** Whether the reader closed the pipe. False for a stream that does not record its errors. */
-    public static boolean readerLeft(PrintStream stream) {
-        return stream instanceof Output output && output.readerLeft();
+    public static boolean isBrokenPipe(PrintStream stream) {
+        return stream instanceof Output output && output.isBrokenPipe();
     }
 
     /**
      * Whether the reader closed the pipe, as in {@code kv ... | head}. The launcher script reports when stdout is a
      * pipe, because the OS error text may be localized. The fallback matches the English texts of Unix and Windows.
      */
-    private boolean readerLeft() {
-        String problem = watched.problem;
-        return problem != null
+    private boolean isBrokenPipe() {
+        String lastError = recorder.lastError;
+        return lastError != null
                 && ("pipe".equals(System.getProperty("kv.stdout"))
-                        || problem.contains("Broken pipe")
-                        || problem.contains("pipe is being closed")
+                        || lastError.contains("Broken pipe")
+                        || lastError.contains("pipe is being closed")
                         // A shell may implement a pipe as a socket pair.
-                        || problem.contains("Connection reset"));
+                        || lastError.contains("Connection reset"));
     }
 }

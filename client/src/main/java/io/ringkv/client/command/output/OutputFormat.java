@@ -14,12 +14,12 @@ public enum OutputFormat {
     raw;
 
     /** Whether a report is written as rows only, without its summary fields. */
-    public boolean rowsAlone() {
+    public boolean isRowsOnly() {
         return this == jsonl || this == csv || this == raw;
     }
 
     /** Whether the format is machine-readable, so that an empty result needs no explanatory message. */
-    public boolean forPrograms() {
+    public boolean isMachineReadable() {
         return this == json || this == jsonl || this == csv;
     }
 }

@@ -16,8 +16,8 @@ public final class ProgressLine {
 
     public synchronized void show(String text) {
         if (!text.equals(shown)) {
-            String rest = " ".repeat(Math.max(0, shown.length() - text.length()));
-            err.print(screen ? "\r" + text + rest : text + "\n");
+            String padding = " ".repeat(Math.max(0, shown.length() - text.length()));
+            err.print(screen ? "\r" + text + padding : text + "\n");
             err.flush();
             shown = text;
         }

@@ -17,8 +17,8 @@ final class RedisOutput {
     static List<String> lines(RespValue value) {
         return switch (value.type()) {
             case NIL -> List.of("(nil)");
-            case SIMPLE -> List.of(Visible.of(value.bytes()));
-            case ERROR -> List.of("(error) " + Visible.of(value.bytes()));
+            case SIMPLE -> List.of(TerminalEscaper.escape(value.bytes()));
+            case ERROR -> List.of("(error) " + TerminalEscaper.escape(value.bytes()));
             case INTEGER -> List.of("(integer) " + value.text());
             case BULK -> text(value.bytes());
             case ARRAY -> value.elements().isEmpty() ? List.of("(empty array)") : numbered(value.elements());
@@ -28,9 +28,9 @@ final class RedisOutput {
     /** Text that ends with a line break, such as that of {@code INFO}, is shown line by line, and other strings in quotes. */
     private static List<String> text(byte[] bytes) {
         if (bytes.length > 0 && bytes[bytes.length - 1] == '\n' && Utf8.isValid(bytes)) {
-            return new String(bytes, StandardCharsets.UTF_8).lines().map(Visible::of).toList();
+            return new String(bytes, StandardCharsets.UTF_8).lines().map(TerminalEscaper::escape).toList();
         }
-        return List.of('"' + Visible.of(bytes).replace("\"", "\\\"").replace("\n", "\\n") + '"');
+        return List.of('"' + TerminalEscaper.escape(bytes).replace("\"", "\\\"").replace("\n", "\\n") + '"');
     }
 
     private static List<String> numbered(List<RespValue> elements) {

@@ -92,7 +92,7 @@ public final class ReplyWriter {
     /** Writes a value when no format was chosen: escaped on a terminal, raw otherwise. */
     public void value(byte[] block) {
         if (screen) {
-            out.print(Visible.of(block));
+            out.print(TerminalEscaper.escape(block));
         } else {
             out.write(block, 0, block.length);
         }
@@ -100,11 +100,11 @@ public final class ReplyWriter {
 
     private void raw(Reply reply) {
         for (Item item : reply.items()) {
-            byte[] ofItem = item.block();
-            if (ofItem == null) {
+            byte[] itemBlock = item.block();
+            if (itemBlock == null) {
                 out.print(String.join("\t", item.words()));
             } else {
-                out.write(ofItem, 0, ofItem.length);
+                out.write(itemBlock, 0, itemBlock.length);
             }
             out.print("\n");
         }
@@ -137,7 +137,7 @@ public final class ReplyWriter {
             cells.add(cell instanceof Map || cell instanceof List || Json.NULL.equals(cell) ? Json.write(cell) : cell + "");
         }
         String line = Csv.line(cells) + "\n";
-        out.print(screen ? Visible.of(line) : line);
+        out.print(screen ? TerminalEscaper.escape(line) : line);
     }
 
     private static Map<String, Object> document(Request request, Reply reply) {

@@ -12,10 +12,10 @@ import java.util.Map;
 public final class Report {
     private final String rowsName;
     private final List<String> columns;
-    private final Map<String, Object> facts = new LinkedHashMap<>();
+    private final Map<String, Object> fields = new LinkedHashMap<>();
     private final List<List<Object>> rows = new ArrayList<>();
 
-    private final List<String> drawing = new ArrayList<>();
+    private final List<String> footerLines = new ArrayList<>();
 
     /** @param rowsName the name of the list of rows in JSON */
     public Report(String rowsName, List<String> columns) {
@@ -23,8 +23,8 @@ public final class Report {
         this.columns = List.copyOf(columns);
     }
 
-    public Report fact(String name, Object value) {
-        facts.put(name, value);
+    public Report field(String name, Object value) {
+        fields.put(name, value);
         return this;
     }
 
@@ -37,29 +37,29 @@ public final class Report {
      * Returns the report with rows and columns swapped, for a few rows with many cells. Each row's first cell becomes a
      * column name.
      */
-    public Report turned(String firstColumn) {
+    public Report transposed(String firstColumn) {
         List<String> names = new ArrayList<>(List.of(firstColumn));
         rows.forEach(row -> names.add(row.get(0).toString()));
-        Report turned = new Report(rowsName, names);
-        turned.facts.putAll(facts);
+        Report transposed = new Report(rowsName, names);
+        transposed.fields.putAll(fields);
         for (int i = 1; i < columns.size(); i++) {
             List<Object> cells = new ArrayList<>(List.of(columns.get(i)));
             for (List<Object> row : rows) {
                 cells.add(row.get(i));
             }
-            turned.row(cells.toArray());
+            transposed.row(cells.toArray());
         }
-        return turned;
+        return transposed;
     }
 
     /** Adds a line below the table. Other formats omit it. */
-    public Report draw(String line) {
-        drawing.add(line);
+    public Report footer(String line) {
+        footerLines.add(line);
         return this;
     }
 
-    List<String> drawing() {
-        return drawing;
+    List<String> footerLines() {
+        return footerLines;
     }
 
     String rowsName() {
@@ -70,8 +70,8 @@ public final class Report {
         return columns;
     }
 
-    Map<String, Object> facts() {
-        return facts;
+    Map<String, Object> fields() {
+        return fields;
     }
 
     List<List<Object>> rows() {

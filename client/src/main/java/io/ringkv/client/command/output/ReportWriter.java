@@ -27,7 +27,7 @@ public final class ReportWriter {
     }
 
     private static Map<String, Object> document(Report report) {
-        Map<String, Object> document = new LinkedHashMap<>(report.facts());
+        Map<String, Object> document = new LinkedHashMap<>(report.fields());
         document.put(report.rowsName(), rowDocuments(report));
         return document;
     }
@@ -50,16 +50,16 @@ public final class ReportWriter {
     }
 
     private void table(Report report) {
-        if (!report.facts().isEmpty()) {
-            StringJoiner facts = new StringJoiner("  ");
-            report.facts()
-                    .forEach((name, value) -> facts.add(name + "=" + Visible.of(value.toString())));
-            out.print(facts + "\n");
+        if (!report.fields().isEmpty()) {
+            StringJoiner summary = new StringJoiner("  ");
+            report.fields()
+                    .forEach((name, value) -> summary.add(name + "=" + TerminalEscaper.escape(value.toString())));
+            out.print(summary + "\n");
         }
         if (!report.rows().isEmpty()) {
             rows(report);
         }
-        report.drawing().forEach(line -> out.print(line + "\n"));
+        report.footerLines().forEach(line -> out.print(line + "\n"));
     }
 
     private void rows(Report report) {
@@ -72,14 +72,14 @@ public final class ReportWriter {
 
     private static void widen(int[] widths, List<? extends Object> cells) {
         for (int i = 0; i < cells.size(); i++) {
-            widths[i] = Math.max(widths[i], Visible.of(cells.get(i).toString()).length());
+            widths[i] = Math.max(widths[i], TerminalEscaper.escape(cells.get(i).toString()).length());
         }
     }
 
     private void line(int[] widths, List<? extends Object> cells, Report report) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.size(); i++) {
-            String text = Visible.of(cells.get(i).toString());
+            String text = TerminalEscaper.escape(cells.get(i).toString());
             String padding = " ".repeat(widths[i] - text.length());
             boolean number = report.rows().get(0).get(i) instanceof Number;
             line.append(i == 0 ? "" : "  ").append(number ? padding + text : text + padding);

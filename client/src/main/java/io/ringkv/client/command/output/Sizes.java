@@ -30,8 +30,8 @@ public final class Sizes {
         if (unit.isEmpty()) {
             return number == 0 ? 0 : -1;
         }
-        long each = UNITS.getOrDefault(unit, 0L);
-        return each == 0 ? -1 : number * each;
+        long multiplier = UNITS.getOrDefault(unit, 0L);
+        return multiplier == 0 ? -1 : number * multiplier;
     }
 
     /** Formats a size with two or three significant digits, which is enough for an estimate. */

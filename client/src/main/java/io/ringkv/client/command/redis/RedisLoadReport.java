@@ -35,9 +35,9 @@ final class RedisLoadReport {
         boolean strange = leftovers.otherKeys() > 0 && !amongOthers;
         boolean equal = pass.written() == 0 && !strange;
         Report report = report(equal ? "equal" : "different", pass)
-                .fact("deleted", leftovers.deleted())
-                .fact("changing", pass.written())
-                .fact("only-in-ringkv", leftovers.otherKeys());
+                .field("deleted", leftovers.deleted())
+                .field("changing", pass.written())
+                .field("only-in-ringkv", leftovers.otherKeys());
         add(report, pass.differences());
         if (strange) {
             add(report, leftovers.others());
@@ -59,11 +59,11 @@ final class RedisLoadReport {
 
     private Report report(String result, Pass pass) {
         return new Report("differences", List.of("key", "difference"))
-                .fact("result", result)
-                .fact("passes", passes)
-                .fact("keys", pass.keys())
-                .fact("left-out", pass.leftOut())
-                .fact("written", written);
+                .field("result", result)
+                .field("passes", passes)
+                .field("keys", pass.keys())
+                .field("left-out", pass.leftOut())
+                .field("written", written);
     }
 
     private static void add(Report report, List<Difference> differences) {

@@ -13,13 +13,13 @@ import java.util.Locale;
  * Makes text safe for a terminal. Control characters could move the cursor, change colours or set the window title, so
  * they are escaped as in the text protocol's quoted strings. Newlines and tabs are kept.
  */
-public final class Visible {
-    private Visible() {}
+public final class TerminalEscaper {
+    private TerminalEscaper() {}
 
     /** Returns bytes as escaped text. If they are not valid UTF-8, each non-ASCII byte is escaped. */
-    public static String of(byte[] bytes) {
+    public static String escape(byte[] bytes) {
         try {
-            return of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+            return escape(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException e) {
             StringBuilder shown = new StringBuilder();
             String text = new String(bytes, ISO_8859_1);
@@ -29,11 +29,11 @@ public final class Visible {
     }
 
     /** Returns the bytes to write: escaped for a terminal, and unchanged for a file or a pipe. */
-    public static byte[] on(boolean screen, byte[] bytes) {
-        return screen ? of(bytes).getBytes(UTF_8) : bytes;
+    public static byte[] escapeIf(boolean screen, byte[] bytes) {
+        return screen ? escape(bytes).getBytes(UTF_8) : bytes;
     }
 
-    public static String of(String text) {
+    public static String escape(String text) {
         StringBuilder shown = new StringBuilder();
         text.codePoints().forEach(c -> append(shown, c, c == 0x7F || c >= 0x80 && c < 0xA0));
         return shown.toString();
@@ -41,12 +41,12 @@ public final class Visible {
 
     /** Formats a key for a message. The key is quoted if it has escapes, or leading or trailing white space. */
     public static String key(String key) {
-        String shown = of(key).replace("\t", "\\t").replace("\n", "\\n");
+        String shown = escape(key).replace("\t", "\\t").replace("\n", "\\n");
         return shown.equals(key) && key.equals(WhiteSpace.strip(key)) ? key : '"' + shown + '"';
     }
 
-    private static void append(StringBuilder shown, int c, boolean hidden) {
-        if (hidden || c < ' ' && c != '\n' && c != '\t') {
+    private static void append(StringBuilder shown, int c, boolean mustEscape) {
+        if (mustEscape || c < ' ' && c != '\n' && c != '\t') {
             shown.append(String.format(Locale.ROOT, "\\x%02x", c));
         } else {
             shown.appendCodePoint(c);

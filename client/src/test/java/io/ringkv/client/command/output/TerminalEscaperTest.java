@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Map;
 
-class VisibleTest {
+class TerminalEscaperTest {
     private static final String LOUD = "a\u001b[31m\u001b]0;title\u0007\u001b[2J\u009bx\n\té";
 
     private static String shown(String value, boolean terminal, String... args) throws IOException {
@@ -51,15 +51,15 @@ class VisibleTest {
 
     @Test
     void bytesThatAreNoTextAreShownOneByOne() {
-        assertThat(Visible.of(new byte[] {'a', (byte) 0xFF, 0, 'b'})).isEqualTo("a\\xff\\x00b");
+        assertThat(TerminalEscaper.escape(new byte[] {'a', (byte) 0xFF, 0, 'b'})).isEqualTo("a\\xff\\x00b");
     }
 
     @Test
     void whiteSpaceInAKeyIsSeenInMessages() {
-        assertThat(Visible.key("user:alice")).isEqualTo("user:alice");
-        assertThat(Visible.key("two words")).isEqualTo("two words");
-        assertThat(Visible.key("k\t")).isEqualTo("\"k\\t\"");
-        assertThat(Visible.key("k ")).isEqualTo("\"k \"");
-        assertThat(Visible.key("k\u00A0")).isEqualTo("\"k\u00A0\"");
+        assertThat(TerminalEscaper.key("user:alice")).isEqualTo("user:alice");
+        assertThat(TerminalEscaper.key("two words")).isEqualTo("two words");
+        assertThat(TerminalEscaper.key("k\t")).isEqualTo("\"k\\t\"");
+        assertThat(TerminalEscaper.key("k ")).isEqualTo("\"k \"");
+        assertThat(TerminalEscaper.key("k\u00A0")).isEqualTo("\"k\u00A0\"");
     }
 }
