@@ -23,12 +23,12 @@ class ProgressLineTest {
     }
 
     @Test
-    void aScreenHasOneLineThatIsWrittenOver() {
+    void onATerminalTheLineIsOverwritten() {
         assertThat(shown(true)).isEqualTo("\r10 left\r9 left \n");
     }
 
     @Test
-    void aProgramHasALineForEachChange() {
+    void withoutATerminalEachChangeIsANewLine() {
         assertThat(shown(false)).isEqualTo("10 left\n9 left\n");
     }
 }

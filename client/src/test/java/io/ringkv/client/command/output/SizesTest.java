@@ -19,12 +19,12 @@ class SizesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "50", "MB", "-1MB", "1.5MB", "1000000000B", "5TB", "5 MB", "5MB/s"})
-    void allElseIsNone(String text) {
+    void malformedSizesAreRejected(String text) {
         assertThat(Sizes.bytes(text)).isEqualTo(-1);
     }
 
     @Test
-    void peopleReadAsManyDigitsAsAnEstimateHas() {
+    void sizesAreFormattedWithTwoOrThreeDigits() {
         assertThat(Sizes.text(0)).isEqualTo("0 B");
         assertThat(Sizes.text(999)).isEqualTo("999 B");
         assertThat(Sizes.text(1_000)).isEqualTo("1.0 KB");

@@ -18,7 +18,7 @@ import java.io.PrintStream;
 import java.util.Map;
 
 class TerminalEscaperTest {
-    private static final String LOUD = "a\u001b[31m\u001b]0;title\u0007\u001b[2J\u009bx\n\té";
+    private static final String ESCAPE_SEQUENCES = "a\u001b[31m\u001b]0;title\u0007\u001b[2J\u009bx\n\té";
 
     private static String shown(String value, boolean terminal, String... args) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -33,29 +33,29 @@ class TerminalEscaperTest {
     }
 
     @Test
-    void aTerminalIsNotObeyingValues() throws IOException {
-        assertThat(shown(LOUD, true, "get", "k"))
+    void controlCharactersAreEscapedOnATerminal() throws IOException {
+        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k"))
                 .isEqualTo("a\\x1b[31m\\x1b]0;title\\x07\\x1b[2J\\x9bx\n\té\n");
-        assertThat(shown(LOUD, true, "--command", "get k")).doesNotContain("\u001b");
-        assertThat(shown(LOUD, true, "get", "k", "--output=csv")).doesNotContain("\u001b");
-        assertThat(shown(LOUD, true, "get", "k", "--output=json"))
+        assertThat(shown(ESCAPE_SEQUENCES, true, "--command", "get k")).doesNotContain("\u001b");
+        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=csv")).doesNotContain("\u001b");
+        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=json"))
                 .doesNotContain("\u001b", "\u009b");
     }
 
     @Test
-    void everybodyElseGetsTheBytes() throws IOException {
-        assertThat(shown(LOUD, false, "get", "k")).isEqualTo(LOUD);
-        assertThat(shown(LOUD, true, "get", "k", "--output=raw")).isEqualTo(LOUD);
-        assertThat(shown(LOUD, false, "--command", "get k")).isEqualTo(LOUD + "\n");
+    void pipesAndRawOutputGetTheExactBytes() throws IOException {
+        assertThat(shown(ESCAPE_SEQUENCES, false, "get", "k")).isEqualTo(ESCAPE_SEQUENCES);
+        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=raw")).isEqualTo(ESCAPE_SEQUENCES);
+        assertThat(shown(ESCAPE_SEQUENCES, false, "--command", "get k")).isEqualTo(ESCAPE_SEQUENCES + "\n");
     }
 
     @Test
-    void bytesThatAreNoTextAreShownOneByOne() {
+    void nonTextBytesAreEscapedOneByOne() {
         assertThat(TerminalEscaper.escape(new byte[] {'a', (byte) 0xFF, 0, 'b'})).isEqualTo("a\\xff\\x00b");
     }
 
     @Test
-    void whiteSpaceInAKeyIsSeenInMessages() {
+    void whiteSpaceInAKeyIsVisibleInMessages() {
         assertThat(TerminalEscaper.key("user:alice")).isEqualTo("user:alice");
         assertThat(TerminalEscaper.key("two words")).isEqualTo("two words");
         assertThat(TerminalEscaper.key("k\t")).isEqualTo("\"k\\t\"");
