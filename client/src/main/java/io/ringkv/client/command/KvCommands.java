@@ -168,7 +168,7 @@ public final class KvCommands implements Commands {
                 addCommandsWithOptions(unmatched.getUnmatched(), command);
             }
             String name = error.getCommandLine().getCommandSpec().qualifiedName();
-            kv.printMessage(RedisOptions.discreet(usageError(error, given)));
+            kv.printMessage(RedisOptions.maskPasswords(usageError(error, given)));
             streams.err().print("See: " + name + " --help\n");
             streams.err().flush();
             return ExitCode.USAGE;

@@ -30,11 +30,11 @@ import java.util.function.BiConsumer;
  */
 final class CopiedKeys implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final int BESIDE_KEY = Short.BYTES + 2 * Long.BYTES;
+    private static final int ENTRY_OVERHEAD_BYTES = Short.BYTES + 2 * Long.BYTES;
 
     private final Path file;
     private final FileChannel channel;
-    private final ByteBuffer unwritten = ByteBuffer.allocate(BUFFER_BYTES);
+    private final ByteBuffer writeBuffer = ByteBuffer.allocate(BUFFER_BYTES);
 
     private long added;
 
@@ -53,8 +53,8 @@ final class CopiedKeys implements AutoCloseable {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
-            long whole = keys.read((key, version) -> {});
-            keys.channel.truncate(whole).position(whole);
+            long validBytes = keys.read((key, version) -> {});
+            keys.channel.truncate(validBytes).position(validBytes);
             return keys;
         } catch (IOException e) {
             throw problem(file, e);
@@ -83,11 +83,11 @@ final class CopiedKeys implements AutoCloseable {
     }
 
     synchronized void add(byte[] key, Version version) {
-        if (unwritten.remaining() < key.length + BESIDE_KEY) {
+        if (writeBuffer.remaining() < key.length + ENTRY_OVERHEAD_BYTES) {
             flush();
         }
-        unwritten.putShort((short) key.length).put(key);
-        unwritten.putLong(version.term()).putLong(version.sequence());
+        writeBuffer.putShort((short) key.length).put(key);
+        writeBuffer.putLong(version.term()).putLong(version.sequence());
         added++;
     }
 
@@ -107,7 +107,7 @@ final class CopiedKeys implements AutoCloseable {
     }
 
     /** Whether the list has any key, from this load or an earlier one. */
-    boolean any() {
+    boolean hasKeys() {
         flush();
         try {
             return channel.size() > 0;
@@ -117,31 +117,31 @@ final class CopiedKeys implements AutoCloseable {
     }
 
     synchronized void flush() {
-        unwritten.flip();
+        writeBuffer.flip();
         try {
-            while (unwritten.hasRemaining()) {
-                channel.write(unwritten);
+            while (writeBuffer.hasRemaining()) {
+                channel.write(writeBuffer);
             }
         } catch (IOException e) {
             throw problem(file, e);
         } finally {
-            unwritten.clear();
+            writeBuffer.clear();
         }
     }
 
     /** Visits all entries in order. A key that was copied more than once appears again with its newer version. */
-    void forEach(BiConsumer<byte[], Version> each) {
+    void forEach(BiConsumer<byte[], Version> consumer) {
         flush();
         try {
-            read(each);
+            read(consumer);
         } catch (IOException e) {
             throw problem(file, e);
         }
     }
 
     /** Reads all complete entries, and returns their total size. */
-    private long read(BiConsumer<byte[], Version> each) throws IOException {
-        long whole = 0;
+    private long read(BiConsumer<byte[], Version> consumer) throws IOException {
+        long validBytes = 0;
         channel.position(0);
         DataInputStream in = new DataInputStream(
                 new BufferedInputStream(Channels.newInputStream(channel), BUFFER_BYTES));
@@ -150,11 +150,11 @@ final class CopiedKeys implements AutoCloseable {
                 byte[] key = new byte[in.readUnsignedShort()];
                 in.readFully(key);
                 Version version = new Version(in.readLong(), in.readLong());
-                whole += key.length + BESIDE_KEY;
-                each.accept(key, version);
+                validBytes += key.length + ENTRY_OVERHEAD_BYTES;
+                consumer.accept(key, version);
             }
         } catch (EOFException end) {
-            return whole;
+            return validBytes;
         }
     }
 

@@ -23,18 +23,18 @@ record Destination(String cluster, int database, long valueBytesMax) {
             View view = cluster.view();
             // Ignore a node that does not reply. If it is reached through another node, it refuses
             // an oversized value then.
-            long least = view.members().stream()
+            long minLimit = view.members().stream()
                     .filter(Member::isUp)
                     .mapToLong(node ->
                             LargeValues.limit(cluster, node, options.requestTimeout()).orElse(Long.MAX_VALUE))
                     .min()
                     .orElse(Limits.DEFAULT.valueBytesMax());
-            return new Destination(view.clusterId(), options.database(), least);
+            return new Destination(view.clusterId(), options.database(), minLimit);
         }
     }
 
     /** Returns the file with the list of copied keys, in this user's cache directory. */
-    Path list(RedisAddress from, Map<String, String> env) {
+    Path copiedKeysFile(RedisAddress from, Map<String, String> env) {
         String home = env.getOrDefault("HOME", env.getOrDefault("LOCALAPPDATA", ""));
         String caches = env.getOrDefault(
                 "XDG_CACHE_HOME",

@@ -13,22 +13,22 @@ import java.util.regex.Pattern;
  * differ.
  */
 record Entry(byte[] value, long expiryMs) {
-    static final String ONLY_HERE = "only in RingKV";
+    static final String ONLY_IN_RINGKV = "only in RingKV";
     static final String TIME_TO_LIVE = "time to live";
 
     private static final long NEVER = Long.MAX_VALUE;
-    private static final long NEAR_MS = 1_000;
+    private static final long TTL_TOLERANCE_MS = 1_000;
     /** About three centuries, RingKV's maximum TTL. */
-    private static final long LIVES_MS_MAX = Duration.ofDays(106_751).toMillis();
+    private static final long TTL_MS_MAX = Duration.ofDays(106_751).toMillis();
 
     private static final int HYPERLOGLOG_HEADER_BYTES = 16;
     private static final Pattern HYPERLOGLOG = Pattern.compile("HYLL[\\x00\\x01]\\x00{3}");
 
     private static final long START = System.nanoTime();
 
-    /** @param livesMs the TTL; negative for a key that does not expire */
-    static Entry of(byte[] value, long livesMs) {
-        return new Entry(value, livesMs < 0 ? NEVER : now() + Math.min(livesMs, LIVES_MS_MAX));
+    /** @param ttlMs the TTL; negative for a key that does not expire */
+    static Entry of(byte[] value, long ttlMs) {
+        return new Entry(value, ttlMs < 0 ? NEVER : now() + Math.min(ttlMs, TTL_MS_MAX));
     }
 
     private static long now() {
@@ -48,26 +48,26 @@ record Entry(byte[] value, long expiryMs) {
     }
 
     /** Returns the remaining TTL, capped at RingKV's maximum. */
-    long livesMs() {
+    long ttlMs() {
         return expiryMs - now();
     }
 
     /**
      * Returns what differs; empty if nothing does. A key that expires within a second may be missing on one side.
      *
-     * @param there null if Redis does not have the key
-     * @param here null if RingKV does not have the key
+     * @param inRedis null if Redis does not have the key
+     * @param inRingKv null if RingKV does not have the key
      */
-    static String difference(@Nullable Entry there, @Nullable Entry here) {
-        if (there == null) {
-            return here == null || here.livesMs() <= NEAR_MS ? "" : ONLY_HERE;
+    static String difference(@Nullable Entry inRedis, @Nullable Entry inRingKv) {
+        if (inRedis == null) {
+            return inRingKv == null || inRingKv.ttlMs() <= TTL_TOLERANCE_MS ? "" : ONLY_IN_RINGKV;
         }
-        if (here == null) {
-            return there.livesMs() <= NEAR_MS ? "" : "only in Redis";
+        if (inRingKv == null) {
+            return inRedis.ttlMs() <= TTL_TOLERANCE_MS ? "" : "only in Redis";
         }
-        if (!Arrays.equals(there.value, here.value)) {
+        if (!Arrays.equals(inRedis.value, inRingKv.value)) {
             return "value";
         }
-        return Math.abs(there.expiryMs - here.expiryMs) > NEAR_MS ? TIME_TO_LIVE : "";
+        return Math.abs(inRedis.expiryMs - inRingKv.expiryMs) > TTL_TOLERANCE_MS ? TIME_TO_LIVE : "";
     }
 }

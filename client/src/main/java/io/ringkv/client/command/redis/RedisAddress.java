@@ -44,15 +44,15 @@ record RedisAddress(
                     "the address has settings, which are not read; write it as"
                             + " redis://USER:PASSWORD@HOST:PORT/DATABASE");
         }
-        String[] who = given.substring(0, Math.max(0, at)).split(":", 2);
-        String[] place = given.substring(at + 1).split("/", 2);
-        boolean hasPort = place[0].matches(".*:[0-9]+");
+        String[] userInfo = given.substring(0, Math.max(0, at)).split(":", 2);
+        String[] hostAndDatabase = given.substring(at + 1).split("/", 2);
+        boolean hasPort = hostAndDatabase[0].matches(".*:[0-9]+");
         return new RedisAddress(
-                HostAndPort.parse(url && !hasPort ? place[0] + PORT : place[0]),
+                HostAndPort.parse(url && !hasPort ? hostAndDatabase[0] + PORT : hostAndDatabase[0]),
                 url && !scheme.group(1).isEmpty(),
-                place.length < 2 || place[1].isEmpty() ? 0 : database(place[1]),
-                who.length < 2 ? "" : decoded(who[0]),
-                decoded(who[who.length - 1]));
+                hostAndDatabase.length < 2 || hostAndDatabase[1].isEmpty() ? 0 : database(hostAndDatabase[1]),
+                userInfo.length < 2 ? "" : decoded(userInfo[0]),
+                decoded(userInfo[userInfo.length - 1]));
     }
 
     private static int database(String text) {

@@ -47,31 +47,31 @@ final class RedisCalls extends ChannelDuplexHandler {
     }
 
     private final String server;
-    private final Duration patience;
-    private final Deque<Call> open = new ArrayDeque<>();
-    private String end;
+    private final Duration timeout;
+    private final Deque<Call> pending = new ArrayDeque<>();
+    private String closeReason;
 
-    /** @param patience the timeout for each reply */
-    RedisCalls(String server, Duration patience) {
+    /** @param timeout the timeout for each reply */
+    RedisCalls(String server, Duration timeout) {
         this.server = server;
-        this.patience = patience;
-        this.end = server + " closed the connection";
+        this.timeout = timeout;
+        this.closeReason = server + " closed the connection";
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        long period = Math.max(1, patience.toMillis() / 4);
-        var watch = context.executor()
+        long period = Math.max(1, timeout.toMillis() / 4);
+        var timer = context.executor()
                 .scheduleAtFixedRate(
-                        () -> closeIfSilent(context), period, period, TimeUnit.MILLISECONDS);
-        context.channel().closeFuture().addListener(closed -> watch.cancel(false));
+                        () -> closeIfTimedOut(context), period, period, TimeUnit.MILLISECONDS);
+        context.channel().closeFuture().addListener(closed -> timer.cancel(false));
         context.fireChannelActive();
     }
 
-    private void closeIfSilent(ChannelHandlerContext context) {
-        Call oldest = open.peek();
-        if (oldest != null && System.nanoTime() - oldest.sentAt > patience.toNanos()) {
-            end = server + " has not answered for " + patience.toMillis() + " ms";
+    private void closeIfTimedOut(ChannelHandlerContext context) {
+        Call oldest = pending.peek();
+        if (oldest != null && System.nanoTime() - oldest.sentAt > timeout.toNanos()) {
+            closeReason = server + " has not answered for " + timeout.toMillis() + " ms";
             var unused = context.close();
         }
     }
@@ -80,7 +80,7 @@ final class RedisCalls extends ChannelDuplexHandler {
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         Call call = (Call) message;
         call.sentAt = System.nanoTime();
-        open.add(call);
+        pending.add(call);
         var unused = context.write(call.message(), promise);
     }
 
@@ -88,7 +88,7 @@ final class RedisCalls extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
             RedisReply reply = RedisReply.of((RedisMessage) message);
-            Call call = open.poll();
+            Call call = pending.poll();
             if (call != null) {
                 call.reply.complete(reply);
             }
@@ -99,23 +99,23 @@ final class RedisCalls extends ChannelDuplexHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end = server + " broke the connection: " + cause.getMessage();
+        closeReason = server + " broke the connection: " + cause.getMessage();
         var unused = context.close();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        while (!open.isEmpty()) {
-            fail(open.remove(), null);
+        while (!pending.isEmpty()) {
+            fail(pending.remove(), null);
         }
     }
 
     /** Fails a request that got no reply. */
     void fail(Call call, @Nullable Throwable cause) {
-        CommandException gone = new CommandException(ExitCode.CANNOT_CONNECT, end);
+        CommandException failure = new CommandException(ExitCode.CANNOT_CONNECT, closeReason);
         if (cause != null) {
-            gone.initCause(cause);
+            failure.initCause(cause);
         }
-        call.reply.completeExceptionally(gone);
+        call.reply.completeExceptionally(failure);
     }
 }

@@ -42,24 +42,24 @@ final class RedisConnection implements AutoCloseable {
 
     /**
      * @param tls null for plaintext
-     * @param patience the timeout for connecting, and for each reply
+     * @param timeout the timeout for connecting, and for each reply
      */
-    RedisConnection(HostAndPort server, @Nullable Tls tls, Duration patience) {
+    RedisConnection(HostAndPort server, @Nullable Tls tls, Duration timeout) {
         SslHandler secure = tls == null
                 ? null
                 : new SslHandler(tls.protection().newEngine(server.host(), server.port()));
-        calls = new RedisCalls(server.toString(), patience);
+        calls = new RedisCalls(server.toString(), timeout);
         ChannelFuture connected = new Bootstrap()
                 .group(thread)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        Math.min(Integer.MAX_VALUE, patience.toMillis()))
+                        Math.min(Integer.MAX_VALUE, timeout.toMillis()))
                 .option(ChannelOption.TCP_NODELAY, true)
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel opened) {
                         if (secure != null) {
-                            secure.setHandshakeTimeoutMillis(patience.toMillis());
+                            secure.setHandshakeTimeoutMillis(timeout.toMillis());
                             opened.pipeline().addLast(secure);
                         }
                         opened.pipeline().addLast(handlers(calls));
@@ -70,13 +70,13 @@ final class RedisConnection implements AutoCloseable {
         channel = connected.channel();
         if (!connected.isSuccess()) {
             throw unreachable(
-                    server, why(connected.cause()) + "; check the address, and that it runs");
+                    server, describe(connected.cause()) + "; check the address, and that it runs");
         }
         if (secure != null && !secure.handshakeFuture().awaitUninterruptibly().isSuccess()) {
             Throwable cause = secure.handshakeFuture().cause();
             throw unreachable(
                     server,
-                    HandshakeProblem.why(cause, server.host(), RedisOptions.AUTHORITIES + "=FILE"));
+                    HandshakeProblem.why(cause, server.host(), RedisOptions.CA_OPTION + "=FILE"));
         }
     }
 
@@ -91,18 +91,18 @@ final class RedisConnection implements AutoCloseable {
         };
     }
 
-    private CommandException unreachable(HostAndPort server, String why) {
+    private CommandException unreachable(HostAndPort server, String describe) {
         close();
         return new CommandException(
-                ExitCode.CANNOT_CONNECT, "cannot reach the Redis at " + server + ": " + why);
+                ExitCode.CANNOT_CONNECT, "cannot reach the Redis at " + server + ": " + describe);
     }
 
-    private static String why(Throwable cause) {
+    private static String describe(Throwable cause) {
         String text = String.valueOf(cause.getMessage());
         return text.startsWith("Connection refused") ? "it refuses connections" : text;
     }
 
-    CompletableFuture<RedisReply> ask(byte[]... words) {
+    CompletableFuture<RedisReply> send(byte[]... words) {
         RedisCalls.Call call = new RedisCalls.Call(words);
         channel.writeAndFlush(call).addListener(sent -> {
             if (!sent.isSuccess()) {

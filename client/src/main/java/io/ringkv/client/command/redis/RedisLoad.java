@@ -18,10 +18,10 @@ import java.util.Optional;
 /** Copies a Redis in passes, until few keys change. Before the final passes, all writers to Redis must be stopped. */
 final class RedisLoad {
     /** Stop once at most one key in this many has changed, since another pass gains little. */
-    private static final int FEW = 100;
+    private static final int CONVERGENCE_RATIO = 100;
 
     private final CommonOptions options;
-    private final RedisOptions chosen;
+    private final RedisOptions redisOptions;
     private final RedisSource redis;
     private final Target target;
     private final long valueBytesMax;
@@ -30,13 +30,13 @@ final class RedisLoad {
 
     private RedisLoad(
             CommonOptions options,
-            RedisOptions chosen,
+            RedisOptions redisOptions,
             RedisSource redis,
             Target target,
             long valueBytesMax,
             CopiedKeys copied) {
         this.options = options;
-        this.chosen = chosen;
+        this.redisOptions = redisOptions;
         this.redis = redis;
         this.target = target;
         this.valueBytesMax = valueBytesMax;
@@ -44,28 +44,28 @@ final class RedisLoad {
     }
 
     /** Returns the exit code. */
-    static int run(CommonOptions options, RedisOptions chosen, RedisAddress address) {
-        try (RedisSource redis = new RedisSource(address, chosen.tls(address), options.requestTimeout())) {
+    static int run(CommonOptions options, RedisOptions redisOptions, RedisAddress address) {
+        try (RedisSource redis = new RedisSource(address, redisOptions.tls(address), options.requestTimeout())) {
             Destination destination = Destination.of(options);
             try (CopiedKeys copied = CopiedKeys.open(
-                            destination.list(address, options.streams().env()));
+                            destination.copiedKeysFile(address, options.streams().env()));
                     RingKvClient client = options.connect("kv-load");
                     InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
-                        options.printMessage("interrupted; " + whatNext(copied));
+                        options.printMessage("interrupted; " + resumeHint(copied));
                     })) {
                 Objects.requireNonNull(interruption);
                 Target target = new Target(
                         client.database(options.database()),
                         LargeValues.timeout(options.requestTimeout(), destination.valueBytesMax()));
                 return new RedisLoad(
-                                options, chosen, redis, target, destination.valueBytesMax(), copied)
+                                options, redisOptions, redis, target, destination.valueBytesMax(), copied)
                         .run();
             }
         }
     }
 
-    private static String whatNext(CopiedKeys copied) {
+    private static String resumeHint(CopiedKeys copied) {
         return copied.added() == 0
                 ? "nothing is written"
                 : copied.added() + " keys are written; the same command goes on, and does not write"
@@ -74,16 +74,16 @@ final class RedisLoad {
 
     private int run() {
         try {
-            tellDatabases();
-            survey();
-            if (chosen.last()) {
-                tellIfNoList();
+            warnOfOtherDatabases();
+            preflight();
+            if (redisOptions.isFinal()) {
+                warnIfNoCopiedKeys();
                 return finish();
             }
-            Pass pass = copyWhileOthersWrite();
-            Prompter person = options.context().prompter();
-            String answer = person.isInteractive()
-                    ? person.prompt("Stop every program that writes to " + redis
+            CopyPass pass = copyWhileOthersWrite();
+            Prompter prompter = options.context().prompter();
+            String answer = prompter.isInteractive()
+                    ? prompter.prompt("Stop every program that writes to " + redis
                             + ", then answer y for the last pass. [y/N] ")
                     : null;
             if (answer != null && (answer.startsWith("y") || answer.startsWith("Y"))) {
@@ -93,12 +93,12 @@ final class RedisLoad {
                     + ", and repeat the command with --final");
             return new RedisLoadReport(options, passes, copied).copied(pass);
         } catch (CommandException | KvException e) {
-            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; " + whatNext(copied));
+            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; " + resumeHint(copied));
         }
     }
 
     /** Points out other Redis databases that have keys, since each must be copied separately. */
-    private void tellDatabases() {
+    private void warnOfOtherDatabases() {
         Optional<List<String>> known = redis.otherDatabases();
         if (known.isEmpty()) {
             options.printMessage(
@@ -108,7 +108,7 @@ final class RedisLoad {
         if (options.database() != 0 || !others.isEmpty()) {
             options.printMessage("copying " + redis + " into database " + options.database());
         }
-        if (!others.isEmpty() && !chosen.last()) {
+        if (!others.isEmpty() && !redisOptions.isFinal()) {
             options.printMessage("this Redis has keys in database " + String.join(", ", others)
                     + " too; copy each by itself, with --from-redis=HOST:PORT/N and --database=N");
         }
@@ -118,40 +118,40 @@ final class RedisLoad {
      * Warns if there is no list of copied keys for this address. With --among-others, nothing else identifies the keys
      * to delete.
      */
-    private void tellIfNoList() {
-        if (chosen.amongOthers() && !copied.any() && !target.isEmpty()) {
+    private void warnIfNoCopiedKeys() {
+        if (redisOptions.amongOthers() && !copied.hasKeys() && !target.isEmpty()) {
             options.printMessage("no keys are known to have been copied from " + redis
                     + ", so none will be deleted; after an earlier load, write its address as you did"
                     + " then, as the same user on the same machine");
         }
     }
 
-    private void survey() {
+    private void preflight() {
         TransferProgress transfer = new TransferProgress(options, "looked at");
-        Survey survey = new Survey(transfer);
-        survey.run(redis, valueBytesMax);
-        transfer.end(survey.keys());
-        survey.lines().forEach(options::printMessage);
-        if (survey.leftOut() > 0 && !chosen.partial()) {
+        PreflightScan preflight = new PreflightScan(transfer);
+        preflight.run(redis, valueBytesMax);
+        transfer.end(preflight.keys());
+        preflight.lines().forEach(options::printMessage);
+        if (preflight.skipped() > 0 && !redisOptions.partial()) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    survey.leftOut() + " keys cannot be copied; add --partial to copy the others");
+                    preflight.skipped() + " keys cannot be copied; add --partial to copy the others");
         }
     }
 
-    private Pass copyWhileOthersWrite() {
-        Pass pass = pass();
-        while (pass.written() > pass.keys() / FEW && passes < chosen.passes()) {
+    private CopyPass copyWhileOthersWrite() {
+        CopyPass pass = pass();
+        while (pass.written() > pass.keys() / CONVERGENCE_RATIO && passes < redisOptions.passes()) {
             pass = pass();
         }
         return pass;
     }
 
-    private Pass pass() {
+    private CopyPass pass() {
         passes++;
         String name = "pass " + passes + ": ";
         TransferProgress transfer = new TransferProgress(options, name + "compared");
-        Pass pass = new Pass(redis, target, valueBytesMax, copied, transfer);
+        CopyPass pass = new CopyPass(redis, target, valueBytesMax, copied, transfer);
         try {
             pass.run();
         } finally {
@@ -168,21 +168,21 @@ final class RedisLoad {
 
     /** Runs the final passes. A pass that writes nothing has verified every key. */
     private int finish() {
-        int most = passes + Math.max(2, chosen.passes());
-        Pass pass = pass();
-        while (pass.written() > 0 && passes < most) {
+        int maxPasses = passes + Math.max(2, redisOptions.passes());
+        CopyPass pass = pass();
+        while (pass.written() > 0 && passes < maxPasses) {
             pass = pass();
         }
-        if (pass.keys() + pass.leftOut() == 0 && copied.any()) {
+        if (pass.keys() + pass.skipped() == 0 && copied.hasKeys()) {
             throw new CommandException(
                     ExitCode.REJECTED,
                     redis + " has no keys any more, and nothing was deleted in RingKV; did it start"
                             + " without its data? To delete all keys here: kv delete-all"
                             + (options.database() == 0 ? "" : " --database=" + options.database()));
         }
-        Leftovers leftovers = new Leftovers(redis, target, copied);
-        leftovers.settle();
+        ExtraKeys extraKeys = new ExtraKeys(redis, target, copied);
+        extraKeys.reconcile();
         return new RedisLoadReport(options, passes, copied)
-                .compared(pass, leftovers, chosen.amongOthers());
+                .compared(pass, extraKeys, redisOptions.amongOthers());
     }
 }

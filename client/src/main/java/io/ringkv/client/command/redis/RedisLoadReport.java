@@ -21,7 +21,7 @@ final class RedisLoadReport {
     }
 
     /** Reports passes that ran while Redis was still written to, so equality is unknown. */
-    int copied(Pass pass) {
+    int copied(CopyPass pass) {
         write(report("copied", pass));
         return ExitCode.OK;
     }
@@ -31,16 +31,16 @@ final class RedisLoadReport {
      *
      * @param amongOthers whether RingKV may have keys that Redis does not
      */
-    int compared(Pass pass, Leftovers leftovers, boolean amongOthers) {
-        boolean strange = leftovers.otherKeys() > 0 && !amongOthers;
-        boolean equal = pass.written() == 0 && !strange;
+    int compared(CopyPass pass, ExtraKeys extraKeys, boolean amongOthers) {
+        boolean hasUnexpectedKeys = extraKeys.otherKeys() > 0 && !amongOthers;
+        boolean equal = pass.written() == 0 && !hasUnexpectedKeys;
         Report report = report(equal ? "equal" : "different", pass)
-                .field("deleted", leftovers.deleted())
+                .field("deleted", extraKeys.deleted())
                 .field("changing", pass.written())
-                .field("only-in-ringkv", leftovers.otherKeys());
+                .field("only-in-ringkv", extraKeys.otherKeys());
         add(report, pass.differences());
-        if (strange) {
-            add(report, leftovers.others());
+        if (hasUnexpectedKeys) {
+            add(report, extraKeys.others());
         }
         write(report);
         if (pass.onlyTimesToLiveDiffered()) {
@@ -50,19 +50,19 @@ final class RedisLoadReport {
             options.printMessage("keys change while they are compared; stop every program that writes to"
                     + " Redis, and repeat the command");
         }
-        if (strange) {
+        if (hasUnexpectedKeys) {
             options.printMessage("keys that only RingKV has were not copied by this load, and stay; if they"
                     + " belong there, add --among-others");
         }
         return equal ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 
-    private Report report(String result, Pass pass) {
+    private Report report(String result, CopyPass pass) {
         return new Report("differences", List.of("key", "difference"))
                 .field("result", result)
                 .field("passes", passes)
                 .field("keys", pass.keys())
-                .field("left-out", pass.leftOut())
+                .field("left-out", pass.skipped())
                 .field("written", written);
     }
 

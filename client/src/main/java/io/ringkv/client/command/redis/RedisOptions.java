@@ -17,9 +17,9 @@ import java.nio.file.Path;
 /** The options of {@code kv load} that copy a running Redis. */
 public final class RedisOptions {
     /** The same variable that {@code redis-cli} reads. */
-    static final String PASSWORD = "REDISCLI_AUTH";
+    static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
 
-    static final String AUTHORITIES = "--redis-tls-ca";
+    static final String CA_OPTION = "--redis-tls-ca";
 
     private static final String PASSWORD_FILE = "--redis-password-file";
     private static final int PASSES = 10;
@@ -34,15 +34,15 @@ public final class RedisOptions {
     @Option(
             names = PASSWORD_FILE,
             paramLabel = "FILE",
-            description = "A file with the Redis password (default: $" + PASSWORD + ").")
+            description = "A file with the Redis password (default: $" + PASSWORD_VARIABLE + ").")
     private @Nullable Path passwordFile;
 
     @Option(
-            names = AUTHORITIES,
+            names = CA_OPTION,
             paramLabel = "FILE",
             description = "Trusts the certificates in this PEM file for rediss:// (default: the"
                     + " system's).")
-    private @Nullable Path authorities;
+    private @Nullable Path caFile;
 
     @Option(
             names = "--partial",
@@ -59,7 +59,7 @@ public final class RedisOptions {
             names = "--final",
             description =
                     "Use after all writers have stopped: deletes removed keys, and verifies.")
-    private boolean last;
+    private boolean isFinal;
 
     @Option(names = "--among-others", description = "Does not count keys that only RingKV has as differences.")
     private boolean amongOthers;
@@ -69,7 +69,7 @@ public final class RedisOptions {
      *
      * @param file whether a file or a file option was given
      */
-    public boolean chosen(boolean file) {
+    public boolean isSelected(boolean file) {
         if (from != null && file) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -91,8 +91,8 @@ public final class RedisOptions {
         if (passwordFile != null) {
             return PASSWORD_FILE;
         }
-        if (authorities != null) {
-            return AUTHORITIES;
+        if (caFile != null) {
+            return CA_OPTION;
         }
         if (passes != null) {
             return "--passes";
@@ -100,7 +100,7 @@ public final class RedisOptions {
         if (partial) {
             return "--partial";
         }
-        if (last) {
+        if (isFinal) {
             return "--final";
         }
         return amongOthers ? "--among-others" : "";
@@ -115,7 +115,7 @@ public final class RedisOptions {
     }
 
     /** Masks the passwords of addresses in a message that echoes the command line. */
-    public static String discreet(String message) {
+    public static String maskPasswords(String message) {
         return message.replaceAll("(\\w+://)\\S*@", "$1...@")
                 .replaceAll("(?i)([,;?&](password|pass|pwd|auth)=)\\S*", "$1...");
     }
@@ -144,23 +144,23 @@ public final class RedisOptions {
             return address;
         }
         return address.withPassword(PasswordSource.read(
-                PASSWORD_FILE, file, PASSWORD, options.streams().env()));
+                PASSWORD_FILE, file, PASSWORD_VARIABLE, options.streams().env()));
     }
 
     /** Returns null for a connection without TLS. */
     @Nullable
     Tls tls(RedisAddress address) {
-        Path file = authorities;
+        Path file = caFile;
         if (!address.secure()) {
             if (file != null) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        AUTHORITIES + " is about TLS; write --from-redis=rediss://" + address
+                        CA_OPTION + " is about TLS; write --from-redis=rediss://" + address
                                 + ", or leave it out");
             }
             return null;
         }
-        return file == null ? Tls.system() : TlsFiles.trusting(AUTHORITIES, file);
+        return file == null ? Tls.system() : TlsFiles.trusting(CA_OPTION, file);
     }
 
     boolean partial() {
@@ -172,8 +172,8 @@ public final class RedisOptions {
         return given == null ? PASSES : given;
     }
 
-    boolean last() {
-        return last;
+    boolean isFinal() {
+        return isFinal;
     }
 
     boolean amongOthers() {

@@ -29,15 +29,15 @@ record RedisReply(ReplyType type, byte[] bytes, long number, List<RedisReply> li
 
     /** Copies the message, whose buffers belong to the connection. */
     static RedisReply of(RedisMessage message) {
-        if (message instanceof IntegerRedisMessage whole) {
-            return new RedisReply(ReplyType.NUMBER, NONE, whole.value(), List.of());
+        if (message instanceof IntegerRedisMessage integer) {
+            return new RedisReply(ReplyType.NUMBER, NONE, integer.value(), List.of());
         }
-        if (message instanceof ArrayRedisMessage many) {
+        if (message instanceof ArrayRedisMessage array) {
             return new RedisReply(
                     ReplyType.ARRAY,
                     NONE,
                     0,
-                    many.children().stream().map(RedisReply::of).toList());
+                    array.children().stream().map(RedisReply::of).toList());
         }
         if (message instanceof FullBulkStringRedisMessage bulk) {
             return of(

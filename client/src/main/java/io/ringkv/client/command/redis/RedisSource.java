@@ -18,39 +18,39 @@ import java.util.regex.Pattern;
 /** Read-only access to the Redis server that is being copied. */
 final class RedisSource implements AutoCloseable {
     private static final String PAGE_KEYS = "500";
-    private static final String FIRST = "0";
+    private static final String START_CURSOR = "0";
     private static final String WRONG_TYPE = "WRONGTYPE";
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]+):");
 
     /** PTTL's reply for a key that does not exist. */
-    private static final int GONE = -2;
+    private static final int PTTL_NO_KEY = -2;
 
     private final RedisAddress address;
     private final RedisConnection connection;
 
     /** @param tls null for none */
-    RedisSource(RedisAddress address, @Nullable Tls tls, Duration patience) {
+    RedisSource(RedisAddress address, @Nullable Tls tls, Duration timeout) {
         this.address = address;
-        connection = new RedisConnection(address.server(), tls, patience);
+        connection = new RedisConnection(address.server(), tls, timeout);
         try {
-            greet();
+            handshake();
         } catch (RuntimeException e) {
             connection.close();
             throw e;
         }
     }
 
-    private void greet() {
+    private void handshake() {
         if (!address.password().isEmpty()) {
             byte[] password = bytes(address.password());
             Window.await(
                     address.user().isEmpty()
-                            ? ask(ReplyType.STRING, "AUTH", password)
-                            : ask(ReplyType.STRING, "AUTH", bytes(address.user()), password));
+                            ? sendExpecting(ReplyType.STRING, "AUTH", password)
+                            : sendExpecting(ReplyType.STRING, "AUTH", bytes(address.user()), password));
         }
         if (address.database() > 0) {
             Window.await(
-                    ask(ReplyType.STRING, "SELECT", bytes(Integer.toString(address.database()))));
+                    sendExpecting(ReplyType.STRING, "SELECT", bytes(Integer.toString(address.database()))));
         }
         if (isClusterNode()) {
             throw new CommandException(
@@ -65,7 +65,7 @@ final class RedisSource implements AutoCloseable {
         return info("cluster")
                 .map(text -> text.contains("cluster_enabled:1"))
                 .orElseGet(() ->
-                        Window.await(ask(ReplyType.ARRAY, "HELLO", bytes("2"))).list().stream()
+                        Window.await(sendExpecting(ReplyType.ARRAY, "HELLO", bytes("2"))).list().stream()
                                 .anyMatch(field -> field.text().equals("cluster")));
     }
 
@@ -89,7 +89,7 @@ final class RedisSource implements AutoCloseable {
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */
     void forEachPage(Consumer<List<byte[]>> page) {
-        CompletableFuture<RedisReply> next = scan(FIRST);
+        CompletableFuture<RedisReply> next = scan(START_CURSOR);
         boolean more = true;
         while (more) {
             RedisReply reply = Window.await(next);
@@ -97,7 +97,7 @@ final class RedisSource implements AutoCloseable {
                 throw unexpected("SCAN");
             }
             String cursor = reply.list().get(0).text();
-            more = !cursor.equals(FIRST);
+            more = !cursor.equals(START_CURSOR);
             if (more) {
                 next = scan(cursor);
             }
@@ -107,42 +107,42 @@ final class RedisSource implements AutoCloseable {
     }
 
     private CompletableFuture<RedisReply> scan(String cursor) {
-        return ask(ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
+        return sendExpecting(ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
     }
 
     /** Completes with the key's type and length. A missing key looks like an empty string. */
-    CompletableFuture<Kind> kind(byte[] key) {
+    CompletableFuture<RedisKeyInfo> keyInfo(byte[] key) {
         return send("STRLEN", key)
                 .thenCompose(length -> length.isError(WRONG_TYPE)
-                        ? type(key).thenApply(type -> new Kind(type, 0))
-                        : CompletableFuture.completedFuture(new Kind(
-                                Kind.STRING,
+                        ? type(key).thenApply(type -> new RedisKeyInfo(type, 0))
+                        : CompletableFuture.completedFuture(new RedisKeyInfo(
+                                RedisKeyInfo.STRING,
                                 require(ReplyType.NUMBER, "STRLEN", length).number())));
     }
 
     CompletableFuture<Boolean> hasString(byte[] key) {
-        return type(key).thenApply(Kind.STRING::equals);
+        return type(key).thenApply(RedisKeyInfo.STRING::equals);
     }
 
     private CompletableFuture<String> type(byte[] key) {
-        return ask(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
+        return sendExpecting(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
     }
 
     /** Completes with a key's value and TTL; empty if the key is no longer a string. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
         CompletableFuture<RedisReply> value = send("GET", key);
-        return ask(ReplyType.NUMBER, "PTTL", key).thenCombine(value, (lives, found) -> {
+        return sendExpecting(ReplyType.NUMBER, "PTTL", key).thenCombine(value, (ttl, found) -> {
             if (found.type() == ReplyType.NIL || found.isError(WRONG_TYPE)) {
                 return Optional.empty();
             }
             byte[] bytes = require(ReplyType.STRING, "GET", found).bytes();
-            return lives.number() == GONE
+            return ttl.number() == PTTL_NO_KEY
                     ? Optional.empty()
-                    : Optional.of(Entry.of(bytes, lives.number()));
+                    : Optional.of(Entry.of(bytes, ttl.number()));
         });
     }
 
-    private CompletableFuture<RedisReply> ask(
+    private CompletableFuture<RedisReply> sendExpecting(
             ReplyType expected, String command, byte[]... arguments) {
         return send(command, arguments).thenApply(reply -> require(expected, command, reply));
     }
@@ -151,7 +151,7 @@ final class RedisSource implements AutoCloseable {
         byte[][] words = new byte[arguments.length + 1][];
         words[0] = bytes(command);
         System.arraycopy(arguments, 0, words, 1, arguments.length);
-        return connection.ask(words);
+        return connection.send(words);
     }
 
     private RedisReply require(ReplyType expected, String command, RedisReply reply) {
@@ -162,21 +162,21 @@ final class RedisSource implements AutoCloseable {
     }
 
     private CommandException refused(RedisReply error) {
-        String said = address + " refuses: " + error.text().replaceFirst("\\.$", "");
+        String message = address + " refuses: " + error.text().replaceFirst("\\.$", "");
         if (error.isError("NOPERM")) {
             return new CommandException(
                     ExitCode.NOT_ALLOWED,
-                    said
+                    message
                             + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
                             + (address.database() > 0 ? " +select" : ""));
         }
         if (error.isError("NOAUTH") || error.isError("WRONGPASS")) {
             return new CommandException(
                     ExitCode.NOT_ALLOWED,
-                    said + "; give the password by --redis-password-file or $"
-                            + RedisOptions.PASSWORD);
+                    message + "; give the password by --redis-password-file or $"
+                            + RedisOptions.PASSWORD_VARIABLE);
         }
-        return new CommandException(ExitCode.REJECTED, said);
+        return new CommandException(ExitCode.REJECTED, message);
     }
 
     private CommandException unexpected(String command) {

@@ -47,12 +47,12 @@ final class Target {
 
     /** Writes the entry, and completes with its version; {@link Version#NONE} if it has expired meanwhile. */
     CompletableFuture<Version> put(byte[] key, Entry entry) {
-        long livesMs = entry.livesMs();
-        if (livesMs <= 0) {
+        long ttlMs = entry.ttlMs();
+        if (ttlMs <= 0) {
             return CompletableFuture.completedFuture(Version.NONE);
         }
         WriteOptions options =
-                entry.expires() ? writes.timeToLive(Duration.ofMillis(livesMs)) : writes;
+                entry.expires() ? writes.timeToLive(Duration.ofMillis(ttlMs)) : writes;
         return client.put(key, entry.value(), options).thenApply(Written::version);
     }
 

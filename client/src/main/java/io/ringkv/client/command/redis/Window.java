@@ -10,19 +10,19 @@ import java.util.function.Consumer;
 
 /** A sliding window of in-flight results: large enough to keep both servers busy, and small enough to bound memory. */
 public final class Window<T> {
-    private static final int OPEN_MAX = 1_000;
-    private static final long OPEN_BYTES_MAX = 16 << 20;
+    private static final int IN_FLIGHT_MAX = 1_000;
+    private static final long IN_FLIGHT_BYTES_MAX = 16 << 20;
 
-    private record Open<T>(CompletableFuture<T> result, long bytes) {}
+    private record Pending<T>(CompletableFuture<T> result, long bytes) {}
 
-    private final Consumer<T> taken;
-    private final Deque<Open<T>> open = new ArrayDeque<>();
-    private long openBytes;
+    private final Consumer<T> consumer;
+    private final Deque<Pending<T>> inFlight = new ArrayDeque<>();
+    private long inFlightBytes;
     private @Nullable RuntimeException failure;
 
-    /** @param taken receives the results in the order in which they were added, on the adding thread */
-    public Window(Consumer<T> taken) {
-        this.taken = taken;
+    /** @param consumer receives the results in the order in which they were added, on the adding thread */
+    public Window(Consumer<T> consumer) {
+        this.consumer = consumer;
     }
 
     /**
@@ -31,10 +31,10 @@ public final class Window<T> {
      * @param bytes the approximate memory that the result holds
      */
     public void add(CompletableFuture<T> result, long bytes) {
-        open.add(new Open<>(result, bytes));
-        openBytes += bytes;
-        while (open.size() >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX) {
-            takeOldest();
+        inFlight.add(new Pending<>(result, bytes));
+        inFlightBytes += bytes;
+        while (inFlight.size() >= IN_FLIGHT_MAX || inFlightBytes >= IN_FLIGHT_BYTES_MAX) {
+            awaitOldest();
         }
         if (failure != null) {
             finish();
@@ -43,19 +43,19 @@ public final class Window<T> {
 
     /** Waits for all remaining results, even after a failure, and then throws the first failure. */
     public void finish() {
-        while (!open.isEmpty()) {
-            takeOldest();
+        while (!inFlight.isEmpty()) {
+            awaitOldest();
         }
         if (failure != null) {
             throw failure;
         }
     }
 
-    private void takeOldest() {
-        Open<T> oldest = open.remove();
-        openBytes -= oldest.bytes;
+    private void awaitOldest() {
+        Pending<T> oldest = inFlight.remove();
+        inFlightBytes -= oldest.bytes;
         try {
-            taken.accept(await(oldest.result));
+            consumer.accept(await(oldest.result));
         } catch (RuntimeException e) {
             failure = failure == null ? e : failure;
         }

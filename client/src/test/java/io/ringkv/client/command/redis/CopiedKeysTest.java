@@ -55,7 +55,7 @@ class CopiedKeysTest {
             assertThatThrownBy(() -> CopiedKeys.open(file))
                     .isInstanceOf(CommandException.class)
                     .hasMessageContaining("another kv load");
-            assertThat(first.any()).isFalse();
+            assertThat(first.hasKeys()).isFalse();
         }
     }
 }

@@ -11,56 +11,56 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds the keys that RingKV cannot store, before anything is written. */
-final class Survey {
+final class PreflightScan {
     private static final int EXAMPLES = 3;
 
     /** The keys that are unsupported for the same reason. */
-    private static final class Left {
+    private static final class UnsupportedKeys {
         private final List<String> examples = new ArrayList<>();
         private long keys;
     }
 
-    private record Seen(byte[] key, String obstacle) {}
+    private record CheckedKey(byte[] key, String reason) {}
 
-    private final Map<String, Left> left = new TreeMap<>();
-    private final TransferProgress transfer;
+    private final Map<String, UnsupportedKeys> unsupported = new TreeMap<>();
+    private final TransferProgress progress;
     private long keys;
 
-    Survey(TransferProgress transfer) {
-        this.transfer = transfer;
+    PreflightScan(TransferProgress progress) {
+        this.progress = progress;
     }
 
     void run(RedisSource redis, long valueBytesMax) {
-        Window<Seen> window = new Window<>(this::take);
+        Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
-                redis.kind(key).thenApply(kind -> new Seen(key, kind.obstacle(key, valueBytesMax))),
+                redis.keyInfo(key).thenApply(kind -> new CheckedKey(key, kind.unsupportedReason(key, valueBytesMax))),
                 0)));
         window.finish();
     }
 
-    private void take(Seen seen) {
+    private void onChecked(CheckedKey checked) {
         keys++;
-        if (!seen.obstacle.isEmpty()) {
-            Left same = left.computeIfAbsent(seen.obstacle, obstacle -> new Left());
+        if (!checked.reason.isEmpty()) {
+            UnsupportedKeys same = unsupported.computeIfAbsent(checked.reason, reason -> new UnsupportedKeys());
             same.keys++;
             if (same.examples.size() < EXAMPLES) {
-                same.examples.add(KeyText.of(seen.key));
+                same.examples.add(KeyText.of(checked.key));
             }
         }
-        transfer.show(keys);
+        progress.show(keys);
     }
 
     long keys() {
         return keys;
     }
 
-    long leftOut() {
-        return left.values().stream().mapToLong(one -> one.keys).sum();
+    long skipped() {
+        return unsupported.values().stream().mapToLong(one -> one.keys).sum();
     }
 
     /** Returns a line for each reason, with the number of keys and a few examples. */
     List<String> lines() {
-        return left.entrySet().stream()
+        return unsupported.entrySet().stream()
                 .map(one -> String.format(
                         Locale.ROOT,
                         "cannot be copied: %s: %,d keys, such as %s",

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Scans the keys of Redis once, and writes those that differ in RingKV. */
-final class Pass {
+final class CopyPass {
     /** The result for one key: what differed, and the version that was written. */
     private record Copied(byte[] key, String difference, Version version, boolean hyperLogLog) {}
 
@@ -24,27 +24,27 @@ final class Pass {
     private final Target target;
     private final long valueBytesMax;
     private final CopiedKeys copied;
-    private final TransferProgress transfer;
+    private final TransferProgress progress;
 
     private final List<Difference> differences = new ArrayList<>();
     private final Map<String, Long> writtenByDifference = new TreeMap<>();
     private String firstHyperLogLog = "";
     private long hyperLogLogs;
     private long keys;
-    private long leftOut;
+    private long skipped;
     private long written;
 
-    Pass(
+    CopyPass(
             RedisSource redis,
             Target target,
             long valueBytesMax,
             CopiedKeys copied,
-            TransferProgress transfer) {
+            TransferProgress progress) {
         this.redis = redis;
         this.target = target;
         this.valueBytesMax = valueBytesMax;
         this.copied = copied;
-        this.transfer = transfer;
+        this.progress = progress;
     }
 
     long keys() {
@@ -55,8 +55,8 @@ final class Pass {
         return written;
     }
 
-    long leftOut() {
-        return leftOut;
+    long skipped() {
+        return skipped;
     }
 
     /** Returns the first differences that were found. */
@@ -91,7 +91,7 @@ final class Pass {
         if (!compares) {
             copied.clear();
         }
-        Window<Copied> window = new Window<>(this::take);
+        Window<Copied> window = new Window<>(this::onResult);
         try {
             redis.forEachPage(page -> copy(page, compares, window));
         } finally {
@@ -101,40 +101,40 @@ final class Pass {
     }
 
     private void copy(List<byte[]> page, boolean compares, Window<Copied> window) {
-        List<CompletableFuture<Kind>> kinds = page.stream().map(redis::kind).toList();
+        List<CompletableFuture<RedisKeyInfo>> kinds = page.stream().map(redis::keyInfo).toList();
         for (int i = 0; i < page.size(); i++) {
             byte[] key = page.get(i);
-            Kind kind = Window.await(kinds.get(i));
-            if (kind.obstacle(key, valueBytesMax).isEmpty()) {
+            RedisKeyInfo kind = Window.await(kinds.get(i));
+            if (kind.unsupportedReason(key, valueBytesMax).isEmpty()) {
                 // The value is read from both sides, so it takes twice its length.
                 window.add(copy(key, compares), 2 * kind.length());
             } else {
-                leftOut++;
+                skipped++;
             }
         }
     }
 
     private CompletableFuture<Copied> copy(byte[] key, boolean compares) {
-        CompletableFuture<Optional<Entry>> there = redis.entry(key);
-        CompletableFuture<Optional<Entry>> here =
+        CompletableFuture<Optional<Entry>> inRedis = redis.entry(key);
+        CompletableFuture<Optional<Entry>> inRingKv =
                 compares ? target.entry(key) : CompletableFuture.completedFuture(Optional.empty());
-        return there.thenCompose(
-                found -> here.thenCompose(own -> copy(key, found.orElse(null), own.orElse(null))));
+        return inRedis.thenCompose(
+                found -> inRingKv.thenCompose(own -> copy(key, found.orElse(null), own.orElse(null))));
     }
 
     private CompletableFuture<Copied> copy(
-            byte[] key, @Nullable Entry there, @Nullable Entry here) {
-        String difference = Entry.difference(there, here);
-        boolean hyperLogLog = there != null && there.isHyperLogLog();
+            byte[] key, @Nullable Entry inRedis, @Nullable Entry inRingKv) {
+        String difference = Entry.difference(inRedis, inRingKv);
+        boolean hyperLogLog = inRedis != null && inRedis.isHyperLogLog();
         // Keys that vanished from Redis are deleted only at the end, since a later pass may find
         // them again.
-        return there == null || difference.isEmpty()
+        return inRedis == null || difference.isEmpty()
                 ? CompletableFuture.completedFuture(new Copied(key, "", Version.NONE, hyperLogLog))
-                : target.put(key, there)
+                : target.put(key, inRedis)
                         .thenApply(version -> new Copied(key, difference, version, hyperLogLog));
     }
 
-    private void take(Copied one) {
+    private void onResult(Copied one) {
         keys++;
         if (one.hyperLogLog && hyperLogLogs++ == 0) {
             firstHyperLogLog = KeyText.of(one.key);
@@ -145,6 +145,6 @@ final class Pass {
             copied.add(one.key, one.version);
             Difference.add(differences, one.key, one.difference);
         }
-        transfer.show(keys);
+        progress.show(keys);
     }
 }

@@ -11,19 +11,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles the keys that RingKV has and Redis does not: deletes those that a load copied, and reports the others. */
-final class Leftovers {
+final class ExtraKeys {
     private static final int BATCH_KEYS = 20_000;
 
-    private enum Fate {
+    private enum Disposition {
         DELETED,
         STAYS,
         /** The key expired meanwhile. */
         GONE
     }
 
-    private record Seen(byte[] key, boolean inRedis) {}
+    private record RedisLookup(byte[] key, boolean inRedis) {}
 
-    private record Settled(byte[] key, Fate fate) {}
+    private record Resolved(byte[] key, Disposition disposition) {}
 
     private final RedisSource redis;
     private final Target target;
@@ -38,7 +38,7 @@ final class Leftovers {
     private long deleted;
     private long otherKeys;
 
-    Leftovers(RedisSource redis, Target target, CopiedKeys copied) {
+    ExtraKeys(RedisSource redis, Target target, CopiedKeys copied) {
         this.redis = redis;
         this.target = target;
         this.copied = copied;
@@ -58,58 +58,58 @@ final class Leftovers {
         return others;
     }
 
-    void settle() {
-        Window<Seen> window = new Window<>(this::take);
+    void reconcile() {
+        Window<RedisLookup> window = new Window<>(this::onLookup);
         target.forEachPage(page -> page.forEach(key ->
-                window.add(redis.hasString(key).thenApply(inRedis -> new Seen(key, inRedis)), 0)));
+                window.add(redis.hasString(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
         window.finish();
-        settleBatch();
+        reconcileBatch();
     }
 
-    private void take(Seen seen) {
-        if (!seen.inRedis) {
-            batch.put(new String(seen.key, ISO_8859_1), Version.NONE);
+    private void onLookup(RedisLookup lookup) {
+        if (!lookup.inRedis) {
+            batch.put(new String(lookup.key, ISO_8859_1), Version.NONE);
         }
         if (batch.size() >= BATCH_KEYS) {
-            settleBatch();
+            reconcileBatch();
         }
     }
 
-    private void settleBatch() {
+    private void reconcileBatch() {
         if (!batch.isEmpty()) {
             copied.forEach((key, version) -> batch.replace(new String(key, ISO_8859_1), version));
         }
-        Window<Settled> window = new Window<>(this::count);
+        Window<Resolved> window = new Window<>(this::count);
         batch.forEach((text, version) -> {
             byte[] key = text.getBytes(ISO_8859_1);
-            window.add(fate(key, version).thenApply(fate -> new Settled(key, fate)), 0);
+            window.add(disposition(key, version).thenApply(disposition -> new Resolved(key, disposition)), 0);
         });
         window.finish();
         batch.clear();
     }
 
-    private void count(Settled one) {
-        if (one.fate == Fate.DELETED) {
+    private void count(Resolved one) {
+        if (one.disposition == Disposition.DELETED) {
             deleted++;
-        } else if (one.fate == Fate.STAYS) {
+        } else if (one.disposition == Disposition.STAYS) {
             otherKeys++;
-            Difference.add(others, one.key, Entry.ONLY_HERE);
+            Difference.add(others, one.key, Entry.ONLY_IN_RINGKV);
         }
     }
 
-    private CompletableFuture<Fate> fate(byte[] key, Version version) {
+    private CompletableFuture<Disposition> disposition(byte[] key, Version version) {
         return version.isNone()
                 ? others(key)
                 : target.delete(key, version)
                         .thenCompose(done -> done
-                                ? CompletableFuture.completedFuture(Fate.DELETED)
+                                ? CompletableFuture.completedFuture(Disposition.DELETED)
                                 : others(key));
     }
 
-    private CompletableFuture<Fate> others(byte[] key) {
+    private CompletableFuture<Disposition> others(byte[] key) {
         return target.entry(key)
                 .thenApply(here -> Entry.difference(null, here.orElse(null)).isEmpty()
-                        ? Fate.GONE
-                        : Fate.STAYS);
+                        ? Disposition.GONE
+                        : Disposition.STAYS);
     }
 }

@@ -8,12 +8,12 @@ import io.ringkv.protocol.Limits;
  * @param type such as {@code string}, or {@code none} for a key that no longer exists
  * @param length the length of a string in bytes
  */
-record Kind(String type, long length) {
+record RedisKeyInfo(String type, long length) {
     static final String STRING = "string";
     private static final String NONE = "none";
 
     /** Returns why RingKV cannot store the key; empty if it can, or if the key no longer exists. */
-    String obstacle(byte[] key, long valueBytesMax) {
+    String unsupportedReason(byte[] key, long valueBytesMax) {
         if (type.equals(NONE)) {
             return "";
         }
