@@ -49,7 +49,7 @@ class CopiedKeysTest {
     }
 
     @Test
-    void twoLoadsOfOneRedisDoNotMeet() {
+    void twoLoadsFromOneRedisCannotRunConcurrently() {
         Path file = dir.resolve("list");
         try (CopiedKeys first = CopiedKeys.open(file)) {
             assertThatThrownBy(() -> CopiedKeys.open(file))

@@ -41,7 +41,7 @@ class RedisAddressTest {
                 "redis://h/0?password=hidden",
                 "h:1,password=hi@hidden:x"
             })
-    void whatIsWrongIsSaidWithoutThePassword(String text) {
+    void errorMessagesOmitThePassword(String text) {
         assertThatThrownBy(() -> RedisAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()

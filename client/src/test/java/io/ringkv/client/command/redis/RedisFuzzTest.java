@@ -20,7 +20,7 @@ import java.util.List;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RedisFuzzTest {
     @Test
-    void anAddressIsRefusedOrComesBackFromItsText() {
+    void anAddressIsRejectedOrRoundTrips() {
         List<String> samples = List.of("rediss://me:p%40w@host:7/1", "valkey://[::1]?db=2", "h:7");
         Fuzz.run(5_000, IllegalArgumentException.class, samples, input -> {
             RedisAddress address = RedisAddress.parse(new String(input, ISO_8859_1));

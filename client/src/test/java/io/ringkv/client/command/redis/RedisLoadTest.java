@@ -37,15 +37,15 @@ class RedisLoadTest {
     private Path dir;
 
     private final Map<String, String> env = new HashMap<>();
-    private SmallRedis redis;
-    private SmallCluster cluster;
+    private FakeRedisServer redis;
+    private FakeKvCluster cluster;
     private String out = "";
     private String err = "";
 
     @BeforeEach
     void start() throws IOException {
-        redis = new SmallRedis();
-        cluster = new SmallCluster();
+        redis = new FakeRedisServer();
+        cluster = new FakeKvCluster();
         env.put("KV_SERVER", cluster.address());
         env.put("XDG_CACHE_HOME", dir.toString());
     }
@@ -141,7 +141,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void theLastPassDeletesWhatWasCopiedAndIsGone() {
+    void theFinalPassDeletesCopiedKeysThatRedisNoLongerHas() {
         cluster.put("before", "of somebody else");
         redis.strings.put("stays", "1");
         redis.strings.put("goes", "2");
@@ -172,7 +172,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void whatCannotBeCopiedIsListedFirst() {
+    void unsupportedKeysAreListedBeforeAnythingIsCopied() {
         redis.strings.put("good", "1");
         redis.strings.put("long", "x".repeat((1 << 20) + 1));
         redis.strings.put("k".repeat(1_025), "1");
@@ -205,14 +205,14 @@ class RedisLoadTest {
     }
 
     @Test
-    void thePasswordComesFromThreePlacesAndIsShownNowhere() throws IOException {
+    void thePasswordHasThreeSourcesAndIsNeverPrinted() throws IOException {
         redis.password = "se/cr:et";
         redis.strings.put("key", "1");
         assertThat(load()).isEqualTo(6);
         assertThat(err).contains("NOAUTH", "--redis-password-file or $REDISCLI_AUTH");
         String url = "redis://me:se%2Fcr:et@" + redis.address() + "/2";
         assertThat(load(url, "", false)).as(err).isZero();
-        assertThat(redis.asked).contains("AUTH me se/cr:et", "SELECT 2");
+        assertThat(redis.received).contains("AUTH me se/cr:et", "SELECT 2");
         assertThat(out + err).contains(redis.address() + "/2").doesNotContain("cr:et", "%2F");
         Path file = Files.writeString(dir.resolve("password"), "se/cr:et\n");
         assertThat(load("--redis-password-file=" + file)).as(err).isZero();
@@ -233,7 +233,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void aRedisThatIsAwayIsSaidInWords() {
+    void anUnreachableRedisIsReported() {
         String address = redis.address();
         redis.close();
         assertThat(load(address, "", false)).isEqualTo(3);
@@ -241,7 +241,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void aLoadGoesOnWhereRedisBrokeOff() {
+    void aLoadResumesAfterALostConnection() {
         for (int i = 0; i < 50; i++) {
             redis.strings.put("key" + (100 + i), "1");
         }
@@ -267,7 +267,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void aSilentRedisIsGivenUp() {
+    void anUnresponsiveRedisTimesOut() {
         CountDownLatch over = new CountDownLatch(1);
         redis.strings.put("key", "1");
         redis.before = words -> {
@@ -289,7 +289,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void aPersonIsAskedForTheLastPass() {
+    void aTerminalUserIsPromptedForTheFinalPass() {
         redis.strings.put("key", "1");
         assertThat(load(redis.address(), "n\n", true)).as(err).isZero();
         assertThat(out).contains("result=copied");
@@ -318,7 +318,7 @@ class RedisLoadTest {
         "PTTL, +OK, unexpected reply to PTTL",
         "SCAN, *0, unexpected reply to SCAN"
     })
-    void noOtherReplyIsTakenForAMissingKey(String command, String reply, String message) {
+    void anUnexpectedReplyIsNotMistakenForAMissingKey(String command, String reply, String message) {
         redis.strings.put("key", "1");
         redis.replies.put(command, reply + "\r\n");
         assertThat(load("--final")).isEqualTo(4);
@@ -348,7 +348,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void aTimeToLiveThatDiffersIsNotCalledAWrite() {
+    void aDifferingTimeToLiveIsReportedSeparately() {
         redis.strings.put("key", "1");
         AtomicInteger hours = new AtomicInteger();
         redis.before = words -> redis.expiries.put(

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** A fake cluster that keeps its keys in a map. Bytes are stored as ISO 8859-1 characters. */
-final class SmallCluster implements AutoCloseable {
+final class FakeKvCluster implements AutoCloseable {
     record Row(String value, String version, long expiryMs) {}
 
     final Map<String, Row> rows = new ConcurrentSkipListMap<>();
-    private final ScriptedServer server = ScriptedServer.node(this::answer);
+    private final ScriptedServer server = ScriptedServer.node(this::reply);
     private int writes;
 
-    SmallCluster() throws IOException {}
+    FakeKvCluster() throws IOException {}
 
     String address() {
         return server.address().toString();
@@ -38,23 +38,23 @@ final class SmallCluster implements AutoCloseable {
         return row;
     }
 
-    private synchronized Reply answer(Request request) {
+    private synchronized Reply reply(Request request) {
         return switch (request.verb()) {
             case COUNT -> Reply.ok().with("keys", rows.size());
             case SCAN ->
                 Reply.value(ListedKeys.encode(rows.keySet().stream()
                         .map(key -> ListedKey.of(key.getBytes(ISO_8859_1)))
                         .toList()));
-            default -> answer(request, new String(request.key(), ISO_8859_1));
+            default -> reply(request, new String(request.key(), ISO_8859_1));
         };
     }
 
-    private Reply answer(Request request, String key) {
+    private Reply reply(Request request, String key) {
         Row row = rows.get(key);
         switch (request.verb()) {
             case PUT -> {
-                long livesMs = request.nanosOption(Option.TTL, 0) / 1_000_000;
-                long expiryMs = livesMs == 0 ? 0 : System.currentTimeMillis() + livesMs;
+                long ttlMs = request.nanosOption(Option.TTL, 0) / 1_000_000;
+                long expiryMs = ttlMs == 0 ? 0 : System.currentTimeMillis() + ttlMs;
                 String value = new String(request.requiredValue(), ISO_8859_1);
                 return Reply.ok().with("v", put(key, value, expiryMs).version());
             }

@@ -20,29 +20,29 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** A fake Redis with only the commands that a load uses. Bytes are stored as ISO 8859-1 characters. */
-final class SmallRedis implements AutoCloseable {
+final class FakeRedisServer implements AutoCloseable {
     private static final int PAGE_KEYS = 3;
 
     final Map<String, String> strings = new ConcurrentSkipListMap<>();
     final Map<String, Long> expiries = new ConcurrentHashMap<>();
     final Map<String, String> otherTypes = new ConcurrentSkipListMap<>();
-    final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    final Queue<String> received = new ConcurrentLinkedQueue<>();
     /** Replies that override the normal ones, by command. */
     final Map<String, String> replies = new ConcurrentHashMap<>();
 
     String password = "";
     String info = "cluster_enabled:0";
     /** Runs before each request is executed, and may change the data. */
-    Request before = words -> {};
+    RequestHook before = words -> {};
 
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
 
     /** A hook that sees each request; an exception closes the connection. */
-    interface Request {
-        void come(List<String> words) throws IOException;
+    interface RequestHook {
+        void onRequest(List<String> words) throws IOException;
     }
 
-    SmallRedis() throws IOException {
+    FakeRedisServer() throws IOException {
         Thread thread = new Thread(this::accept, "small-redis");
         thread.setDaemon(true);
         thread.start();
@@ -65,16 +65,16 @@ final class SmallRedis implements AutoCloseable {
     private void serve(Socket socket) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         OutputStream out = socket.getOutputStream();
-        boolean known = password.isEmpty();
+        boolean authenticated = password.isEmpty();
         while (true) {
             List<String> words = words(in);
-            before.come(words);
-            asked.add(String.join(" ", words));
+            before.onRequest(words);
+            received.add(String.join(" ", words));
             if (words.get(0).equals("AUTH")) {
-                known = words.get(words.size() - 1).equals(password);
-                out.write((known ? "+OK\r\n" : "-WRONGPASS invalid\r\n").getBytes(ISO_8859_1));
+                authenticated = words.get(words.size() - 1).equals(password);
+                out.write((authenticated ? "+OK\r\n" : "-WRONGPASS invalid\r\n").getBytes(ISO_8859_1));
             } else {
-                String reply = known ? reply(words) : "-NOAUTH Authentication required.\r\n";
+                String reply = authenticated ? reply(words) : "-NOAUTH Authentication required.\r\n";
                 out.write(reply.getBytes(ISO_8859_1));
             }
         }
@@ -119,12 +119,12 @@ final class SmallRedis implements AutoCloseable {
             case "STRLEN" ->
                 other ? "-WRONGTYPE\r\n" : ":" + (value == null ? 0 : value.length()) + "\r\n";
             case "GET" -> other ? "-WRONGTYPE\r\n" : bulk(value);
-            case "PTTL" -> ":" + (value == null ? -2 : lives(key)) + "\r\n";
+            case "PTTL" -> ":" + (value == null ? -2 : ttlMs(key)) + "\r\n";
             default -> "-ERR unknown command\r\n";
         };
     }
 
-    private long lives(String key) {
+    private long ttlMs(String key) {
         Long expiry = expiries.get(key);
         return expiry == null ? -1 : expiry - System.currentTimeMillis();
     }
