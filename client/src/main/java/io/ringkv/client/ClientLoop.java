@@ -102,7 +102,7 @@ final class ClientLoop implements AutoCloseable {
         private final CompletableFuture<Reply> future = new CompletableFuture<>();
 
         @Override
-        public void answered(Reply reply) {
+        public void replied(Reply reply) {
             pending.remove(this);
             future.complete(reply);
         }

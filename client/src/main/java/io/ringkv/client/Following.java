@@ -1,6 +1,6 @@
 package io.ringkv.client;
 
-import io.ringkv.client.core.ChangeFollower;
+import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Limits;
@@ -53,7 +53,7 @@ public final class Following implements AutoCloseable {
         Following following = new Following(listener, follow.database(), onClose);
         ActorLoop loop = following.loop;
         loop.protectBy(tls);
-        loop.run(new ChangeFollower(
+        loop.run(new ChangeSubscriber(
                 settings,
                 loop.network(),
                 new SplittableRandom(),
@@ -90,12 +90,12 @@ public final class Following implements AutoCloseable {
     }
 
     /** Translates push messages into listener calls. */
-    private final class ListenerAdapter implements ChangeFollower.Listener {
+    private final class ListenerAdapter implements ChangeSubscriber.Listener {
         @Override
         public void pushed(Push push) {
             switch (push.event()) {
-                case "CHANGED" -> listener.changed(ChangeFollower.key(push), value(push));
-                case "DELETED" -> listener.deleted(ChangeFollower.key(push), version(push));
+                case "CHANGED" -> listener.changed(ChangeSubscriber.key(push), value(push));
+                case "DELETED" -> listener.deleted(ChangeSubscriber.key(push), version(push));
                 case "GAP" ->
                     listener.missed(
                             new Gap(SlotSet.parse(String.valueOf(push.field("slots"))), database));
@@ -107,7 +107,7 @@ public final class Following implements AutoCloseable {
         }
 
         @Override
-        public void follows(String node) {
+        public void subscribed(String node) {
             // Nothing to report until the first cursor arrives.
         }
 

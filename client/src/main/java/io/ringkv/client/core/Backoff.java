@@ -8,18 +8,18 @@ import java.util.random.RandomGenerator;
  */
 final class Backoff {
     private final RandomGenerator random;
-    private final long firstNanos;
-    private final long mostNanos;
+    private final long initialNanos;
+    private final long maxNanos;
 
-    Backoff(RandomGenerator random, long firstNanos, long mostNanos) {
+    Backoff(RandomGenerator random, long initialNanos, long maxNanos) {
         this.random = random;
-        this.firstNanos = firstNanos;
-        this.mostNanos = mostNanos;
+        this.initialNanos = initialNanos;
+        this.maxNanos = maxNanos;
     }
 
     /** @param failures the number of failures so far, at least 1 */
     long nanos(int failures) {
-        long full = Math.min(mostNanos, firstNanos << Math.min(20, Math.max(0, failures - 1)));
+        long full = Math.min(maxNanos, initialNanos << Math.min(20, Math.max(0, failures - 1)));
         return full / 2 + random.nextLong(full / 2 + 1);
     }
 }

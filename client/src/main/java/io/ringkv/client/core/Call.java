@@ -14,41 +14,41 @@ import org.jspecify.annotations.Nullable;
  */
 final class Call {
     private static final long MARGIN_NANOS_MAX = 100_000_000L;
-    private static final long PATIENCE_NANOS_MIN = 500_000_000L;
+    private static final long ATTEMPT_TIMEOUT_NANOS_MIN = 500_000_000L;
 
     /** Effectively unlimited, yet small enough that adding it to a clock value does not overflow. */
     private static final long TIMEOUT_NANOS_MAX = 1L << 59;
 
-    private final ClientRequest asked;
+    private final ClientRequest clientRequest;
     private final ClientCallback callback;
     private final long deadline;
     private Request request;
     /** The request's sequence number within its session; 0 without a request id. */
     private long number;
 
-    private int tries;
+    private int attempts;
     private int redirects;
     private int failedConnects;
     private boolean mayBeApplied;
     private boolean done;
     private long retryAt;
-    private long triedAt;
-    private long giveUpTryAt = Long.MAX_VALUE;
+    private long attemptStartedAt;
+    private long attemptDeadline = Long.MAX_VALUE;
     private @Nullable HostAndPort redirect;
-    private @Nullable HostAndPort avoided;
+    private @Nullable HostAndPort addressToAvoid;
     private @Nullable Link link;
     private @Nullable Reply refusal;
 
-    Call(long now, ClientRequest asked, ClientCallback callback) {
-        this.asked = asked;
+    Call(long now, ClientRequest clientRequest, ClientCallback callback) {
+        this.clientRequest = clientRequest;
         this.callback = callback;
-        this.request = asked.request();
-        this.deadline = now + Math.min(asked.timeoutNanos(), TIMEOUT_NANOS_MAX);
+        this.request = clientRequest.request();
+        this.deadline = now + Math.min(clientRequest.timeoutNanos(), TIMEOUT_NANOS_MAX);
         this.retryAt = now;
     }
 
     Route route() {
-        return asked.route();
+        return clientRequest.route();
     }
 
     Request request() {
@@ -59,8 +59,8 @@ final class Call {
         return deadline;
     }
 
-    int tries() {
-        return tries;
+    int attempts() {
+        return attempts;
     }
 
     boolean done() {
@@ -71,13 +71,13 @@ final class Call {
         return mayBeApplied;
     }
 
-    boolean changes() {
-        return Verdict.changes(request);
+    boolean isWrite() {
+        return Verdict.isWrite(request);
     }
 
     /** Whether a retry is safe even if an earlier attempt was applied. */
-    boolean repeatable() {
-        return !changes() || request.has(Option.REQUEST_ID);
+    boolean isRetryable() {
+        return !isWrite() || request.has(Option.REQUEST_ID);
     }
 
     @Nullable
@@ -86,8 +86,8 @@ final class Call {
     }
 
     @Nullable
-    HostAndPort avoided() {
-        return avoided;
+    HostAndPort addressToAvoid() {
+        return addressToAvoid;
     }
 
     @Nullable
@@ -105,12 +105,12 @@ final class Call {
         return retryAt;
     }
 
-    long triedAt() {
-        return triedAt;
+    long attemptStartedAt() {
+        return attemptStartedAt;
     }
 
-    boolean tryIsOver(long now) {
-        return giveUpTryAt <= now;
+    boolean attemptTimedOut(long now) {
+        return attemptDeadline <= now;
     }
 
     int failedConnects() {
@@ -124,11 +124,11 @@ final class Call {
     void queuedOn(Link newLink) {
         link = newLink;
         redirect = null;
-        avoided = null;
+        addressToAvoid = null;
     }
 
     boolean needsId() {
-        return asked.identified()
+        return clientRequest.autoRequestId()
                 && request.verb().supports(Option.REQUEST_ID)
 && (request.verb() != Verb.CALL || request.hasKey() && request.writes())
                 && !request.has(Option.REQUEST_ID);
@@ -140,7 +140,7 @@ final class Call {
      * @param settled the sequence number up to which the client acknowledges the session's writes; the request carries
      *     it to the servers
      */
-    void identify(long newNumber, String id, long settled) {
+    void assignRequestId(long newNumber, String id, long settled) {
         number = newNumber;
         Request.Builder identified = request.toBuilder().option(Option.REQUEST_ID, id);
         if (settled > 0) {
@@ -154,20 +154,20 @@ final class Call {
     }
 
     /** Returns the request for the next attempt, with a tag, the remaining time and the known epoch. */
-    Request nextTry(long now, String tag, long epoch) {
-        tries++;
-        triedAt = now;
-        long left = deadline - now;
-        long patience = repeatable() ? Math.max(PATIENCE_NANOS_MIN, left / 2) : left;
-        giveUpTryAt = now + patience;
+    Request nextAttempt(long now, String tag, long epoch) {
+        attempts++;
+        attemptStartedAt = now;
+        long remaining = deadline - now;
+        long attemptTimeout = isRetryable() ? Math.max(ATTEMPT_TIMEOUT_NANOS_MIN, remaining / 2) : remaining;
+        attemptDeadline = now + attemptTimeout;
         Verb verb = request.verb();
         Request.Builder next = request.toBuilder().tag(tag);
         if (verb.supports(Option.TIMEOUT)) {
             // The server gets a slightly shorter timeout than the client, so that its reply arrives
             // in time.
-            long given = Math.min(patience, left);
-            given -= Math.min(MARGIN_NANOS_MAX, given / 10);
-            next.option(Option.TIMEOUT, Math.max(1, given / 1_000_000) + "ms");
+            long serverTimeout = Math.min(attemptTimeout, remaining);
+            serverTimeout -= Math.min(MARGIN_NANOS_MAX, serverTimeout / 10);
+            next.option(Option.TIMEOUT, Math.max(1, serverTimeout / 1_000_000) + "ms");
         }
         if (verb.supports(Option.EPOCH) && epoch > 0) {
             next.option(Option.EPOCH, epoch);
@@ -178,7 +178,7 @@ final class Call {
     /**
      * Redirects the next attempt to this address. Returns false on every fourth redirect, so that the caller backs off.
      */
-    boolean follow(HostAndPort address) {
+    boolean redirectTo(HostAndPort address) {
         redirect = address;
         return ++redirects % 4 != 0;
     }
@@ -188,18 +188,18 @@ final class Call {
     }
 
     /** Records that the attempt ended without a reply, so the request may have been applied. */
-    void lost(HostAndPort address) {
-        mayBeApplied |= changes();
-        avoided = address;
+    void replyLost(HostAndPort address) {
+        mayBeApplied |= isWrite();
+        addressToAvoid = address;
     }
 
-    void maybeApplied() {
-        mayBeApplied |= changes();
+    void markMaybeApplied() {
+        mayBeApplied |= isWrite();
     }
 
     void waitUntil(long at) {
         link = null;
-        giveUpTryAt = Long.MAX_VALUE;
+        attemptDeadline = Long.MAX_VALUE;
         retryAt = at;
     }
 
@@ -212,17 +212,17 @@ final class Call {
         return callback;
     }
 
-    void answer(Reply reply) {
-        finish().answered(reply.withTag(null));
+    void complete(Reply reply) {
+        finish().replied(reply.withTag(null));
     }
 
     void unknown(String text) {
         String id = request.option(Option.REQUEST_ID);
-        String ofKey = id == null
+        String keyAdvice = id == null
                 ? "; read the key before you decide to write again"
                 : "; read the key, or repeat it with --request-id=" + id;
         // Admin requests are idempotent, so they can simply be retried.
-        finish().unknown(text + (request.hasKey() ? ofKey : "; ask again, which does no harm"));
+        finish().unknown(text + (request.hasKey() ? keyAdvice : "; ask again, which does no harm"));
     }
 
     void unreachable(String text) {
@@ -231,6 +231,6 @@ final class Call {
 
     @Override
     public String toString() {
-        return request + " after " + tries + " tries";
+        return request + " after " + attempts + " tries";
     }
 }

@@ -20,27 +20,27 @@ import java.util.random.RandomGenerator;
  * {@link Verdict} and its deadline allow.
  */
 final class Calls implements Links.Listener {
-    private static final long RETRY_FIRST_NANOS = 20_000_000L;
-    private static final long RETRY_MOST_NANOS = 500_000_000L;
+    private static final long RETRY_INITIAL_NANOS = 20_000_000L;
+    private static final long RETRY_MAX_NANOS = 500_000_000L;
 
     private final ClientSettings settings;
     private final Links links;
     private final Routing routing;
     private final ViewRefresh refresh;
     private final Backoff backoff;
-    private final Ending ending;
-    private final Set<Call> open = new LinkedHashSet<>();
+    private final CallTerminator terminator;
+    private final Set<Call> pending = new LinkedHashSet<>();
     private final Set<Call> waiting = new LinkedHashSet<>();
     private boolean viewChanged;
-    private boolean placing;
+    private boolean redispatching;
 
     Calls(ClientSettings settings, Network network, RandomGenerator random) {
         this.settings = settings;
         links = new Links(settings, network, random, this);
         routing = new Routing(settings.seeds(), links);
-        ending = new Ending(routing);
+        terminator = new CallTerminator(routing);
         refresh = new ViewRefresh(routing, links, () -> viewChanged = true, this::refuseWaiting);
-        backoff = new Backoff(random, RETRY_FIRST_NANOS, RETRY_MOST_NANOS);
+        backoff = new Backoff(random, RETRY_INITIAL_NANOS, RETRY_MAX_NANOS);
     }
 
     Links links() {
@@ -55,39 +55,39 @@ final class Calls implements Links.Listener {
         return routing.servers();
     }
 
-    void remember(String cluster, List<HostAndPort> servers) {
-        routing.remember(servers);
-        links.remember(cluster, servers);
+    void addCachedServers(String cluster, List<HostAndPort> servers) {
+        routing.setCachedServers(servers);
+        links.addCachedServers(cluster, servers);
     }
 
-    int openCount() {
-        return open.size();
+    int pendingCount() {
+        return pending.size();
     }
 
     void submit(long now, ClientRequest request, ClientCallback callback) {
         Call call = new Call(now, request, callback);
-        if (open.size() >= settings.openRequestsMax()) {
+        if (pending.size() >= settings.pendingRequestsMax()) {
             String text = "this client has too many open requests; nothing was applied";
-            call.answer(Reply.error(ErrorCode.OVERLOADED, text));
+            call.complete(Reply.error(ErrorCode.OVERLOADED, text));
             return;
         }
         Reply refusal = tooLong(request.request());
         if (refusal != null) {
-            call.answer(refusal);
+            call.complete(refusal);
             return;
         }
-        open.add(call);
+        pending.add(call);
         dispatch(now, call);
-        settle(now);
+        refreshAndResume(now);
     }
 
     /** Rejects an oversized key locally. A server would close the connection, which other calls share. */
     private static @Nullable Reply tooLong(Request request) {
-        int most = Limits.DEFAULT.keyBytesMax();
-        return request.hasKey() && request.key().length > most
+        int limit = Limits.DEFAULT.keyBytesMax();
+        return request.hasKey() && request.key().length > limit
                 ? Reply.error(
                         ErrorCode.TOO_LARGE,
-                        "a key of " + request.key().length + " bytes is above the limit, " + most
+                        "a key of " + request.key().length + " bytes is above the limit, " + limit
                                 + "; nothing was applied. Use a shorter key")
                 : null;
     }
@@ -100,26 +100,26 @@ final class Calls implements Links.Listener {
             return;
         }
         waiting.add(call);
-        if (routing.hopeless(call)) {
+        if (routing.shouldGiveUp(call)) {
             end(call);
         }
     }
 
     /** Requests the view if a refresh is due, and resumes the calls that waited for a newer view. */
-    void settle(long now) {
-        ClientRequest question = refresh.nextRequest(now);
-        if (question != null) {
-            Call call = new Call(now, question, refresh);
-            open.add(call);
+    void refreshAndResume(long now) {
+        ClientRequest viewRequest = refresh.nextRequest(now);
+        if (viewRequest != null) {
+            Call call = new Call(now, viewRequest, refresh);
+            pending.add(call);
             dispatch(now, call);
         }
         if (viewChanged) {
             viewChanged = false;
-            wake(now);
+            dispatchWaiting(now);
         }
     }
 
-    private void wake(long now) {
+    private void dispatchWaiting(long now) {
         for (Call call : new ArrayList<>(waiting)) {
             if (!call.done() && call.retryAt() <= now) {
                 dispatch(now, call);
@@ -127,17 +127,17 @@ final class Calls implements Links.Listener {
         }
     }
 
-    void replied(long now, long connection, Reply reply) {
+    void onReply(long now, long connection, Reply reply) {
         Call call = links.reply(now, connection, reply);
         if (call != null) {
             Link link = call.link();
             if (link != null) {
-                heardOf(now, reply.longField("epoch", 0), link.address());
-                decide(now, call, reply);
-                links.pump(now, link);
+                epochReported(now, reply.longField("epoch", 0), link.address());
+                handleReply(now, call, reply);
+                links.sendQueued(now, link);
             }
         }
-        settle(now);
+        refreshAndResume(now);
     }
 
     /**
@@ -148,50 +148,50 @@ final class Calls implements Links.Listener {
         for (Call call : new ArrayList<>(waiting)) {
             if (!routing.viewKnown() && !call.mayBeApplied()) {
                 forget(call);
-                call.answer(why);
+                call.complete(why);
             }
         }
     }
 
-    private void decide(long now, Call call, Reply reply) {
+    private void handleReply(long now, Call call, Reply reply) {
         switch (Verdict.of(call.request(), reply, call.mayBeApplied())) {
             case FINAL -> {
                 forget(call);
-                call.answer(reply);
+                call.complete(reply);
             }
             case RETRY -> {
-                refresh.want();
+                refresh.requestRefresh();
                 call.refused(reply);
                 retry(now, call, Durations.nanos(reply.field("retry-after")));
             }
             case REDIRECT -> redirect(now, call, reply);
             case MAYBE -> {
                 call.refused(reply);
-                call.maybeApplied();
-                repeatOrEnd(now, call);
+                call.markMaybeApplied();
+                retryOrFail(now, call);
             }
             case UNKNOWN -> {
                 call.refused(reply);
-                call.maybeApplied();
+                call.markMaybeApplied();
                 end(call);
             }
         }
     }
 
     private void redirect(long now, Call call, Reply reply) {
-        refresh.want();
+        refresh.requestRefresh();
         call.refused(reply);
         call.waitUntil(now);
         HostAndPort address = HostAndPort.orNull(reply.field("addr"));
-        if (address != null && call.follow(address)) {
+        if (address != null && call.redirectTo(address)) {
             dispatch(now, call);
         } else {
             retry(now, call, 0);
         }
     }
 
-    private void retry(long now, Call call, long leastNanos) {
-        long at = now + Math.max(leastNanos, backoff.nanos(call.tries()));
+    private void retry(long now, Call call, long minDelayNanos) {
+        long at = now + Math.max(minDelayNanos, backoff.nanos(call.attempts()));
         call.waitUntil(at);
         waiting.add(call);
         if (at >= call.deadline()) {
@@ -199,8 +199,8 @@ final class Calls implements Links.Listener {
         }
     }
 
-    private void repeatOrEnd(long now, Call call) {
-        if (call.repeatable()) {
+    private void retryOrFail(long now, Call call) {
+        if (call.isRetryable()) {
             retry(now, call, 0);
         } else {
             end(call);
@@ -215,91 +215,91 @@ final class Calls implements Links.Listener {
 
     @Override
     public void refused(long now, Call call, Reply why) {
-        decide(now, call, why);
+        handleReply(now, call, why);
     }
 
     @Override
-    public void misplaced(long now, Call call) {
+    public void wrongRole(long now, Call call) {
         call.waitUntil(now);
-        if (placing) {
+        if (redispatching) {
             // The next server has the wrong role too. Avoid recursion; the next tick tries another
             // server.
             waiting.add(call);
             return;
         }
-        placing = true;
+        redispatching = true;
         dispatch(now, call);
-        placing = false;
+        redispatching = false;
     }
 
     @Override
     public void lost(long now, Call call, HostAndPort address) {
-        call.lost(address);
-        repeatOrEnd(now, call);
+        call.replyLost(address);
+        retryOrFail(now, call);
     }
 
     @Override
     public void failed(long now, Link link) {
-        refresh.want();
+        refresh.requestRefresh();
         for (Call call : new ArrayList<>(waiting)) {
             call.connectFailed();
         }
-        wake(now);
+        dispatchWaiting(now);
     }
 
     @Override
-    public void heardOf(long now, long epoch, HostAndPort from) {
-        refresh.heardOf(epoch, from);
+    public void epochReported(long now, long epoch, HostAndPort from) {
+        refresh.epochReported(epoch, from);
     }
 
     void tick(long now) {
         links.tick(now);
-        for (Call call : new ArrayList<>(open)) {
+        for (Call call : new ArrayList<>(pending)) {
             if (!call.done() && call.deadline() <= now) {
                 expire(call);
-            } else if (!call.done() && call.tryIsOver(now)) {
-                abandonTry(now, call);
+            } else if (!call.done() && call.attemptTimedOut(now)) {
+                abandonAttempt(now, call);
             }
         }
         if (!waiting.isEmpty() && view().members().isEmpty()) {
-            refresh.want();
+            refresh.requestRefresh();
         }
-        wake(now);
-        settle(now);
+        dispatchWaiting(now);
+        refreshAndResume(now);
     }
 
     /** Completes every pending call with the outcome known so far. */
     void close() {
-        for (Call call : new ArrayList<>(open)) {
+        for (Call call : new ArrayList<>(pending)) {
             if (!call.done()) {
-                leaveLink(call);
+                detachFromLink(call);
                 forget(call);
-                ending.endClosed(call);
+                terminator.endClosed(call);
             }
         }
         links.close();
     }
 
     private void expire(Call call) {
-        leaveLink(call);
+        detachFromLink(call);
         end(call);
     }
 
     /** Stops waiting for a reply. A request that was already sent may still be applied. */
-    private static void leaveLink(Call call) {
+    private static void detachFromLink(Call call) {
         Link link = call.link();
         if (link != null && link.forget(call)) {
-            call.maybeApplied();
+            call.markMaybeApplied();
         }
     }
 
     /** Abandons an attempt that timed out. If the server has sent nothing at all since, its connection is closed. */
-    private void abandonTry(long now, Call call) {
+    private void abandonAttempt(long now, Call call) {
         Link link = call.link();
         if (link == null) {
             return;
         }
-        boolean silent = link.lastHeard < call.triedAt();
+        boolean silent = link.lastReceivedAt < call.attemptStartedAt();
         link.forget(call);
         lost(now, call, link.address());
         if (silent && link.state == Link.State.READY && !link.awaitsPasswordHash()) {
@@ -309,12 +309,12 @@ final class Calls implements Links.Listener {
 
     private void forget(Call call) {
         links.ended(call);
-        open.remove(call);
+        pending.remove(call);
         waiting.remove(call);
     }
 
     private void end(Call call) {
         forget(call);
-        ending.end(call);
+        terminator.end(call);
     }
 }

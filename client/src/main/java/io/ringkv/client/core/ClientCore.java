@@ -39,13 +39,13 @@ public final class ClientCore implements ClientActor {
      * Adds servers that were discovered earlier, as a fallback for the seeds. Each must still belong to the named
      * cluster.
      */
-    public void remember(String cluster, List<HostAndPort> servers) {
-        calls.remember(cluster, servers);
+    public void addCachedServers(String cluster, List<HostAndPort> servers) {
+        calls.addCachedServers(cluster, servers);
     }
 
     /** Returns the number of pending requests, including the client's own view requests. */
-    public int open() {
-        return calls.openCount();
+    public int pendingCount() {
+        return calls.pendingCount();
     }
 
     /** Completes every pending request with the outcome known so far, and closes the connections. */
@@ -60,19 +60,19 @@ public final class ClientCore implements ClientActor {
 
     @Override
     public void reply(long now, long connection, Reply reply) {
-        calls.replied(now, connection, reply);
+        calls.onReply(now, connection, reply);
     }
 
     @Override
     public void disconnected(long now, long connection) {
         calls.links().disconnected(now, connection);
-        calls.settle(now);
+        calls.refreshAndResume(now);
     }
 
     @Override
     public void notConnected(long now, long connection, String why) {
         calls.links().notConnected(now, connection, why);
-        calls.settle(now);
+        calls.refreshAndResume(now);
     }
 
     @Override

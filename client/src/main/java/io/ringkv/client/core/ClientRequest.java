@@ -9,10 +9,10 @@ import io.ringkv.protocol.record.RequestId;
  *
  * @param request a request without a tag
  * @param timeoutNanos the maximum time from submission to the callback
- * @param identified whether a write without a request id gets one from this client's session, so that it can be retried
+ * @param autoRequestId whether a write without a request id gets one from this client's session, so that it can be retried
  *     until its outcome is known
  */
-public record ClientRequest(Request request, Route route, long timeoutNanos, boolean identified) {
+public record ClientRequest(Request request, Route route, long timeoutNanos, boolean autoRequestId) {
     public ClientRequest {
         String id = request.option(Option.REQUEST_ID);
         if (id != null && RequestId.parse(id) == null) {
@@ -33,7 +33,7 @@ public record ClientRequest(Request request, Route route, long timeoutNanos, boo
     public ClientRequest in(int database) {
         return database == 0
                 ? this
-                : new ClientRequest(request.in(database), route, timeoutNanos, identified);
+                : new ClientRequest(request.in(database), route, timeoutNanos, autoRequestId);
     }
 
     public static ClientRequest of(Request request, Route route, long timeoutNanos) {

@@ -12,7 +12,7 @@ import java.util.List;
  * @param name the client's name, shown to the servers
  * @param seeds the known coordinators or nodes; the client discovers the others from the view
  * @param connectTimeoutNanos the timeout of one connection attempt, including HELLO
- * @param openRequestsMax the limit of pending requests; more are refused as BUSY
+ * @param pendingRequestsMax the limit of pending requests; more are refused as BUSY
  * @param pipelineMax the limit of in-flight requests on one connection; more are queued in the client
  * @param login the {@code AUTH} request that each connection sends first; null for none
  */
@@ -20,7 +20,7 @@ public record ClientSettings(
         String name,
         List<HostAndPort> seeds,
         long connectTimeoutNanos,
-        int openRequestsMax,
+        int pendingRequestsMax,
         int pipelineMax,
         @Nullable Request login) {
     private static final long CONNECT_NANOS_MAX = 2_000_000_000L;
@@ -48,6 +48,6 @@ public record ClientSettings(
     /** Returns these settings with the given AUTH request; null for no login. */
     public ClientSettings withLogin(@Nullable Request auth) {
         return new ClientSettings(
-                name, seeds, connectTimeoutNanos, openRequestsMax, pipelineMax, auth);
+                name, seeds, connectTimeoutNanos, pendingRequestsMax, pipelineMax, auth);
     }
 }

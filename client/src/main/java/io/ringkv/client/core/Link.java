@@ -36,11 +36,11 @@ final class Link {
     State state = State.CLOSED;
     Role role = Role.UNKNOWN;
     long connection = -1;
-    long giveUpAt = Long.MAX_VALUE;
+    long connectDeadline = Long.MAX_VALUE;
     long retryAt;
-    long lastHeard;
+    long lastReceivedAt;
     int failures;
-    String problem = "not tried yet";
+    String lastError = "not tried yet";
 
     Link(HostAndPort address) {
         this.address = address;
@@ -52,7 +52,7 @@ final class Link {
 
     /** Whether the server may merely be slow: it has neither refused nor closed the last connection. */
     boolean maybeSlow() {
-        return failures == 0 ? state != State.CLOSED : problem.equals(Network.NO_ANSWER);
+        return failures == 0 ? state != State.CLOSED : lastError.equals(Network.NO_ANSWER);
     }
 
     /** Whether the server may be hashing a password, during which it reads no other request of this connection. */
@@ -61,8 +61,8 @@ final class Link {
     }
 
     /** Returns why no reply has come from this address. */
-    String whyUnreachable() {
-        String why = maybeSlow() ? Network.NO_ANSWER : problem;
+    String unreachableReason() {
+        String why = maybeSlow() ? Network.NO_ANSWER : lastError;
         return failures > 1 ? why + ", " + failures + " tries" : why;
     }
 
@@ -71,7 +71,7 @@ final class Link {
         call.queuedOn(this);
     }
 
-    boolean hasRoom(int pipelineMax) {
+    boolean canSend(int pipelineMax) {
         return state == State.READY && sent.size() < pipelineMax && !queue.isEmpty();
     }
 
@@ -88,7 +88,7 @@ final class Link {
      * elsewhere.
      */
     @Nullable
-    Call answered(@Nullable String tag) {
+    Call takeByTag(@Nullable String tag) {
         return tag == null ? null : sent.remove(tag);
     }
 

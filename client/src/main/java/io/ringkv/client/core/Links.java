@@ -26,7 +26,7 @@ final class Links {
         void notSent(long now, Call call);
 
         /** The server at this address has the wrong role (node or coordinator) for this call. */
-        void misplaced(long now, Call call);
+        void wrongRole(long now, Call call);
 
         /** The request was sent, but no reply will come. */
         void lost(long now, Call call, HostAndPort address);
@@ -38,14 +38,14 @@ final class Links {
         void refused(long now, Call call, Reply why);
 
         /** A server reported its epoch. */
-        void heardOf(long now, long epoch, HostAndPort from);
+        void epochReported(long now, long epoch, HostAndPort from);
     }
 
     private static final String HELLO_TAG = "hello";
     private static final String AUTH_TAG = "auth";
-    private static final long LOGIN_NANOS = 5_000_000_000L;
-    private static final long RETRY_FIRST_NANOS = 50_000_000L;
-    private static final long RETRY_MOST_NANOS = 2_000_000_000L;
+    private static final long LOGIN_TIMEOUT_NANOS = 5_000_000_000L;
+    private static final long RETRY_INITIAL_NANOS = 50_000_000L;
+    private static final long RETRY_MAX_NANOS = 2_000_000_000L;
 
     private final ClientSettings settings;
     private final Network network;
@@ -56,14 +56,14 @@ final class Links {
     private final Session session = new Session();
     private String clusterId = "";
     private long epoch;
-    private String rememberedCluster = "";
-    private List<HostAndPort> remembered = List.of();
-    private long tags;
+    private String cachedClusterId = "";
+    private List<HostAndPort> cachedServers = List.of();
+    private long lastTag;
 
     Links(ClientSettings settings, Network network, RandomGenerator random, Listener listener) {
         this.settings = settings;
         this.network = network;
-        this.backoff = new Backoff(random, RETRY_FIRST_NANOS, RETRY_MOST_NANOS);
+        this.backoff = new Backoff(random, RETRY_INITIAL_NANOS, RETRY_MAX_NANOS);
         this.listener = listener;
     }
 
@@ -77,9 +77,9 @@ final class Links {
      * Adds cached servers, which must belong to the given cluster until the client has its own view. The seeds are
      * exempt, because they may have started a new cluster.
      */
-    void remember(String cluster, List<HostAndPort> servers) {
-        rememberedCluster = cluster;
-        remembered = List.copyOf(servers);
+    void addCachedServers(String cluster, List<HostAndPort> servers) {
+        cachedClusterId = cluster;
+        cachedServers = List.copyOf(servers);
     }
 
     Link at(HostAndPort address) {
@@ -115,14 +115,14 @@ final class Links {
         Link link = at(address);
         link.add(call);
         open(now, link);
-        pump(now, link);
+        sendQueued(now, link);
     }
 
     /** Opens the connection, unless it is open, connecting, or backing off. */
     void open(long now, Link link) {
         if (link.state == Link.State.CLOSED && link.retryAt <= now) {
             link.state = Link.State.CONNECTING;
-            link.giveUpAt = now + settings.connectTimeoutNanos();
+            link.connectDeadline = now + settings.connectTimeoutNanos();
             link.connection =
                     network.connect(link.address().host(), link.address().port());
             byConnection.put(link.connection, link);
@@ -138,7 +138,7 @@ final class Links {
         Request login = settings.login();
         if (login != null) {
             // The first login on a server is deliberately slow (password hashing).
-            link.giveUpAt = now + LOGIN_NANOS;
+            link.connectDeadline = now + LOGIN_TIMEOUT_NANOS;
             network.request(connection, login.withTag(AUTH_TAG));
         }
         network.request(connection, hello(link.address()));
@@ -146,9 +146,9 @@ final class Links {
 
     private Request hello(HostAndPort to) {
         String cluster = clusterId.isEmpty()
-                        && remembered.contains(to)
+                        && cachedServers.contains(to)
                         && !settings.seeds().contains(to)
-                ? rememberedCluster
+                ? cachedClusterId
                 : clusterId;
         Request.Builder hello = Request.builder(Verb.HELLO)
                 .tag(HELLO_TAG)
@@ -167,7 +167,7 @@ final class Links {
         if (link == null) {
             return null;
         }
-        link.lastHeard = now;
+        link.lastReceivedAt = now;
         if (AUTH_TAG.equals(reply.tag())) {
             if (reply.isError()) {
                 refused(now, link, reply);
@@ -177,7 +177,7 @@ final class Links {
         if (link.state == Link.State.GREETING
                 && HELLO_TAG.equals(reply.tag())
                 && !reply.isError()) {
-            greeted(now, link, reply);
+            onHelloReply(now, link, reply);
             return null;
         }
         if (link.state != Link.State.READY || reply.tag() == null) {
@@ -188,7 +188,7 @@ final class Links {
             session.adopt(now, reply);
             return null;
         }
-        return link.answered(reply.tag());
+        return link.takeByTag(reply.tag());
     }
 
     /**
@@ -201,31 +201,31 @@ final class Links {
         queued.forEach(call -> listener.refused(now, call, why));
     }
 
-    private void greeted(long now, Link link, Reply reply) {
+    private void onHelloReply(long now, Link link, Reply reply) {
         link.state = Link.State.READY;
-        link.giveUpAt = Long.MAX_VALUE;
+        link.connectDeadline = Long.MAX_VALUE;
         link.failures = 0;
         link.role =
                 "coordinator".equals(reply.field("role")) ? Link.Role.COORDINATOR : Link.Role.NODE;
         session.adopt(now, reply);
-        listener.heardOf(now, reply.longField("epoch", 0), link.address());
-        pump(now, link);
+        listener.epochReported(now, reply.longField("epoch", 0), link.address());
+        sendQueued(now, link);
     }
 
     /** Sends queued requests until the pipeline is full. */
-    void pump(long now, Link link) {
-        while (link.hasRoom(settings.pipelineMax())) {
+    void sendQueued(long now, Link link) {
+        while (link.canSend(settings.pipelineMax())) {
             Call call = link.next();
-            if (misplaced(call, link)) {
-                listener.misplaced(now, call);
+            if (wrongRole(call, link)) {
+                listener.wrongRole(now, call);
                 continue;
             }
             if (call.needsId()) {
-                session.identify(now, call);
+                session.assignRequestId(now, call);
             }
-            String tag = "r" + Long.toString(++tags, Character.MAX_RADIX);
+            String tag = "r" + Long.toString(++lastTag, Character.MAX_RADIX);
             link.sent(tag, call);
-            network.request(link.connection, call.nextTry(now, tag, epoch));
+            network.request(link.connection, call.nextAttempt(now, tag, epoch));
         }
     }
 
@@ -234,7 +234,7 @@ final class Links {
         session.ended(call.number(), !call.mayBeApplied());
     }
 
-    private static boolean misplaced(Call call, Link link) {
+    private static boolean wrongRole(Call call, Link link) {
         return switch (call.route().kind()) {
             case COORDINATOR -> link.role == Link.Role.NODE;
             case NODE -> link.role == Link.Role.COORDINATOR;
@@ -259,7 +259,7 @@ final class Links {
 
     void tick(long now) {
         for (Link link : new ArrayList<>(links.values())) {
-            if (link.giveUpAt <= now) {
+            if (link.connectDeadline <= now) {
                 fail(now, link, Network.NO_ANSWER);
             }
         }
@@ -283,10 +283,10 @@ final class Links {
         byConnection.remove(link.connection);
         network.close(link.connection);
         link.state = Link.State.CLOSED;
-        link.giveUpAt = Long.MAX_VALUE;
+        link.connectDeadline = Long.MAX_VALUE;
         link.failures++;
         link.retryAt = now + backoff.nanos(link.failures);
-        link.problem = problem;
+        link.lastError = problem;
         List<Call> queued = link.takeQueue();
         List<Call> sent = link.takeSent();
         sent.forEach(call -> listener.lost(now, call, link.address()));

@@ -23,7 +23,7 @@ final class Routing {
 
     private final List<HostAndPort> seeds;
     private final Links links;
-    private List<HostAndPort> remembered = List.of();
+    private List<HostAndPort> cachedServers = List.of();
     private View view = View.none();
     private boolean viewKnown;
 
@@ -33,8 +33,8 @@ final class Routing {
     }
 
     /** Sets the servers cached from earlier commands. A call tries them last, after it has failed to connect. */
-    void remember(List<HostAndPort> servers) {
-        remembered = List.copyOf(servers);
+    void setCachedServers(List<HostAndPort> servers) {
+        cachedServers = List.copyOf(servers);
     }
 
     View view() {
@@ -62,7 +62,7 @@ final class Routing {
     @Nullable
     HostAndPort choose(long now, Call call) {
         HostAndPort best = call.failedConnects() > 0 ? null : best(call);
-        if (best != null && isGood(now, best, call)) {
+        if (best != null && isPreferred(now, best, call)) {
             return best;
         }
         List<HostAndPort> candidates = candidates(call);
@@ -70,23 +70,23 @@ final class Routing {
         if (connected != null) {
             return connected;
         }
-        HostAndPort second = null;
+        HostAndPort fallback = null;
         for (HostAndPort candidate : candidates) {
-            if (isGood(now, candidate, call)) {
+            if (isPreferred(now, candidate, call)) {
                 return candidate;
             }
             if (links.usable(candidate, now)) {
                 links.open(now, links.at(candidate));
-                second = second == null ? candidate : second;
+                fallback = fallback == null ? candidate : fallback;
             }
         }
-        return second;
+        return fallback;
     }
 
-    private boolean isGood(long now, HostAndPort candidate, Call call) {
+    private boolean isPreferred(long now, HostAndPort candidate, Call call) {
         return links.usable(candidate, now)
                 && links.healthy(candidate)
-                && !candidate.equals(call.avoided());
+                && !candidate.equals(call.addressToAvoid());
     }
 
     /** Returns the best candidate if it can be found without listing all candidates, as for nearly every call. */
@@ -111,17 +111,17 @@ final class Routing {
      */
     private @Nullable HostAndPort connected(long now, Call call, List<HostAndPort> candidates) {
         HostAndPort first = null;
-        HostAndPort aside = null;
+        HostAndPort standby = null;
         for (HostAndPort candidate : candidates) {
             if (links.isOpen(candidate)) {
-                boolean isNext = first == null && !candidate.equals(call.avoided());
+                boolean isNext = first == null && !candidate.equals(call.addressToAvoid());
                 first = isNext ? candidate : first;
-            } else if (aside == null && links.usable(candidate, now)) {
-                aside = candidate;
+            } else if (standby == null && links.usable(candidate, now)) {
+                standby = candidate;
             }
         }
-        if (first != null && aside != null && call.tries() > 0) {
-            links.open(now, links.at(aside));
+        if (first != null && standby != null && call.attempts() > 0) {
+            links.open(now, links.at(standby));
         }
         return first;
     }
@@ -142,21 +142,21 @@ final class Routing {
             }
             case PRIMARY -> addForKey(all, call);
             case NODE -> {
-                addMembers(all, call.tries());
+                addMembers(all, call.attempts());
                 addSeeds(all, call, Link.Role.COORDINATOR);
             }
             case COORDINATOR -> {
                 addSeeds(all, call, Link.Role.NODE);
-                addCoordinators(all, call.tries());
+                addCoordinators(all, call.attempts());
             }
             case ANY_SERVER -> {
                 addSeeds(all, call, null);
-                addMembers(all, call.tries());
-                addCoordinators(all, call.tries());
+                addMembers(all, call.attempts());
+                addCoordinators(all, call.attempts());
             }
         }
         if (call.failedConnects() > 0 && address == null) {
-            for (HostAndPort known : remembered) {
+            for (HostAndPort known : cachedServers) {
                 if (links.role(known) != roleThatCannotServe(call)) {
                     all.add(known);
                 }
@@ -182,7 +182,7 @@ final class Routing {
         if (primary != null) {
             all.add(addressOf(primary));
         }
-        addMembers(all, call.tries());
+        addMembers(all, call.attempts());
         addSeeds(all, call, Link.Role.COORDINATOR);
     }
 
@@ -205,10 +205,10 @@ final class Routing {
         }
     }
 
-    private void addSeeds(Set<HostAndPort> all, Call call, Link.@Nullable Role notThese) {
+    private void addSeeds(Set<HostAndPort> all, Call call, Link.@Nullable Role excludedRole) {
         for (int i = 0; i < seeds.size(); i++) {
-            HostAndPort seed = seeds.get((call.tries() + i) % seeds.size());
-            if (links.role(seed) != notThese) {
+            HostAndPort seed = seeds.get((call.attempts() + i) % seeds.size());
+            if (links.role(seed) != excludedRole) {
                 all.add(seed);
             }
         }
@@ -226,7 +226,7 @@ final class Routing {
      * Whether every address has refused connections often enough, or no server has the required role. A server that may
      * only be slow gets the call's whole timeout.
      */
-    boolean hopeless(Call call) {
+    boolean shouldGiveUp(Call call) {
         HostAndPort only = call.route().address();
         if (only != null) {
             Link link = links.at(only);
@@ -239,11 +239,11 @@ final class Routing {
             return true;
         }
         return call.failedConnects() >= CONNECT_ROUNDS * Math.max(seeds.size(), known)
-                && awaited(call).stream().noneMatch(address -> links.at(address).maybeSlow());
+                && addressesToTry(call).stream().noneMatch(address -> links.at(address).maybeSlow());
     }
 
     /** Returns the candidates, preceded by the seeds if the call still needs to fetch a view from them. */
-    private Set<HostAndPort> awaited(Call call) {
+    private Set<HostAndPort> addressesToTry(Call call) {
         List<HostAndPort> candidates = candidates(call);
         boolean needsSeeds = call.route().address() == null && (!viewKnown || candidates.isEmpty());
         Set<HostAndPort> all = new LinkedHashSet<>(needsSeeds ? seeds : List.of());
@@ -252,19 +252,19 @@ final class Routing {
     }
 
     /** Returns, for each address, why it cannot be reached. */
-    String whyUnreachable(Call call) {
+    String unreachableReason(Call call) {
         if (candidates(call).isEmpty() && call.route().kind() == Route.Kind.COORDINATOR) {
             return "none of the given servers is a coordinator, and only coordinators answer "
                     + call.request().verb() + "; name one with --server";
         }
         StringJoiner text = new StringJoiner(", nor ", "cannot reach ", "");
-        for (HostAndPort address : awaited(call)) {
-            text.add(named(address) + " (" + links.at(address).whyUnreachable() + ")");
+        for (HostAndPort address : addressesToTry(call)) {
+            text.add(describe(address) + " (" + links.at(address).unreachableReason() + ")");
         }
         return text.toString();
     }
 
-    private String named(HostAndPort address) {
+    private String describe(HostAndPort address) {
         for (Member member : view.members()) {
             if (addressOf(member).equals(address)) {
                 return member.id() + " at " + address;
@@ -275,7 +275,7 @@ final class Routing {
                 return "coordinator " + coordinator.id() + " at " + address;
             }
         }
-        return remembered.contains(address) && !seeds.contains(address)
+        return cachedServers.contains(address) && !seeds.contains(address)
                 ? address + ", remembered from an earlier command"
                 : address.toString();
     }

@@ -15,16 +15,16 @@ import java.util.Set;
  */
 final class Session {
     private static final long DEFAULT_LIFE_MS = 600_000;
-    private static final long ASK_AGAIN_NANOS = 1_000_000_000L;
+    private static final long RENEW_RETRY_NANOS = 1_000_000_000L;
 
     private @Nullable String name;
     /** The last sequence number. It grows across sessions, so that each number belongs to one session. */
     private long number;
 
     /** The sequence numbers of this session's in-flight writes, in ascending order. */
-    private final Set<Long> open = new LinkedHashSet<>();
+    private final Set<Long> inFlight = new LinkedHashSet<>();
     /** The first write of this session that ended with an unknown outcome. It can never be acknowledged. */
-    private long unsettled = Long.MAX_VALUE;
+    private long firstUnknown = Long.MAX_VALUE;
 
     private long renewAt = Long.MAX_VALUE;
     private long usableUntil;
@@ -35,8 +35,8 @@ final class Session {
         if (issued != null && !issued.equals(name) && RequestId.parse(issued + "-0") != null) {
             long life = hello.longField("session-ms", DEFAULT_LIFE_MS) * 1_000_000;
             name = issued;
-            open.clear();
-            unsettled = Long.MAX_VALUE;
+            inFlight.clear();
+            firstUnknown = Long.MAX_VALUE;
             renewAt = now + life / 4;
             usableUntil = now + life / 2;
         }
@@ -47,16 +47,16 @@ final class Session {
      */
     boolean claimRenewal(long now) {
         boolean due = now >= renewAt;
-        renewAt = due ? now + ASK_AGAIN_NANOS : renewAt;
+        renewAt = due ? now + RENEW_RETRY_NANOS : renewAt;
         return due;
     }
 
     /** Assigns a write an unused request id, if the session is still valid for long enough. */
-    void identify(long now, Call call) {
+    void assignRequestId(long now, Call call) {
         if (name != null && now < usableUntil) {
             long settled = settled();
-            open.add(++number);
-            call.identify(number, name + "-" + number, settled);
+            inFlight.add(++number);
+            call.assignRequestId(number, name + "-" + number, settled);
         }
     }
 
@@ -65,15 +65,15 @@ final class Session {
      *
      * @param settled whether every attempt got a definite reply, so that none is still in flight
      */
-    void ended(long ofNumber, boolean settled) {
-        if (open.remove(ofNumber) && !settled) {
-            unsettled = Math.min(unsettled, ofNumber);
+    void ended(long sequence, boolean settled) {
+        if (inFlight.remove(sequence) && !settled) {
+            firstUnknown = Math.min(firstUnknown, sequence);
         }
     }
 
     /** Returns the sequence number up to which all writes of this session can be acknowledged. */
     private long settled() {
-        long firstOpen = open.isEmpty() ? number + 1 : open.iterator().next();
-        return Math.min(firstOpen, unsettled) - 1;
+        long firstInFlight = inFlight.isEmpty() ? number + 1 : inFlight.iterator().next();
+        return Math.min(firstInFlight, firstUnknown) - 1;
     }
 }

@@ -27,23 +27,23 @@ enum Verdict {
     static Verdict of(Request request, Reply reply, boolean mayBeApplied) {
         ErrorClass errorClass = reply.errorClass();
         if (errorClass == null) {
-            return mayBeApplied && deniesEffect(request, reply) ? UNKNOWN : FINAL;
+            return mayBeApplied && hadNoEffect(request, reply) ? UNKNOWN : FINAL;
         }
         return switch (errorClass) {
             case RETRY, BUSY -> RETRY;
             case REDIRECT -> REDIRECT;
             case FATAL, AUTH -> mayBeApplied ? UNKNOWN : FINAL;
-            case UNKNOWN -> reply.isError(ErrorCode.TOO_OLD) && changes(request) ? UNKNOWN : MAYBE;
+            case UNKNOWN -> reply.isError(ErrorCode.TOO_OLD) && isWrite(request) ? UNKNOWN : MAYBE;
         };
     }
 
     /** Whether the request is a write whose retry may have a further effect. Adding a coordinator is idempotent. */
-    static boolean changes(Request request) {
+    static boolean isWrite(Request request) {
         return request.changes() && request.verb() != Verb.ADD_COORDINATOR;
     }
 
     /** Whether this attempt changed nothing. An earlier attempt that is still in flight may yet change something. */
-    private static boolean deniesEffect(Request request, Reply reply) {
+    private static boolean hadNoEffect(Request request, Reply reply) {
         boolean foundNothing = switch (request.verb()) {
             case DELETE -> "0".equals(reply.field("existed"));
             case EXPIRE, COPY, RENAME -> reply.status() == Status.NOT_FOUND;

@@ -14,20 +14,20 @@ import java.util.function.Consumer;
 
 /**
  * Decides when to request the view, and from which server: one that reported a newer epoch or, after a failure, any
- * server. At most one request is in flight. Failures alone cause at most one request every {@link #PAUSE_NANOS}.
+ * server. At most one request is in flight. Failures alone cause at most one request every {@link #MIN_INTERVAL_NANOS}.
  */
 final class ViewRefresh implements ClientCallback {
-    private static final long PAUSE_NANOS = 100_000_000L;
-    private static final long PATIENCE_NANOS = 3_000_000_000L;
+    private static final long MIN_INTERVAL_NANOS = 100_000_000L;
+    private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
     private final Routing routing;
     private final Links links;
     private final Runnable changed;
     private final Consumer<Reply> refused;
-    private boolean asking;
+    private boolean inFlight;
     private boolean wanted = true;
-    private @Nullable HostAndPort informant;
-    private long informedOf;
+    private @Nullable HostAndPort newerViewSource;
+    private long reportedEpoch;
     private long nextAt = Long.MIN_VALUE;
 
     /**
@@ -42,43 +42,43 @@ final class ViewRefresh implements ClientCallback {
     }
 
     /** Requests a refresh, because a newer view may explain a failure. */
-    void want() {
+    void requestRefresh() {
         wanted = true;
     }
 
     /** Records the epoch that a server reported. */
-    void heardOf(long epoch, HostAndPort from) {
-        if (epoch > Math.max(informedOf, routing.view().epoch())) {
-            informedOf = epoch;
-            informant = from;
+    void epochReported(long epoch, HostAndPort from) {
+        if (epoch > Math.max(reportedEpoch, routing.view().epoch())) {
+            reportedEpoch = epoch;
+            newerViewSource = from;
         }
     }
 
     /** Returns the request to send now, or null. The request counts as sent. */
     @Nullable
     ClientRequest nextRequest(long now) {
-        if (informedOf <= routing.view().epoch()) {
-            informant = null;
+        if (reportedEpoch <= routing.view().epoch()) {
+            newerViewSource = null;
         }
-        boolean due = informant != null || (wanted || !routing.viewKnown()) && now >= nextAt;
-        if (asking || !due) {
+        boolean due = newerViewSource != null || (wanted || !routing.viewKnown()) && now >= nextAt;
+        if (inFlight || !due) {
             return null;
         }
-        asking = true;
+        inFlight = true;
         wanted = false;
-        nextAt = now + PAUSE_NANOS;
-        Route route = informant == null ? Route.ANY_SERVER : Route.to(informant);
-        informant = null;
+        nextAt = now + MIN_INTERVAL_NANOS;
+        Route route = newerViewSource == null ? Route.ANY_SERVER : Route.to(newerViewSource);
+        newerViewSource = null;
         Request.Builder request = Request.builder(Verb.GET_VIEW);
         if (routing.viewKnown()) {
             request.option(Option.IF_NEWER, routing.view().epoch());
         }
-        return ClientRequest.of(request.build(), route, PATIENCE_NANOS);
+        return ClientRequest.of(request.build(), route, TIMEOUT_NANOS);
     }
 
     @Override
-    public void answered(Reply reply) {
-        asking = false;
+    public void replied(Reply reply) {
+        inFlight = false;
         byte[] block = reply.block();
         if (reply.errorClass() == ErrorClass.AUTH) {
             refused.accept(reply);
@@ -87,13 +87,13 @@ final class ViewRefresh implements ClientCallback {
             return;
         }
         try {
-            take(ViewCodec.decode(block));
+            adopt(ViewCodec.decode(block));
         } catch (IllegalArgumentException e) {
             wanted = true;
         }
     }
 
-    private void take(View view) {
+    private void adopt(View view) {
         View old = routing.view();
         boolean foreign = !old.clusterId().isEmpty() && !old.clusterId().equals(view.clusterId());
         if (!foreign && (!routing.viewKnown() || view.epoch() > old.epoch())) {
@@ -105,11 +105,11 @@ final class ViewRefresh implements ClientCallback {
 
     @Override
     public void unknown(String text) {
-        asking = false;
+        inFlight = false;
     }
 
     @Override
     public void unreachable(String text) {
-        asking = false;
+        inFlight = false;
     }
 }

@@ -46,7 +46,7 @@ class ClientCoreTest {
                 new ClientRequest(request, route, timeout, identified),
                 new ClientCallback() {
                     @Override
-                    public void answered(Reply reply) {
+                    public void replied(Reply reply) {
                         outcomes.add(reply.line().words().get(0)
                                 + (reply.isError() ? " " + reply.errorCode() : ""));
                     }
@@ -83,7 +83,7 @@ class ClientCoreTest {
         assertThat(servers.only().request().option(Option.EPOCH)).isEqualTo("5");
         servers.answer(Reply.value(new byte[] {1}));
         assertThat(outcomes).containsExactly("VALUE");
-        assertThat(client.open()).isZero();
+        assertThat(client.pendingCount()).isZero();
     }
 
     @Test
@@ -93,7 +93,7 @@ class ClientCoreTest {
         servers.serve(client, View.none());
         put(true);
         assertThat(outcomes).containsExactly("ERR NOT_LOGGED_IN");
-        assertThat(client.open()).isZero();
+        assertThat(client.pendingCount()).isZero();
     }
 
     @Test
@@ -109,7 +109,7 @@ class ClientCoreTest {
 
     @Test
     void whoWasFoundEarlierIsAskedWhereNobodyElseAnswers() {
-        client.remember("k1", List.of(HostAndPort.parse("n2:7")));
+        client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
         get();
         assertThat(servers.clusterAskedFor("c:1"))
                 .as("a server that was given may be of any cluster")
@@ -119,7 +119,7 @@ class ClientCoreTest {
             outcomes.clear();
             away.add("c:1");
             client = newClient("c:1");
-            client.remember("k1", List.of(HostAndPort.parse("n2:7")));
+            client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
             servers.serve(client, FakeServers.viewOf(5, "n1"));
             get();
             while (servers.sent.isEmpty()) {
@@ -135,7 +135,7 @@ class ClientCoreTest {
 
     @Test
     void aServerThatWasGivenMayHaveBegunAnew() {
-        client.remember("k1", List.of(HostAndPort.parse("c:1")));
+        client.addCachedServers("k1", List.of(HostAndPort.parse("c:1")));
         get();
         assertThat(servers.clusterAskedFor("c:1")).isNull();
         servers.answer(Reply.notFound());
@@ -339,7 +339,7 @@ class ClientCoreTest {
 
     @Test
     void rememberedServersThatAreGoneNeitherEndTheWaitForASlowOneNorHideItsAddress() {
-        client.remember("k0", List.of(HostAndPort.parse("old:7")));
+        client.addCachedServers("k0", List.of(HostAndPort.parse("old:7")));
         servers.down.add("old:7");
         servers.silent.add("c:1");
         timeout = 20 * SECOND;
@@ -395,7 +395,7 @@ class ClientCoreTest {
     void aWriteWhoseReplyIsLostIsNotToldAsRefusedWhenItIsRepeated() {
         for (Verb verb :
                 List.of(Verb.ACCEPT_LOSS, Verb.ACKNOWLEDGE_LOSS, Verb.REMOVE_COORDINATOR)) {
-            assertThat(Verdict.changes(Request.builder(verb).argument("5").build()))
+            assertThat(Verdict.isWrite(Request.builder(verb).argument("5").build()))
                     .as(verb.name())
                     .isTrue();
         }
@@ -421,7 +421,7 @@ class ClientCoreTest {
     /** The coordinator's address is cached, and it is the only server that responds. */
     @Test
     void aCoordinatorIsNotAskedAgainAndAgainWhileNoNodeAnswers() {
-        client.remember("k1", List.of(HostAndPort.parse("c:1")));
+        client.addCachedServers("k1", List.of(HostAndPort.parse("c:1")));
         servers.down.addAll(List.of("n1:7", "n2:7", "n3:7"));
         submit(Request.of(Verb.STATS), Route.NODE, false);
         servers.pass(6_000);

@@ -44,7 +44,7 @@ class CallerLoopTest {
         }
 
         @Override
-        public void answered(Reply answer) {
+        public void replied(Reply answer) {
             reply = answer;
         }
 

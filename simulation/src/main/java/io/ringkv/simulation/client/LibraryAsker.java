@@ -39,7 +39,7 @@ public final class LibraryAsker implements Asker {
                 request, request.hasKey() ? Route.PRIMARY : Route.NODE, TIMEOUT_NANOS, identified);
         core.submit(host.clock(), asked, new ClientCallback() {
             @Override
-            public void answered(Reply reply) {
+            public void replied(Reply reply) {
                 if (reply.status() == Status.ERR) {
                     outcome.failed();
                 } else {

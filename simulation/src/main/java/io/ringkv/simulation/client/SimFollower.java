@@ -1,6 +1,6 @@
 package io.ringkv.simulation.client;
 
-import io.ringkv.client.core.ChangeFollower;
+import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
@@ -52,7 +52,7 @@ public final class SimFollower implements ClientActor {
     private final Map<String, Version> shown = new TreeMap<>();
 
     /** Null while disconnected. */
-    private @Nullable ChangeFollower follower;
+    private @Nullable ChangeSubscriber follower;
 
     private long changeAt;
     private byte @Nullable [] cursor;
@@ -87,10 +87,10 @@ public final class SimFollower implements ClientActor {
 
     @Override
     public void tick(long now) {
-        ChangeFollower present = follower;
+        ChangeSubscriber present = follower;
         boolean isTime = world.now() >= changeAt;
         if (present == null && isTime) {
-            follower = new ChangeFollower(
+            follower = new ChangeSubscriber(
                     settings,
                     network,
                     random,
@@ -107,9 +107,9 @@ public final class SimFollower implements ClientActor {
         }
     }
 
-    private final class Taker implements ChangeFollower.Listener {
+    private final class Taker implements ChangeSubscriber.Listener {
         @Override
-        public void follows(String node) {
+        public void subscribed(String node) {
             shown.clear();
         }
 

@@ -4,7 +4,7 @@ import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.TerminalEscaper;
-import io.ringkv.client.core.ChangeFollower;
+import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.record.Row;
 
@@ -54,7 +54,7 @@ final class ChangeWriter {
     }
 
     void change(Push push) {
-        byte[] key = ChangeFollower.key(push);
+        byte[] key = ChangeSubscriber.key(push);
         byte[] value = push.block();
         String event = push.event().toLowerCase(Locale.ROOT);
         switch (format) {

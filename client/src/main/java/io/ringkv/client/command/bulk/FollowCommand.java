@@ -6,7 +6,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.OutputFormat;
-import io.ringkv.client.core.ChangeFollower;
+import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Push;
@@ -72,7 +72,7 @@ public final class FollowCommand extends InspectCommand {
             follow.argument(prefix);
         }
         PrintingListener listener = new PrintingListener(cursor != null);
-        ChangeFollower subscriber = new ChangeFollower(
+        ChangeSubscriber subscriber = new ChangeSubscriber(
                 ClientSettings.of("kv", options().servers())
                         .withLogin(credentials == null ? null : credentials.auth()),
                 cluster.network(),
@@ -89,7 +89,7 @@ public final class FollowCommand extends InspectCommand {
     }
 
     /** Prints the events, and reports disconnects and reconnects. */
-    private final class PrintingListener implements ChangeFollower.Listener {
+    private final class PrintingListener implements ChangeSubscriber.Listener {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
                 new ChangeWriter(format(), out, options().context().screen());
@@ -109,7 +109,7 @@ public final class FollowCommand extends InspectCommand {
         }
 
         @Override
-        public void follows(String node) {
+        public void subscribed(String node) {
             if (isDisconnected) {
                 warn("follows " + node);
             }

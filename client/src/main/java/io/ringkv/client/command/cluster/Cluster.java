@@ -116,7 +116,7 @@ public final class Cluster implements AutoCloseable {
                 new SplittableRandom());
         ServerCache.CachedCluster known = serverCache.lookup(seeds);
         if (known != null) {
-            client.remember(known.cluster(), known.servers());
+            client.addCachedServers(known.cluster(), known.servers());
         }
         return client;
     }

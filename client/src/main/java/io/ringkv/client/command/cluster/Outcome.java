@@ -28,7 +28,7 @@ final class Outcome implements ClientCallback {
     }
 
     @Override
-    public void answered(Reply answer) {
+    public void replied(Reply answer) {
         reply = answer;
     }
 

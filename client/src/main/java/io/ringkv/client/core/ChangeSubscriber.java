@@ -21,13 +21,13 @@ import java.util.random.RandomGenerator;
  * Subscribes to a cluster's change feed at any node, and resumes at another node if that one fails. Before each
  * attempt, it fetches the view from some server to pick a node.
  */
-public final class ChangeFollower implements ClientActor {
+public final class ChangeSubscriber implements ClientActor {
     private static final String VIEW_TAG = "v";
     private static final String FOLLOW_TAG = "f";
     private static final long NONE = -1;
-    private static final long PAUSE_NANOS = 200_000_000L;
+    private static final long RETRY_DELAY_NANOS = 200_000_000L;
     private static final long PING_NANOS = 1_000_000_000L;
-    private static final long SILENCE_NANOS_MAX = 5_000_000_000L;
+    private static final long IDLE_TIMEOUT_NANOS = 5_000_000_000L;
 
     /** Receives the events and state changes of the subscription. */
     public interface Listener {
@@ -35,7 +35,7 @@ public final class ChangeFollower implements ClientActor {
         void pushed(Push push);
 
         /** A node has accepted the subscription. */
-        void follows(String node);
+        void subscribed(String node);
 
         /** This attempt failed; the next one starts soon. */
         void failed(String why);
@@ -50,22 +50,22 @@ public final class ChangeFollower implements ClientActor {
     private final Request follow;
     private final Listener listener;
 
-    private List<Member> known = List.of();
+    private List<Member> members = List.of();
     /** The node to subscribe at; null while the view is being fetched. */
     private @Nullable Member node;
 
     private byte @Nullable [] cursor;
     private long connection = NONE;
     private boolean isOpen;
-    private long nextAt = Long.MIN_VALUE;
-    private long heardAt;
+    private long nextAttemptAt = Long.MIN_VALUE;
+    private long lastReceivedAt;
     private long pingedAt;
 
     /**
      * @param follow the FOLLOW request, with its prefix and database
      * @param cursor where to resume; null to start now
      */
-    public ChangeFollower(
+    public ChangeSubscriber(
             ClientSettings settings,
             Network network,
             RandomGenerator random,
@@ -99,11 +99,11 @@ public final class ChangeFollower implements ClientActor {
     @Override
     public void tick(long now) {
         if (connection == NONE) {
-            if (now >= nextAt) {
+            if (now >= nextAttemptAt) {
                 connect(now);
             }
-        } else if (now - heardAt > SILENCE_NANOS_MAX) {
-            giveUp(now, "it does not answer");
+        } else if (now - lastReceivedAt > IDLE_TIMEOUT_NANOS) {
+            failAttempt(now, "it does not answer");
         } else if (isOpen && now - pingedAt > PING_NANOS) {
             // A node sends nothing while there are no changes, so ping it to detect a failure.
             pingedAt = now;
@@ -113,7 +113,7 @@ public final class ChangeFollower implements ClientActor {
 
     private void connect(long now) {
         HostAndPort to = node == null ? anyServer() : addressOf(node);
-        heardAt = now;
+        lastReceivedAt = now;
         pingedAt = now;
         isOpen = false;
         connection = network.connect(to.host(), to.port());
@@ -121,7 +121,7 @@ public final class ChangeFollower implements ClientActor {
 
     private HostAndPort anyServer() {
         List<HostAndPort> all = new ArrayList<>(settings.seeds());
-        known.forEach(member -> all.add(addressOf(member)));
+        members.forEach(member -> all.add(addressOf(member)));
         return all.get(random.nextInt(all.size()));
     }
 
@@ -135,7 +135,7 @@ public final class ChangeFollower implements ClientActor {
             return;
         }
         isOpen = true;
-        heardAt = now;
+        lastReceivedAt = now;
         Request login = settings.login();
         if (login != null) {
             network.request(connection, login);
@@ -152,24 +152,24 @@ public final class ChangeFollower implements ClientActor {
         if (from != connection) {
             return;
         }
-        heardAt = now;
+        lastReceivedAt = now;
         if (reply.isError()) {
-            end(now + PAUSE_NANOS);
+            endAttempt(now + RETRY_DELAY_NANOS);
             listener.refused(reply);
         } else if (VIEW_TAG.equals(reply.tag())) {
-            choose(now, reply.block());
+            chooseNode(now, reply.block());
         } else if (FOLLOW_TAG.equals(reply.tag()) && node != null) {
-            listener.follows(node.id());
+            listener.subscribed(node.id());
         }
     }
 
-    private void choose(long now, byte @Nullable [] view) {
-        known = view == null ? List.of() : ViewCodec.decode(view).members();
-        List<Member> up = known.stream().filter(Member::isUp).toList();
+    private void chooseNode(long now, byte @Nullable [] view) {
+        members = view == null ? List.of() : ViewCodec.decode(view).members();
+        List<Member> up = members.stream().filter(Member::isUp).toList();
         if (up.isEmpty()) {
-            giveUp(now, "no node is up");
+            failAttempt(now, "no node is up");
         } else {
-            end(now);
+            endAttempt(now);
             node = up.get(random.nextInt(up.size()));
         }
     }
@@ -177,7 +177,7 @@ public final class ChangeFollower implements ClientActor {
     @Override
     public void push(long now, long from, Push push) {
         if (from == connection) {
-            heardAt = now;
+            lastReceivedAt = now;
             listener.pushed(push);
             if (push.event().equals("CURSOR")) {
                 cursor = push.block();
@@ -188,26 +188,26 @@ public final class ChangeFollower implements ClientActor {
     @Override
     public void disconnected(long now, long closed) {
         if (closed == connection) {
-            giveUp(now, "the connection is lost");
+            failAttempt(now, "the connection is lost");
         }
     }
 
     @Override
     public void notConnected(long now, long closed, String why) {
         if (closed == connection) {
-            giveUp(now, "it cannot be reached, " + why);
+            failAttempt(now, "it cannot be reached, " + why);
         }
     }
 
-    private void giveUp(long now, String why) {
+    private void failAttempt(long now, String why) {
         String who = node == null ? "" : node.id() + ": ";
-        end(now + PAUSE_NANOS);
+        endAttempt(now + RETRY_DELAY_NANOS);
         listener.failed(who + why);
     }
 
-    private void end(long next) {
+    private void endAttempt(long next) {
         close();
         node = null;
-        nextAt = next;
+        nextAttemptAt = next;
     }
 }

@@ -8,12 +8,12 @@ import io.ringkv.protocol.view.View;
 import org.jspecify.annotations.Nullable;
 
 /** Completes a call that will not be retried, with the outcome known so far. */
-final class Ending {
+final class CallTerminator {
     private static final String CLOSED = "the client was closed before ";
 
     private final Routing routing;
 
-    Ending(Routing routing) {
+    CallTerminator(Routing routing) {
         this.routing = routing;
     }
 
@@ -22,13 +22,13 @@ final class Ending {
         if (call.mayBeApplied()) {
             call.unknown(unknown(refusal));
         } else if (refusal != null) {
-            call.answer(call.changes() ? refusal : ofRead(refusal));
-        } else if (call.tries() > 0) {
+            call.complete(call.isWrite() ? refusal : forRead(refusal));
+        } else if (call.attempts() > 0) {
             unavailable(call, "no server answered in time", "See the cluster with: kv status");
         } else if (noNodes()) {
             unavailable(call, "the cluster has no storage nodes yet", "Start one with: kv node");
         } else {
-            call.unreachable(routing.whyUnreachable(call));
+            call.unreachable(routing.unreachableReason(call));
         }
     }
 
@@ -38,9 +38,9 @@ final class Ending {
             end(call);
         } else if (call.mayBeApplied()) {
             call.unknown(CLOSED + "the reply came, so it is not known whether this was applied");
-        } else if (call.tries() > 0) {
-            String effect = call.changes() ? "; nothing was changed" : "";
-            call.answer(Reply.error(ErrorCode.UNAVAILABLE, CLOSED + "the reply came" + effect));
+        } else if (call.attempts() > 0) {
+            String effect = call.isWrite() ? "; nothing was changed" : "";
+            call.complete(Reply.error(ErrorCode.UNAVAILABLE, CLOSED + "the reply came" + effect));
         } else {
             call.unreachable(CLOSED + "this was sent, so nothing was applied");
         }
@@ -62,7 +62,7 @@ final class Ending {
     }
 
     /** Removes "nothing was applied" from an error, since that is meaningless for a read. */
-    private static Reply ofRead(Reply refusal) {
+    private static Reply forRead(Reply refusal) {
         return refusal.withText(refusal.text().replace("; nothing was applied", ""));
     }
 
@@ -72,7 +72,7 @@ final class Ending {
     }
 
     private static void unavailable(Call call, String what, String next) {
-        String effect = call.changes() ? "; nothing was changed. " : ". ";
-        call.answer(Reply.error(ErrorCode.UNAVAILABLE, what + effect + next));
+        String effect = call.isWrite() ? "; nothing was changed. " : ". ";
+        call.complete(Reply.error(ErrorCode.UNAVAILABLE, what + effect + next));
     }
 }
