@@ -14,7 +14,7 @@ import java.util.List;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AddressAndDurationFuzzTest {
     @Test
-    void anAddressIsRefusedOrComesBackFromItsText() {
+    void anAddressIsRejectedOrRoundTrips() {
         Fuzz.run(
                 5_000,
                 IllegalArgumentException.class,

@@ -40,10 +40,10 @@ class ClientCoreTest {
         servers.serve(client, FakeServers.viewOf(5, "n1"));
     }
 
-    private void submit(Request request, Route route, boolean identified) {
+    private void submit(Request request, Route route, boolean withId) {
         client.submit(
                 servers.now,
-                new ClientRequest(request, route, timeout, identified),
+                new ClientRequest(request, route, timeout, withId),
                 new ClientCallback() {
                     @Override
                     public void replied(Reply reply) {
@@ -69,11 +69,11 @@ class ClientCoreTest {
         submit(Request.builder(Verb.GET).argument("k").build(), Route.PRIMARY, false);
     }
 
-    private void put(boolean identified) {
+    private void put(boolean withId) {
         submit(
                 Request.builder(Verb.PUT).argument("k").value(new byte[] {1}).build(),
                 Route.PRIMARY,
-                identified);
+                withId);
     }
 
     @Test
@@ -87,8 +87,8 @@ class ClientCoreTest {
     }
 
     @Test
-    void whoMustLogInFirstIsToldAtOnce() {
-        servers.insteadOfViews = Reply.error(ErrorCode.NOT_LOGGED_IN, "log in first");
+    void aMissingLoginIsReportedAtOnce() {
+        servers.getViewOverride = Reply.error(ErrorCode.NOT_LOGGED_IN, "log in first");
         client = newClient("c:1");
         servers.serve(client, View.none());
         put(true);
@@ -97,47 +97,47 @@ class ClientCoreTest {
     }
 
     @Test
-    void givesAWriteAnIdOfTheSessionAndKeepsItOverItsTries() {
+    void givesAWriteAnIdOfTheSessionAndKeepsItAcrossRetries() {
         put(true);
         assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.pass(1000);
+        servers.advance(1000);
         assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
         servers.answer(Reply.ok());
         assertThat(outcomes).containsExactly("OK");
     }
 
     @Test
-    void whoWasFoundEarlierIsAskedWhereNobodyElseAnswers() {
+    void cachedServersAreUsedWhenNoSeedResponds() {
         client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
         get();
-        assertThat(servers.clusterAskedFor("c:1"))
+        assertThat(servers.clusterInHello("c:1"))
                 .as("a server that was given may be of any cluster")
                 .isNull();
         servers.answer(Reply.notFound());
-        for (Set<String> away : List.of(servers.down, servers.silent)) {
+        for (Set<String> unavailable : List.of(servers.down, servers.silent)) {
             outcomes.clear();
-            away.add("c:1");
+            unavailable.add("c:1");
             client = newClient("c:1");
             client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
             servers.serve(client, FakeServers.viewOf(5, "n1"));
             get();
             while (servers.sent.isEmpty()) {
-                servers.pass(100);
+                servers.advance(100);
             }
             assertThat(servers.only().address()).as("it passes it on").isEqualTo("n2:7");
-            assertThat(servers.clusterAskedFor("n2:7")).isEqualTo("k1");
+            assertThat(servers.clusterInHello("n2:7")).isEqualTo("k1");
             servers.answer(Reply.notFound());
             assertThat(outcomes).containsExactly("NOT_FOUND");
-            away.clear();
+            unavailable.clear();
         }
     }
 
     @Test
-    void aServerThatWasGivenMayHaveBegunAnew() {
+    void aSeedMayBelongToAnotherClusterThanTheCachedOne() {
         client.addCachedServers("k1", List.of(HostAndPort.parse("c:1")));
         get();
-        assertThat(servers.clusterAskedFor("c:1")).isNull();
+        assertThat(servers.clusterInHello("c:1")).isNull();
         servers.answer(Reply.notFound());
         assertThat(outcomes).containsExactly("NOT_FOUND");
     }
@@ -148,7 +148,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void saysWithEachWriteWhichOnesBeforeItAreSettled() {
+    void eachWriteAcknowledgesTheCompletedRequestIdsBeforeIt() {
         assertThat(settledInTheNextPut()).isNull();
         assertThat(settledInTheNextPut()).as("the first is open").isNull();
         servers.answer(Reply.ok());
@@ -159,27 +159,27 @@ class ClientCoreTest {
     }
 
     @Test
-    void aWriteOfWhichATryGotNoAnswerIsNeverSettledAndNothingBehindIt() {
+    void aWriteWithATimedOutAttemptAndLaterWritesOfItsSessionAreNotAcknowledged() {
         put(true);
         servers.answer(Reply.ok());
         put(true);
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.pass(200);
+        servers.advance(200);
         servers.answer(Reply.ok());
         put(true);
         servers.answer(Reply.ok());
         assertThat(outcomes).containsExactly("OK", "OK", "OK");
         assertThat(settledInTheNextPut()).isEqualTo("1");
         servers.answer(Reply.ok());
-        servers.pass(200_000);
+        servers.advance(200_000);
         assertThat(settledInTheNextPut()).as("of a new session").isEqualTo("4");
     }
 
     @Test
-    void takesAnotherSessionWellBeforeItsOwnIsForgotten() {
+    void renewsItsSessionWellBeforeItExpires() {
         put(true);
         servers.answer(Reply.ok());
-        servers.pass(200_000);
+        servers.advance(200_000);
         put(true);
         String id = servers.only().request().option(Option.REQUEST_ID);
         assertThat(id).isNotNull().doesNotStartWith("1700-ab").endsWith("-2");
@@ -190,33 +190,33 @@ class ClientCoreTest {
         put(true);
         servers.answer(Reply.ok());
         servers.issuesSessions = false;
-        servers.pass(400_000);
+        servers.advance(400_000);
         put(true);
         assertThat(servers.only().request().option(Option.REQUEST_ID)).isNull();
     }
 
     @Test
-    void neverRepeatsAnUnknownWriteWithoutAnId() {
+    void neverRetriesAnUnknownWriteWithoutAnId() {
         put(false);
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
         assertThat(outcomes).containsExactly("unknown");
-        servers.pass(6000);
+        servers.advance(6000);
         assertThat(servers.sent).isEmpty();
     }
 
     @Test
     void aConnectionLostAfterSendingAWriteWithoutIdIsUnknown() {
         put(false);
-        servers.cut("n1:7");
+        servers.disconnect("n1:7");
         assertThat(outcomes).containsExactly("unknown");
     }
 
     @Test
-    void aConnectionLostAfterSendingAWriteWithIdIsRepeatedElsewhere() {
+    void aWriteWithIdIsRetriedElsewhereAfterALostConnection() {
         put(true);
         servers.down.add("n1:7");
-        servers.cut("n1:7");
-        servers.pass(200);
+        servers.disconnect("n1:7");
+        servers.advance(200);
         assertThat(servers.only().address()).isIn("n2:7", "n3:7");
         assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
         servers.answer(Reply.ok());
@@ -224,7 +224,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void aWriteThatNeverLeftIsSentElsewhere() {
+    void aWriteThatWasNeverSentGoesToAnotherNode() {
         servers.down.add("n1:7");
         put(false);
         assertThat(servers.only().address()).isIn("n2:7", "n3:7");
@@ -233,22 +233,22 @@ class ClientCoreTest {
     }
 
     @Test
-    void anUnknownWriteStaysUnknownWhenTheRepeatSaysConflict() {
+    void anUnknownWriteStaysUnknownWhenTheRetryConflicts() {
         put(true);
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.pass(200);
+        servers.advance(200);
         servers.answer(Reply.conflict());
         assertThat(outcomes).containsExactly("unknown");
         assertThat(whyUnknown).contains("no reply came, and the last one changed nothing; read");
     }
 
     @Test
-    void anUnknownChangeOfAnExpiryStaysUnknownWhenTheRepeatFindsNothingToChange() {
+    void anUnknownExpiryChangeStaysUnknownWhenTheRetryChangesNothing() {
         Reply alreadyGone = Reply.ok().with("changed", "0");
         for (Reply repeat : List.of(Reply.notFound(), alreadyGone)) {
             submit(Request.builder(Verb.PERSIST).argument("k").build(), Route.PRIMARY, true);
             servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-            servers.pass(1000);
+            servers.advance(1000);
             servers.answer(repeat);
         }
         assertThat(outcomes).containsExactly("unknown", "unknown");
@@ -258,9 +258,9 @@ class ClientCoreTest {
     void anUnknownWriteWithIdEndsUnknownAtItsDeadline() {
         put(true);
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.pass(200);
+        servers.advance(200);
         servers.answer(Reply.error(ErrorCode.UNAVAILABLE, "nobody"));
-        servers.pass(5000);
+        servers.advance(5000);
         assertThat(outcomes).containsExactly("unknown");
     }
 
@@ -283,116 +283,116 @@ class ClientCoreTest {
             if (!servers.sent.isEmpty()) {
                 servers.answer(Reply.error(ErrorCode.UNAVAILABLE, "nobody"));
             }
-            servers.pass(100);
+            servers.advance(100);
         }
         assertThat(outcomes).containsExactly("ERR UNAVAILABLE");
         assertThat(tries).isBetween(8, 51);
     }
 
     @Test
-    void aBusyServerIsLeftAloneForAsLongAsItAsks() {
+    void honoursTheRetryAfterOfABusyServer() {
         get();
         servers.answer(Reply.error(ErrorCode.OVERLOADED, "busy").with("retry-after", "2s"));
-        servers.pass(1900);
+        servers.advance(1900);
         assertThat(servers.sent).isEmpty();
-        servers.pass(200);
+        servers.advance(200);
         assertThat(servers.sent).hasSize(1);
     }
 
     @Test
-    void aSilentServerCostsOneTryAndItsConnection() {
+    void aRequestToAnUnresponsiveServerIsRetriedElsewhere() {
         get();
         servers.silent.add("n1:7");
         servers.sent.clear();
-        servers.pass(3000);
+        servers.advance(3000);
         assertThat(servers.only().address()).isIn("n2:7", "n3:7");
         servers.answer(Reply.notFound());
         assertThat(outcomes).containsExactly("NOT_FOUND");
     }
 
     @Test
-    void aServerThatHashesAPasswordIsNotTakenForSilent() {
+    void aServerThatHashesAPasswordIsNotMistakenForUnresponsive() {
         Route server = Route.to(HostAndPort.parse("c:1"));
         timeout = 30 * SECOND;
         submit(Request.builder(Verb.SET_USER).argument("app").build(), server, false);
-        servers.pass(100);
+        servers.advance(100);
         servers.silent.add("c:1");
         timeout = 3 * SECOND;
         submit(Request.of(Verb.LIST_USERS), server, false);
-        servers.pass(5_000);
+        servers.advance(5_000);
         assertThat(outcomes).hasSize(1).doesNotContain("unknown");
     }
 
     @Test
-    void aSilentServerIsTriedUntilTheTimeout() {
+    void anUnresponsiveServerIsRetriedUntilTheTimeout() {
         timeout = 40 * SECOND;
         servers.silent.add("c:1");
         get();
         submit(Request.of(Verb.PING), Route.to(HostAndPort.parse("c:1")), false);
 
-        servers.pass(39_000);
+        servers.advance(39_000);
         assertThat(outcomes).isEmpty();
 
-        servers.pass(1_100);
+        servers.advance(1_100);
         assertThat(outcomes).hasSize(2).allMatch(text -> text.contains("c:1 (it does not answer"));
     }
 
     @Test
-    void rememberedServersThatAreGoneNeitherEndTheWaitForASlowOneNorHideItsAddress() {
+    void deadCachedServersNeitherShortenTheWaitForASlowSeedNorHideItsAddress() {
         client.addCachedServers("k0", List.of(HostAndPort.parse("old:7")));
         servers.down.add("old:7");
         servers.silent.add("c:1");
         timeout = 20 * SECOND;
         get();
 
-        servers.pass(19_000);
+        servers.advance(19_000);
         assertThat(outcomes).isEmpty();
 
-        servers.pass(1_100);
+        servers.advance(1_100);
         assertThat(outcomes.get(0))
                 .startsWith("cannot reach c:1 (it does not answer")
                 .contains(", nor old:7, remembered from an earlier command (it refuses");
     }
 
     @Test
-    void aTimeoutDuringTheFirstAttemptIsReportedAsSilence() {
+    void aTimeoutDuringTheFirstAttemptIsReportedAsNoResponse() {
         timeout = SECOND;
         servers.silent.add("c:1");
         get();
-        servers.pass(1_100);
+        servers.advance(1_100);
         assertThat(outcomes).containsExactly("cannot reach c:1 (it does not answer)");
     }
 
     @Test
-    void saysQuicklyThatNobodyIsThere() {
+    void failsFastWhenConnectionsAreRefused() {
         servers.down.add("c:1");
         get();
-        servers.pass(1000);
+        servers.advance(1000);
         assertThat(outcomes).hasSize(1);
         assertThat(outcomes.get(0)).startsWith("cannot reach c:1 (it refuses connections");
     }
 
     @Test
-    void saysAsQuicklyThatTheOneWhoIsAskedIsNotThereHoweverManyOthersAre() {
+    void failsFastWhenTheTargetServerIsDownEvenIfOthersAreUp() {
         client = newClient("c:1", "n1:7", "n2:7", "n3:7");
         servers.serve(client, FakeServers.viewOf(5, "n1"));
         servers.down.add("n3:7");
-        for (int question = 1; question <= 2; question++) {
+        for (int attempt = 1; attempt <= 2; attempt++) {
             submit(Request.of(Verb.STATS), Route.to(HostAndPort.parse("n3:7")), false);
-            servers.pass(1000);
-            assertThat(outcomes).hasSize(question);
+            servers.advance(1000);
+            assertThat(outcomes).hasSize(attempt);
         }
     }
 
     @Test
-    void aKeyThatNoServerTakesIsRefusedBeforeItClosesAConnection() {
+    void anOversizedKeyIsRejectedWithoutBeingSent() {
         submit(Request.builder(Verb.GET).argument("k".repeat(1025)).build(), Route.PRIMARY, false);
         assertThat(outcomes).containsExactly("ERR TOO_LARGE");
         assertThat(servers.sent).isEmpty();
     }
 
     @Test
-    void aWriteWhoseReplyIsLostIsNotToldAsRefusedWhenItIsRepeated() {
+    void nonIdempotentAdminRequestsCountAsWrites() {
         for (Verb verb :
                 List.of(Verb.ACCEPT_LOSS, Verb.ACKNOWLEDGE_LOSS, Verb.REMOVE_COORDINATOR)) {
             assertThat(Verdict.isWrite(Request.builder(verb).argument("5").build()))
@@ -410,7 +410,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void aNodeIsNotAskedWhatOnlyACoordinatorKnows() {
+    void aCoordinatorRequestIsNotSentToANode() {
         client = newClient("n2:7");
         servers.serve(client, FakeServers.viewOf(5, "n1"));
         submit(Request.of(Verb.STATUS), Route.COORDINATOR, false);
@@ -420,11 +420,11 @@ class ClientCoreTest {
 
     /** The coordinator's address is cached, and it is the only server that responds. */
     @Test
-    void aCoordinatorIsNotAskedAgainAndAgainWhileNoNodeAnswers() {
+    void aNodeRequestFailsInsteadOfPollingTheCoordinatorForever() {
         client.addCachedServers("k1", List.of(HostAndPort.parse("c:1")));
         servers.down.addAll(List.of("n1:7", "n2:7", "n3:7"));
         submit(Request.of(Verb.STATS), Route.NODE, false);
-        servers.pass(6_000);
+        servers.advance(6_000);
         assertThat(outcomes).hasSize(1);
     }
 
@@ -437,11 +437,11 @@ class ClientCoreTest {
     }
 
     @Test
-    void aLateReplyOfAnAbandonedTryChangesNothing() {
+    void aLateReplyToAnAbandonedAttemptIsIgnored() {
         put(true);
         FakeServers.Sent first = servers.only();
         servers.sent.clear();
-        servers.pass(3000);
+        servers.advance(3000);
         assertThat(servers.sent).hasSize(1);
         client.reply(
                 servers.now,
@@ -453,7 +453,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void closingEndsEveryRequestOnce() {
+    void closingCompletesEveryRequestOnce() {
         put(false);
         get();
         client.close();
@@ -461,34 +461,34 @@ class ClientCoreTest {
     }
 
     @Test
-    void who_knows_only_a_node_finds_the_coordinators_in_its_view() {
+    void findsTheCoordinatorsInANodesView() {
         client = newClient("n2:7");
         servers.coordinators.add("c2:7");
-        servers.serve(client, FakeServers.naming(FakeServers.viewOf(5, "n1"), "c2"));
+        servers.serve(client, FakeServers.withCoordinator(FakeServers.viewOf(5, "n1"), "c2"));
         submit(Request.builder(Verb.DRAIN).argument("n1").build(), Route.COORDINATOR, false);
-        servers.pass(500);
+        servers.advance(500);
         assertThat(servers.only().address()).isEqualTo("c2:7");
         servers.answer(Reply.ok());
         assertThat(outcomes).containsExactly("OK");
     }
 
     @Test
-    void where_no_view_names_a_coordinator_that_is_said() {
+    void reportsThatNoViewNamesACoordinator() {
         client = newClient("n2:7");
         servers.serve(client, FakeServers.viewOf(5, "n1"));
         submit(Request.builder(Verb.DRAIN).argument("n1").build(), Route.COORDINATOR, false);
-        servers.pass(500);
+        servers.advance(500);
         assertThat(outcomes.get(0)).contains("none of the given servers is a coordinator");
     }
 
     /** This happens when all servers advertise addresses that only other servers can reach. */
     @Test
-    void whoeverIsConnectedPassesOnWhatGoesToAddressesOutOfReach() {
+    void aConnectedServerForwardsRequestsForUnreachableAddresses() {
         client = newClient("door:7");
         servers.serve(client, FakeServers.viewOf(5, "n1"));
         servers.silent.addAll(List.of("n1:7", "n2:7", "n3:7"));
         get();
-        servers.pass(2_500);
+        servers.advance(2_500);
         assertThat(servers.only().address()).isEqualTo("door:7");
         servers.answer(Reply.value(new byte[] {1}));
         assertThat(outcomes).containsExactly("VALUE");

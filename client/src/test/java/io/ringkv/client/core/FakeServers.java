@@ -45,7 +45,7 @@ final class FakeServers implements Network {
     boolean issuesSessions = true;
 
     @Nullable
-    Reply insteadOfViews;
+    Reply getViewOverride;
 
     long now = 1_000;
 
@@ -63,7 +63,7 @@ final class FakeServers implements Network {
     }
 
     /** Returns the view with a coordinator at this host, on port 7. */
-    static View naming(View view, String coordinator) {
+    static View withCoordinator(View view, String coordinator) {
         return new View(
                 view.clusterId(),
                 view.clusterName(),
@@ -78,7 +78,7 @@ final class FakeServers implements Network {
 
     /** Returns the cluster id in the last HELLO to this address; null if it had none. */
     @Nullable
-    String clusterAskedFor(String address) {
+    String clusterInHello(String address) {
         return clusters.get(address);
     }
 
@@ -103,7 +103,7 @@ final class FakeServers implements Network {
         }
     }
 
-    void pass(long millis) {
+    void advance(long millis) {
         for (long until = now + millis * 1_000_000L; now < until; ) {
             now = Math.min(until, now + Actor.TICK_NANOS);
             client().tick(now);
@@ -125,7 +125,7 @@ final class FakeServers implements Network {
         settle();
     }
 
-    void cut(String address) {
+    void disconnect(String address) {
         for (Map.Entry<Long, String> entry : new ArrayList<>(open.entrySet())) {
             if (entry.getValue().equals(address)) {
                 open.remove(entry.getKey());
@@ -159,10 +159,10 @@ final class FakeServers implements Network {
             clusters.put(address, request.option(io.ringkv.protocol.Option.CLUSTER));
         }
         if (request.verb() == Verb.HELLO || request.verb() == Verb.GET_VIEW) {
-            Reply shown = insteadOfViews == null
+            Reply shown = getViewOverride == null
                     ? ViewReplies.view(
                             view, request.longOption(io.ringkv.protocol.Option.IF_NEWER, -1))
-                    : insteadOfViews;
+                    : getViewOverride;
             Reply reply = request.verb() == Verb.HELLO ? hello(address) : shown;
             events.add(() -> client().reply(now, connection, reply.withTag(request.tag())));
         } else {

@@ -11,7 +11,7 @@ class HostAndPortTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"host:5000", "http://host:5000", "http://host:5000/", "tcp://host:5000"})
-    void a_scheme_says_nothing_about_where_a_server_is(String text) {
+    void a_url_scheme_is_ignored(String text) {
         assertThat(HostAndPort.parse(text)).isEqualTo(new HostAndPort("host", 5000));
     }
 
@@ -22,7 +22,7 @@ class HostAndPortTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"host", "http://host", "http://host:5000/path", "host:http", ":5000"})
-    void what_has_no_host_or_no_port_is_refused(String text) {
+    void an_address_without_a_host_or_a_port_is_rejected(String text) {
         assertThatThrownBy(() -> HostAndPort.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("not an address: '");
