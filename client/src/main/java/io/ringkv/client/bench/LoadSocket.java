@@ -2,7 +2,7 @@ package io.ringkv.client.bench;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.client.inline.SecureBytes;
+import io.ringkv.client.inline.TlsBuffers;
 import io.ringkv.transport.tls.ClientTls;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ final class LoadSocket {
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final SocketChannel channel;
-    private final @Nullable SecureBytes secure;
+    private final @Nullable TlsBuffers secure;
     private final ByteBuf toSend = Unpooled.buffer();
     private final ByteBuf decrypted = Unpooled.buffer();
 
@@ -27,17 +27,17 @@ final class LoadSocket {
         this.channel = channel;
         this.secure = tls == null
                 ? null
-                : new SecureBytes(tls.newEngine(server.getHostString(), server.getPort()));
+                : new TlsBuffers(tls.newEngine(server.getHostString(), server.getPort()));
     }
 
     /** Whether requests can be sent. With TLS, the handshake must have finished. */
     boolean isReady() {
-        return secure == null || secure.protects();
+        return secure == null || secure.handshakeDone();
     }
 
     /** Writes as much as the socket accepts now. Returns whether data remains. */
     boolean write(ByteBuffer from) throws IOException {
-        SecureBytes bytes = secure;
+        TlsBuffers bytes = secure;
         if (bytes == null) {
             channel.write(from);
             return from.hasRemaining();
@@ -45,24 +45,24 @@ final class LoadSocket {
         toSend.writeBytes(from);
         bytes.exchange(toSend, decrypted);
         toSend.discardReadBytes();
-        bytes.sent().readBytes(channel, bytes.sent().readableBytes());
-        bytes.sent().discardReadBytes();
-        return bytes.sent().isReadable();
+        bytes.encryptedOut().readBytes(channel, bytes.encryptedOut().readableBytes());
+        bytes.encryptedOut().discardReadBytes();
+        return bytes.encryptedOut().isReadable();
     }
 
     /** Reads the available bytes, up to the buffer's free space. Throws once the server has closed the connection. */
     void read(ByteBuffer into) throws IOException {
-        SecureBytes bytes = secure;
+        TlsBuffers bytes = secure;
         boolean eof;
         if (bytes == null) {
             eof = channel.read(into) < 0;
         } else {
-            eof = bytes.received().writeBytes(channel, CHUNK_BYTES) < 0;
+            eof = bytes.encryptedIn().writeBytes(channel, CHUNK_BYTES) < 0;
             bytes.exchange(toSend, decrypted);
             int count = Math.min(into.remaining(), decrypted.readableBytes());
             into.put(decrypted.nioBuffer(decrypted.readerIndex(), count));
             decrypted.skipBytes(count).discardReadBytes();
-            eof = (eof || bytes.ended()) && count == 0;
+            eof = (eof || bytes.peerClosed()) && count == 0;
         }
         if (eof) {
             throw new IOException("the server closed the connection");

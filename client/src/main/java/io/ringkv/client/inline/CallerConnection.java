@@ -40,13 +40,13 @@ final class CallerConnection {
     private final ByteBuf out = Unpooled.buffer();
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
-    private @Nullable SecureBytes secure;
+    private @Nullable TlsBuffers secure;
     private String host = "";
     private int port;
     private Deque<InetSocketAddress> untried = new ArrayDeque<>();
 
     /** Why the first address failed. Later ones are often of an IP version that the machine lacks. */
-    private @Nullable String problem;
+    private @Nullable String firstError;
 
     CallerConnection(long id, CallerLoop loop) {
         this.id = id;
@@ -69,8 +69,8 @@ final class CallerConnection {
     private void tryNext() {
         InetSocketAddress address = untried.poll();
         if (address == null) {
-            String why = problem == null ? "its name cannot be resolved" : problem;
-            loop.tellLater(this, actor -> notConnected(actor, why));
+            String reason = firstError == null ? "its name cannot be resolved" : firstError;
+            loop.notifyLater(this, actor -> notConnected(actor, reason));
             return;
         }
         loop.addressOrder().connecting(address);
@@ -82,7 +82,7 @@ final class CallerConnection {
             if (opened.connect(address)) {
                 loop.addressOrder().connected(address);
                 key = loop.register(opened, SelectionKey.OP_READ, this);
-                loop.tellLater(this, this::greet);
+                loop.notifyLater(this, this::onTcpConnected);
             } else {
                 key = loop.register(opened, SelectionKey.OP_CONNECT, this);
             }
@@ -93,43 +93,43 @@ final class CallerConnection {
 
     private void addressFailed(IOException failure) {
         close();
-        problem = problem == null ? why(failure) : problem;
+        firstError = firstError == null ? reason(failure) : firstError;
         tryNext();
     }
 
     /** Called when the TCP connection is established. With TLS, the actor is notified only after the handshake. */
-    private void greet(Actor actor) {
+    private void onTcpConnected(Actor actor) {
         ClientTls tls = loop.tls();
         if (tls == null) {
             actor.connected(System.nanoTime(), id);
             return;
         }
         try {
-            secure = new SecureBytes(tls.newEngine(host, port));
+            secure = new TlsBuffers(tls.newEngine(host, port));
         } catch (SSLException e) {
             notConnected(actor, HandshakeProblem.why(e, host));
         }
     }
 
-    private static String why(IOException problem) {
-        if (problem instanceof NoRouteToHostException) {
+    private static String reason(IOException firstError) {
+        if (firstError instanceof NoRouteToHostException) {
             return "there is no route to it";
         }
         // Java uses other exception classes for all other causes, so this does not depend on the OS
         // language.
-        return problem instanceof ConnectException
+        return firstError instanceof ConnectException
                 ? "it refuses connections"
-                : "the system says: " + problem.getMessage();
+                : "the system says: " + firstError.getMessage();
     }
 
-    private void notConnected(Actor actor, String why) {
+    private void notConnected(Actor actor, String reason) {
         close();
-        loop.tellLast(actor, this, told -> told.notConnected(System.nanoTime(), id, why));
+        loop.notifyClosed(actor, this, notified -> notified.notConnected(System.nanoTime(), id, reason));
     }
 
     private void disconnected(Actor actor) {
         close();
-        loop.tellLast(actor, this, told -> told.disconnected(System.nanoTime(), id));
+        loop.notifyClosed(actor, this, notified -> notified.disconnected(System.nanoTime(), id));
     }
 
     void send(Request request) {
@@ -150,13 +150,13 @@ final class CallerConnection {
         try {
             if (secure != null) {
                 secure.exchange(out, in);
-                bytes = secure.sent();
+                bytes = secure.encryptedOut();
             }
             if (bytes.isReadable()) {
                 bytes.readBytes(to, bytes.readableBytes());
             }
         } catch (IOException e) {
-            loop.tellLater(this, this::disconnected);
+            loop.notifyLater(this, this::disconnected);
             return;
         }
         if (bytes.isReadable()) {
@@ -167,7 +167,7 @@ final class CallerConnection {
         }
     }
 
-    void ready(Actor actor) {
+    void onReady(Actor actor) {
         SocketChannel from = channel;
         SelectionKey registered = key;
         if (from == null || registered == null || !registered.isValid()) {
@@ -189,13 +189,13 @@ final class CallerConnection {
             return;
         }
         registered.interestOps(SelectionKey.OP_READ);
-        greet(actor);
+        onTcpConnected(actor);
     }
 
     private void read(Actor actor, SocketChannel from) {
         try {
             in.discardReadBytes();
-            boolean goesOn = secure == null
+            boolean stillOpen = secure == null
                     ? in.writeBytes(from, CHUNK_BYTES) >= 0
                     : readSecure(actor, secure, from);
             Incoming found = decoder.next(in);
@@ -203,7 +203,7 @@ final class CallerConnection {
                 deliver(actor, found);
                 found = channel == null ? null : decoder.next(in);
             }
-            if (!goesOn && channel != null) {
+            if (!stillOpen && channel != null) {
                 disconnected(actor);
             }
         } catch (IOException | ProtocolException | IllegalArgumentException e) {
@@ -212,10 +212,10 @@ final class CallerConnection {
     }
 
     /** Returns false at the end of the stream. */
-    private boolean readSecure(Actor actor, SecureBytes bytes, SocketChannel from)
+    private boolean readSecure(Actor actor, TlsBuffers bytes, SocketChannel from)
             throws IOException {
-        boolean wasOpen = bytes.protects();
-        int count = bytes.received().writeBytes(from, CHUNK_BYTES);
+        boolean wasOpen = bytes.handshakeDone();
+        int count = bytes.encryptedIn().writeBytes(from, CHUNK_BYTES);
         try {
             bytes.exchange(out, in);
             if (count < 0 && !wasOpen) {
@@ -228,10 +228,10 @@ final class CallerConnection {
             notConnected(actor, HandshakeProblem.why(e, host));
             return true;
         }
-        if (!wasOpen && bytes.protects()) {
+        if (!wasOpen && bytes.handshakeDone()) {
             actor.connected(System.nanoTime(), id);
         }
-        return count >= 0 && !bytes.ended();
+        return count >= 0 && !bytes.peerClosed();
     }
 
     private void deliver(Actor actor, Incoming found) {

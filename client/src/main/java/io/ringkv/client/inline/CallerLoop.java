@@ -56,7 +56,7 @@ public final class CallerLoop implements Network, AutoCloseable {
     }
 
     /** Runs event loop turns until the condition holds. */
-    public void turnUntil(Actor actor, BooleanSupplier done) throws InterruptedException {
+    public void runUntil(Actor actor, BooleanSupplier done) throws InterruptedException {
         while (!done.getAsBoolean()) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -79,7 +79,7 @@ public final class CallerLoop implements Network, AutoCloseable {
         }
         for (SelectionKey key : selector.selectedKeys()) {
             if (key.attachment() instanceof CallerConnection connection) {
-                connection.ready(actor);
+                connection.onReady(actor);
             }
         }
         selector.selectedKeys().clear();
@@ -119,18 +119,18 @@ public final class CallerLoop implements Network, AutoCloseable {
      * Notifies the actor in a later turn, never within the call that caused the event. Skipped if the connection was
      * closed meanwhile.
      */
-    void tellLater(CallerConnection connection, Consumer<Actor> what) {
+    void notifyLater(CallerConnection connection, Consumer<Actor> event) {
         pending.add(actor -> {
             if (byId.containsValue(connection)) {
-                what.accept(actor);
+                event.accept(actor);
             }
         });
     }
 
     /** Unregisters the connection and notifies the actor now, unless the actor itself has closed it. */
-    void tellLast(Actor actor, CallerConnection connection, Consumer<Actor> what) {
+    void notifyClosed(Actor actor, CallerConnection connection, Consumer<Actor> event) {
         if (byId.remove(connection.id(), connection)) {
-            what.accept(actor);
+            event.accept(actor);
         }
     }
 

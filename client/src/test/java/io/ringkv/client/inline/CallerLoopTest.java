@@ -67,7 +67,7 @@ class CallerLoopTest {
             ClientCore core = new ClientCore(settings, loop, new SplittableRandom(1));
             core.submit(
                     System.nanoTime(), ClientRequest.of(request, Route.of(request), nanos), heard);
-            loop.turnUntil(core, heard::known);
+            loop.runUntil(core, heard::known);
         }
         return heard;
     }

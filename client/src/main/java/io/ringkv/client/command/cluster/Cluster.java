@@ -200,7 +200,7 @@ public final class Cluster implements AutoCloseable {
         long end = System.nanoTime() + maxWait.toNanos();
         try {
             await(ClientRequest.of(Request.of(Verb.PING), Route.ANY_SERVER, maxWait.toNanos()));
-            loop.turnUntil(core, () -> core.view().epoch() > 0 || System.nanoTime() > end);
+            loop.runUntil(core, () -> core.view().epoch() > 0 || System.nanoTime() > end);
         } catch (KvException | CommandException e) {
             // The next request reports the problem.
         } catch (InterruptedException e) {
@@ -217,7 +217,7 @@ public final class Cluster implements AutoCloseable {
     public void runUntil(Actor other, BooleanSupplier done) {
         core.close();
         try {
-            loop.turnUntil(other, done);
+            loop.runUntil(other, done);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandException(ExitCode.INTERRUPTED, "interrupted");
@@ -233,7 +233,7 @@ public final class Cluster implements AutoCloseable {
         Outcome outcome = new Outcome();
         core.submit(System.nanoTime(), request.in(database), outcome);
         try {
-            loop.turnUntil(core, outcome::known);
+            loop.runUntil(core, outcome::known);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             restart();
