@@ -33,13 +33,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 class CallerLoopTest {
     private static final Limits LIMITS =
             Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
-    private static final long PATIENCE_NANOS = 20_000_000_000L;
+    private static final long TIMEOUT_NANOS = 20_000_000_000L;
 
-    private static final class Heard implements ClientCallback {
+    private static final class RecordingCallback implements ClientCallback {
         private @Nullable Reply reply;
         private String failure = "";
 
-        boolean known() {
+        boolean isDone() {
             return reply != null || !failure.isEmpty();
         }
 
@@ -59,17 +59,17 @@ class CallerLoopTest {
         }
     }
 
-    private static Heard ask(HostAndPort server, Request request, long nanos)
+    private static RecordingCallback send(HostAndPort server, Request request, long nanos)
             throws InterruptedException {
-        Heard heard = new Heard();
+        RecordingCallback result = new RecordingCallback();
         try (CallerLoop loop = CallerLoop.create(LIMITS, null)) {
             ClientSettings settings = ClientSettings.of("test", List.of(server));
             ClientCore core = new ClientCore(settings, loop, new SplittableRandom(1));
             core.submit(
-                    System.nanoTime(), ClientRequest.of(request, Route.of(request), nanos), heard);
-            loop.runUntil(core, heard::known);
+                    System.nanoTime(), ClientRequest.of(request, Route.of(request), nanos), result);
+            loop.runUntil(core, result::isDone);
         }
-        return heard;
+        return result;
     }
 
     private static Request get() {
@@ -77,46 +77,46 @@ class CallerLoopTest {
     }
 
     @Test
-    void whatIsLargerThanAnyBufferGoesInAndOut() throws Exception {
+    void aValueLargerThanAnyBufferIsSentAndReceived() throws Exception {
         byte[] value = new byte[900_000];
         new SplittableRandom(7).nextBytes(value);
         try (ScriptedServer node =
                 ScriptedServer.node(request -> Reply.value(request.requiredValue()))) {
             Request put = Request.builder(Verb.PUT).argument("k").value(value).build();
-            Heard heard = ask(node.address(), put, PATIENCE_NANOS);
-            assertThat(heard.reply).isNotNull();
-            assertThat(heard.reply.block()).isEqualTo(value);
+            RecordingCallback result = send(node.address(), put, TIMEOUT_NANOS);
+            assertThat(result.reply).isNotNull();
+            assertThat(result.reply.block()).isEqualTo(value);
         }
     }
 
     @Test
     void aConnectionThatBreaksIsOpenedAgain() throws Exception {
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger attempts = new AtomicInteger();
         try (ScriptedServer node = ScriptedServer.node(
-                request -> asked.incrementAndGet() < 3 ? null : Reply.value("v".getBytes(UTF_8)))) {
-            Heard heard = ask(node.address(), get(), PATIENCE_NANOS);
-            assertThat(heard.reply).isNotNull();
-            assertThat(asked).hasValue(3);
+                request -> attempts.incrementAndGet() < 3 ? null : Reply.value("v".getBytes(UTF_8)))) {
+            RecordingCallback result = send(node.address(), get(), TIMEOUT_NANOS);
+            assertThat(result.reply).isNotNull();
+            assertThat(attempts).hasValue(3);
         }
     }
 
     @Test
-    void whoSpeaksAnotherProtocolIsGivenUp() throws Exception {
-        try (ServerSocket stranger = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            Thread greeter = new Thread(() -> greetAll(stranger));
+    void aServerWithAnotherProtocolIsReportedAsUnreachable() throws Exception {
+        try (ServerSocket smtpServer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Thread greeter = new Thread(() -> greetAll(smtpServer));
             greeter.start();
-            HostAndPort address = new HostAndPort("127.0.0.1", stranger.getLocalPort());
-            assertThat(ask(address, get(), PATIENCE_NANOS).failure)
+            HostAndPort address = new HostAndPort("127.0.0.1", smtpServer.getLocalPort());
+            assertThat(send(address, get(), TIMEOUT_NANOS).failure)
                     .startsWith("unreachable: cannot reach " + address);
-            stranger.close();
+            smtpServer.close();
             greeter.join();
         }
     }
 
-    private static void greetAll(ServerSocket stranger) {
+    private static void greetAll(ServerSocket smtpServer) {
         try {
             while (true) {
-                try (Socket socket = stranger.accept()) {
+                try (Socket socket = smtpServer.accept()) {
                     InputStream in = socket.getInputStream();
                     socket.getOutputStream().write("220 mail.example\r\n".getBytes(UTF_8));
                     for (int c = in.read(); c >= 0; ) {
@@ -130,10 +130,10 @@ class CallerLoopTest {
     }
 
     @Test
-    void aRefusedConnectionAndAnUnknownNameAreToldApart() throws Exception {
-        assertThat(ask(new HostAndPort("127.0.0.1", 1), get(), PATIENCE_NANOS).failure)
+    void aRefusedConnectionAndAnUnknownNameGiveDifferentErrors() throws Exception {
+        assertThat(send(new HostAndPort("127.0.0.1", 1), get(), TIMEOUT_NANOS).failure)
                 .contains("it refuses connections");
-        assertThat(ask(new HostAndPort("no.such.invalid", 1), get(), PATIENCE_NANOS).failure)
+        assertThat(send(new HostAndPort("no.such.invalid", 1), get(), TIMEOUT_NANOS).failure)
                 .contains("its name cannot be resolved");
     }
 
@@ -142,7 +142,7 @@ class CallerLoopTest {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             HostAndPort address = new HostAndPort("127.0.0.1", silent.getLocalPort());
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> ask(address, get(), PATIENCE_NANOS))
+            assertThatThrownBy(() -> send(address, get(), TIMEOUT_NANOS))
                     .isInstanceOf(InterruptedException.class);
         }
     }
