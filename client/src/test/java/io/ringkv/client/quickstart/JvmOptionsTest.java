@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 class JvmOptionsTest {
-    private static JvmOptions shipped(String own, String... facts) throws IOException {
+    private static JvmOptions shipped(String userOptions, String... facts) throws IOException {
         Path table = Path.of(System.getProperty("ringkv.root"), "bin", "jvm.options");
-        return new JvmOptions(Files.readAllLines(table), List.of(facts), own);
+        return new JvmOptions(Files.readAllLines(table), List.of(facts), userOptions);
     }
 
     @Test
@@ -32,16 +32,16 @@ class JvmOptionsTest {
     }
 
     @Test
-    void a_node_is_small_and_has_the_optimizing_compiler() throws IOException {
+    void a_node_has_a_small_heap_and_the_optimizing_compiler() throws IOException {
         assertThat(shipped("", "always", "default-gc", "default-heap").of(false))
                 .contains("-Xmx256m", "-XX:+UseSerialGC")
                 .noneMatch(option -> option.contains("TieredStopAtLevel"));
     }
 
     @Test
-    void the_users_options_win_but_for_those_that_only_one_process_can_have() throws IOException {
-        String own = " -Xmx1g -XX:+UseG1GC  -agentlib:jdwp=address=5005";
-        assertThat(shipped(own, "always", "few-cores").of(false))
+    void user_options_win_except_those_that_only_one_process_can_use() throws IOException {
+        String userOptions = " -Xmx1g -XX:+UseG1GC  -agentlib:jdwp=address=5005";
+        assertThat(shipped(userOptions, "always", "few-cores").of(false))
                 .endsWith("-Xmx1g", "-XX:+UseG1GC")
                 .doesNotContain("-XX:+UseSerialGC");
     }

@@ -25,7 +25,7 @@ class QuickstartTest {
 
     /** A coordinator that has just started may have a stale view. */
     @Test
-    void aNodeIsLeftOutOnceTheCoordinatorThatKnowsMostSaysThatItWasRemoved() throws IOException {
+    void aNodeIsOmittedOnceTheNewestViewShowsItAsRemoved() throws IOException {
         try (ScriptedServer behind = ScriptedServer.coordinator(QuickstartTest::healthy);
                 ScriptedServer ahead = ScriptedServer.coordinator(QuickstartTest::healthy)) {
             ahead.withMembers(ahead.asMember("n1", MemberState.REMOVED));

@@ -43,7 +43,7 @@ class RedisAccessTest {
     }
 
     @Test
-    void no_other_server_asks_for_the_port() {
+    void only_the_first_node_requests_the_redis_port() {
         assertThat(List.of("coordinator", "c1", "n2", "n10", "s2"))
                 .allMatch(name -> RedisAccess.optionsOf(name).isEmpty());
     }

@@ -12,7 +12,7 @@ class RunningServersTest {
     private static final Path HOME = Path.of("/home/ann/ringkv-data");
 
     @Test
-    void aServerIsNamedByItsPlace() {
+    void aServersNameComesFromItsDataDirectory() {
         assertThat(RunningServers.nameIn(HOME, "/home/ann/ringkv-data/n1/data")).isEqualTo("n1");
         assertThat(RunningServers.nameIn(HOME, "/home/ann/x/../ringkv-data/s2/data"))
                 .isEqualTo("s2");
@@ -29,7 +29,7 @@ class RunningServersTest {
                 "/home/ann/ringkv-data/n1/other",
                 "/home/ann/ringkv-data/n1\0/data"
             })
-    void whatIsElsewhereIsNobodyOfThisCluster(String dataDir) {
+    void otherDirectoriesDoNotBelongToThisCluster(String dataDir) {
         assertThat(RunningServers.nameIn(HOME, dataDir)).isEmpty();
     }
 }

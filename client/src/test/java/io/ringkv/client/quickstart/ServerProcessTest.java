@@ -51,7 +51,7 @@ class ServerProcessTest {
     }
 
     @Test
-    void theDemonstrationNamesWhatIsMissing() throws IOException {
+    void theDemoReportsStoppedServers() throws IOException {
         self(startedMs());
         Files.createDirectories(dir.resolve("n1"));
         new ServerProcess("n1", 5001, ProcessHandle.current().pid(), 0).write(dir);
@@ -62,7 +62,7 @@ class ServerProcessTest {
     }
 
     @Test
-    void aStrangerWithTheSameProcessIdIsNotTouched() throws IOException {
+    void anUnrelatedProcessWithAReusedPidIsNotStopped() throws IOException {
         ServerProcess stranger = self(startedMs() - 60_000);
         assertThat(stranger.runs()).isFalse();
         assertThat(quickstart().stop()).isZero();
@@ -78,7 +78,7 @@ class ServerProcessTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aProcessWhoseDataIsElsewhereIsAnotherDirectorysAndLeftAlone() throws Exception {
+    void aProcessWithAnotherDataDirectoryIsNotStopped() throws Exception {
         Path original = Files.createDirectories(dir.resolve("one/coordinator/data"));
         Process server = withData(original);
         try {
@@ -103,7 +103,7 @@ class ServerProcessTest {
     }
 
     @Test
-    void ofALongLogTheEndIsRead() throws IOException {
+    void onlyTheTailOfALongLogIsRead() throws IOException {
         Path log = dir.resolve("log");
         assertThat(ServerLog.end(log, 0)).isEmpty();
         try (RandomAccessFile sparse = new RandomAccessFile(log.toFile(), "rw")) {
@@ -118,7 +118,7 @@ class ServerProcessTest {
     /** The parent execs a program that never reaps its child. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aProcessThatHasEndedAndWaitsForItsParentDoesNotRun() throws Exception {
+    void aZombieProcessDoesNotCountAsRunning() throws Exception {
         Process parent =
                 new ProcessBuilder("sh", "-c", "sleep 1000 & echo $!; exec sleep 1000").start();
         try {
@@ -150,7 +150,7 @@ class ServerProcessTest {
     }
 
     @Test
-    void cleanRemovesOnlyWhatItKnows() throws IOException {
+    void cleanKeepsUnrelatedFiles() throws IOException {
         self(startedMs() - 60_000);
         Files.createFile(dir.resolve("mine"));
         assertThat(quickstart().clean()).isZero();
@@ -159,14 +159,14 @@ class ServerProcessTest {
     }
 
     @Test
-    void aSecondStartSaysThatItRuns() throws IOException {
+    void aSecondStartReportsThatTheClusterIsRunning() throws IOException {
         self(startedMs());
         assertThat(quickstart().start(1, 3, 5000)).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("already runs");
     }
 
     @Test
-    void statusOfNothingIsUnavailable() throws IOException {
+    void statusWithoutServersIsUnavailable() throws IOException {
         LocalStatus status = quickstart().status();
         assertThat(status.health()).isEqualTo(Health.UNAVAILABLE);
         assertThat(status.servers()).isEmpty();
@@ -174,7 +174,7 @@ class ServerProcessTest {
 
     /** The coordinator's port is inferred: ports are assigned in order, so it is the one before the first node's. */
     @Test
-    void nodesWithoutACoordinatorsRecordAreNoNewCluster() throws IOException {
+    void nodesWithoutACoordinatorRecordStillCountAsACluster() throws IOException {
         Files.createDirectories(dir.resolve("n1"));
         new ServerProcess("n1", 5001, ProcessHandle.current().pid(), 0).write(dir);
         assertThat(quickstart().counts().nodes()).isEqualTo(1);

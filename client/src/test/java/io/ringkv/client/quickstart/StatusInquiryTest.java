@@ -32,7 +32,7 @@ class StatusInquiryTest {
     }
 
     @Test
-    void nodesWithoutTheirCoordinatorAreACluster() throws IOException {
+    void nodesWithoutTheirCoordinatorAreDegraded() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
             LocalStatus status =
                     inquiry.of(List.of(ServerProcess.lost("coordinator", 1), running("n1", node)));
@@ -47,7 +47,7 @@ class StatusInquiryTest {
     }
 
     @Test
-    void theCoordinatorIsAskedAndNoNode() throws IOException {
+    void onlyTheCoordinatorIsQueried() throws IOException {
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
                         request -> Reply.ok().with("health", "UNAVAILABLE"));
                 ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
@@ -70,7 +70,7 @@ class StatusInquiryTest {
     }
 
     @Test
-    void whereTheCoordinatorIsSilentANodeIsAskedAndNotBelievedAlone() throws IOException {
+    void anUnresponsiveCoordinatorMeansDegradedEvenIfANodeIsHealthy() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
             ServerProcess coordinator = new ServerProcess(

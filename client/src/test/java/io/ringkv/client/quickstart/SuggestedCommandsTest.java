@@ -19,7 +19,7 @@ class SuggestedCommandsTest {
     }
 
     @Test
-    void theProgramIsTypedAsItWasCalled() {
+    void theProgramIsSuggestedAsItWasCalled() {
         assertThat(stop("bin/kv", "/home/me", "ringkv-data")).isEqualTo("bin/kv quickstart stop");
         assertThat(stop("/else/bin/kv", "/home/me", "ringkv-data"))
                 .isEqualTo("/else/bin/kv quickstart stop");
@@ -29,7 +29,7 @@ class SuggestedCommandsTest {
 
     /** The quickstart script calls kv by its absolute path. */
     @Test
-    void belowThisDirectoryItIsTypedFromHere() {
+    void aProgramBelowTheWorkingDirectoryGetsARelativePath() {
         assertThat(stop("/home/me/bin/kv", "/home/me", "ringkv-data"))
                 .isEqualTo("bin/kv quickstart stop");
         assertThat(stop("/home/me/bin/kv", "/home/me/bin", "ringkv-data"))
@@ -37,13 +37,13 @@ class SuggestedCommandsTest {
     }
 
     @Test
-    void whatTheSearchPathFindsIsTypedByItsName() {
+    void aProgramOnThePathIsSuggestedByName() {
         assertThat(stop("/opt/ringkv/bin/kv", "/opt/ringkv", "ringkv-data"))
                 .isEqualTo("kv quickstart stop");
     }
 
     @Test
-    void aDirectoryOfOnesOwnIsNamed() {
+    void aNonDefaultDirectoryIsIncluded() {
         assertThat(stop("kv", "/", "/srv/a place"))
                 .isEqualTo("kv quickstart stop --dir '/srv/a place'");
         assertThat(stop("kv", "/", "./two")).isEqualTo("kv quickstart stop --dir ./two");
