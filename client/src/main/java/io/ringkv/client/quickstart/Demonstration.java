@@ -26,37 +26,37 @@ final class Demonstration {
     private final LocalCluster localCluster;
     private final Launcher launcher;
     private final List<ServerProcess> servers;
-    private final Consumer<String> say;
+    private final Consumer<String> log;
 
     Demonstration(
             LocalCluster localCluster,
             Launcher launcher,
             List<ServerProcess> servers,
-            Consumer<String> say) {
+            Consumer<String> log) {
         this.localCluster = localCluster;
         this.launcher = launcher;
         this.servers = servers;
-        this.say = say;
+        this.log = log;
     }
 
     void run() throws IOException {
-        say.accept("");
+        log.accept("");
         if (nodes().size() < 3) {
             put(FIRST, "written while every node was there");
             get(FIRST);
-            say.accept("with fewer than three nodes none can be spared, so none is killed here");
+            log.accept("with fewer than three nodes none can be spared, so none is killed here");
             return;
         }
-        String first = keyServedByOneOfThese();
+        String first = keyWithManagedPrimary();
         put(first, "written while every node was there");
         ServerProcess victim = Objects.requireNonNull(primaryOf(first));
         victim.handle().ifPresent(ProcessHandle::destroyForcibly);
-        say.accept("killed " + victim.name() + ", the primary of " + first);
+        log.accept("killed " + victim.name() + ", the primary of " + first);
         get(first);
         put(SECOND, "written while " + victim.name() + " was dead");
-        LocalCluster.await(() -> !victim.runs(), LocalCluster.PATIENCE.toMillis());
+        LocalCluster.await(() -> !victim.isRunning(), LocalCluster.TIMEOUT.toMillis());
         launcher.restart(victim, servers);
-        say.accept("started " + victim.name() + " again");
+        log.accept("started " + victim.name() + " again");
         get(first);
         get(SECOND);
     }
@@ -69,7 +69,7 @@ final class Demonstration {
      * Returns a key whose primary was started by the quickstart. A manually added node cannot be killed and restarted
      * from here.
      */
-    private String keyServedByOneOfThese() throws IOException {
+    private String keyWithManagedPrimary() throws IOException {
         String key = FIRST;
         for (int i = 1; primaryOf(key) == null && i < KEYS_MAX; i++) {
             key = FIRST + i;
@@ -82,7 +82,7 @@ final class Demonstration {
                 .client()
                 .request(
                         Request.builder(Verb.GET_NODES_FOR_KEY).argument(key).build(),
-                        LocalCluster.PATIENCE));
+                        LocalCluster.TIMEOUT));
         String primary = reply.items().isEmpty() ? "" : reply.items().get(0).word(1);
         return servers.stream()
                 .filter(server -> server.name().equals(primary))
@@ -91,17 +91,17 @@ final class Demonstration {
     }
 
     private void put(String key, String value) throws IOException {
-        WriteOptions options = WriteOptions.DEFAULT.withTimeout(LocalCluster.PATIENCE);
+        WriteOptions options = WriteOptions.DEFAULT.withTimeout(LocalCluster.TIMEOUT);
         Written written =
                 LocalCluster.get(localCluster.client().put(bytes(key), bytes(value), options));
         String acks = written.acks().isEmpty() ? "" : " acks=" + written.acks();
-        say.accept("PUT " + key + "    OK v=" + written.version() + acks);
+        log.accept("PUT " + key + "    OK v=" + written.version() + acks);
     }
 
     private void get(String key) throws IOException {
-        ReadOptions options = ReadOptions.DEFAULT.withTimeout(LocalCluster.PATIENCE);
+        ReadOptions options = ReadOptions.DEFAULT.withTimeout(LocalCluster.TIMEOUT);
         Optional<Value> value = LocalCluster.get(localCluster.client().get(bytes(key), options));
-        say.accept("GET " + key + "    " + value.map(Value::text).orElse("NOT_FOUND"));
+        log.accept("GET " + key + "    " + value.map(Value::text).orElse("NOT_FOUND"));
     }
 
     private static byte[] bytes(String text) {

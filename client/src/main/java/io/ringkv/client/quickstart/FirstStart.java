@@ -19,12 +19,12 @@ final class FirstStart {
     static final int REPLICAS_MAX = 3;
 
     private final Launcher launcher;
-    private final Consumer<String> say;
+    private final Consumer<String> log;
     private final Ports ports;
 
-    FirstStart(Launcher launcher, Consumer<String> say, int basePort) {
+    FirstStart(Launcher launcher, Consumer<String> log, int basePort) {
         this.launcher = launcher;
-        this.say = say;
+        this.log = log;
         this.ports = new Ports(basePort);
     }
 
@@ -32,7 +32,7 @@ final class FirstStart {
     void run(int coordinators, int nodes) throws IOException {
         int replicas = Math.min(REPLICAS_MAX, nodes);
         List<ServerProcess> started = startCoordinators(coordinators, replicas);
-        if (started.stream().allMatch(ServerProcess::runs)) {
+        if (started.stream().allMatch(ServerProcess::isRunning)) {
             startNodes(nodes, started.stream().map(ServerProcess::port).toList());
         }
     }
@@ -51,12 +51,12 @@ final class FirstStart {
 
     /** Starts the named process of a group, given the names and ports of all. */
     @FunctionalInterface
-    private interface Start {
+    private interface Starter {
         ServerProcess start(String name, Map<String, Integer> all) throws IOException;
     }
 
     /** Starts processes that know each other's ports. If one has a port conflict, all are restarted on other ports. */
-    private List<ServerProcess> startTogether(int count, String names, Start start)
+    private List<ServerProcess> startTogether(int count, String names, Starter start)
             throws IOException {
         Map<String, Integer> all = new TreeMap<>();
         for (int i = 1; i <= count; i++) {
@@ -71,19 +71,19 @@ final class FirstStart {
         for (String name : all.keySet()) {
             started.add(start.start(name, all));
         }
-        boolean lost = false;
+        boolean conflict = false;
         for (ServerProcess one : started) {
-            lost |= lostItsPort(one);
+            conflict |= hadPortConflict(one);
         }
-        if (!lost) {
+        if (!conflict) {
             return started;
         }
         for (ServerProcess one : started) {
             one.handle().ifPresent(ProcessHandle::destroyForcibly);
-            LocalCluster.await(() -> !one.runs(), LocalCluster.PATIENCE.toMillis());
-            launcher.forget(one.name());
+            LocalCluster.await(() -> !one.isRunning(), LocalCluster.TIMEOUT.toMillis());
+            launcher.deleteFiles(one.name());
         }
-        say.accept("another program took a port of " + all + " first; trying others");
+        log.accept("another program took a port of " + all + " first; trying others");
         return startTogether(count, names, start);
     }
 
@@ -94,22 +94,22 @@ final class FirstStart {
         }
         for (ServerProcess first : started) {
             ServerProcess node = first;
-            while (lostItsPort(node)) {
+            while (hadPortConflict(node)) {
                 node = restartOnNextPort(node, coordinatorPorts);
             }
         }
     }
 
-    private boolean lostItsPort(ServerProcess server) throws IOException {
+    private boolean hadPortConflict(ServerProcess server) throws IOException {
         launcher.awaitStarted(server);
-        return !server.runs() && launcher.portWasTaken(server.name());
+        return !server.isRunning() && launcher.portWasTaken(server.name());
     }
 
     private ServerProcess restartOnNextPort(ServerProcess node, List<Integer> coordinatorPorts)
             throws IOException {
-        launcher.forget(node.name());
+        launcher.deleteFiles(node.name());
         ServerProcess next = launcher.node(node.name(), ports.next(), coordinatorPorts);
-        say.accept("another program took port " + node.port() + " first; " + node.name()
+        log.accept("another program took port " + node.port() + " first; " + node.name()
                 + " uses port " + next.port());
         return next;
     }

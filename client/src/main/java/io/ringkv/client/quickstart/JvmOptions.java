@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
  * kv.bat}, because its process id is not that of the JVM.
  *
  * @param table the lines of that file
- * @param facts the conditions that hold for this machine and user, as the launcher script found them
- * @param own the user's {@code KV_JAVA_OPTS}
+ * @param conditions the conditions that hold for this machine and user, as the launcher script found them
+ * @param userOptions the user's {@code KV_JAVA_OPTS}
  */
-record JvmOptions(List<String> table, List<String> facts, String own) {
+record JvmOptions(List<String> table, List<String> conditions, String userOptions) {
     /**
      * The user options that are passed on. Others, such as a debugger with its port, cannot be shared by several
      * processes.
@@ -38,19 +38,19 @@ record JvmOptions(List<String> table, List<String> facts, String own) {
     }
 
     List<String> of(boolean coordinator) {
-        List<String> holding = new ArrayList<>(facts);
-        holding.addAll(List.of("server", "quickstart"));
+        List<String> satisfied = new ArrayList<>(conditions);
+        satisfied.addAll(List.of("server", "quickstart"));
         if (coordinator) {
-            holding.add("coordinator");
+            satisfied.add("coordinator");
         }
         List<String> options = new ArrayList<>();
         for (String line : table) {
             List<String> words = Arrays.asList(SPACE.split(line.strip()));
-            if (holding.containsAll(List.of(words.get(0).split(",", -1)))) {
+            if (satisfied.containsAll(List.of(words.get(0).split(",", -1)))) {
                 options.addAll(words.subList(1, words.size()));
             }
         }
-        SPACE.splitAsStream(own).filter(SHARED.asMatchPredicate()).forEach(options::add);
+        SPACE.splitAsStream(userOptions).filter(SHARED.asMatchPredicate()).forEach(options::add);
         return options;
     }
 }

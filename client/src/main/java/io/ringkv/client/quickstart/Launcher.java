@@ -40,7 +40,7 @@ final class Launcher {
 
     private final Path dir;
     /** The length of each log when this launcher started its server. */
-    private final Map<String, Long> logBegins = new TreeMap<>();
+    private final Map<String, Long> logOffsets = new TreeMap<>();
 
     Launcher(Path dir) {
         this.dir = dir;
@@ -82,7 +82,7 @@ final class Launcher {
     /** Restarts a node, or a process with both roles, with its previous options. */
     ServerProcess restart(ServerProcess stopped, List<ServerProcess> all) throws IOException {
         List<ServerProcess> coordinators =
-                all.stream().filter(ServerProcess::coordinates).toList();
+                all.stream().filter(ServerProcess::isCoordinator).toList();
         if (stopped.hasBothRoles()) {
             Map<String, Integer> ports = new TreeMap<>();
             coordinators.forEach(one -> ports.put(one.name(), one.port()));
@@ -114,7 +114,7 @@ final class Launcher {
 
     /** Waits until the server has reported that it is ready, or has exited. */
     void awaitStarted(ServerProcess server) {
-        LocalCluster.await(() -> !server.runs() || isReady(server.name()), START_MILLIS_MAX);
+        LocalCluster.await(() -> !server.isRunning() || isReady(server.name()), START_MILLIS_MAX);
     }
 
     private boolean isReady(String name) {
@@ -136,18 +136,18 @@ final class Launcher {
 
     /** Returns what the server has logged since this launcher started it. */
     private List<String> logged(String name) {
-        return ServerLog.end(log(name), logBegins.getOrDefault(name, 0L));
+        return ServerLog.tail(log(name), logOffsets.getOrDefault(name, 0L));
     }
 
     /** Deletes the files of a server that has exited. */
-    void forget(String name) throws IOException {
+    void deleteFiles(String name) throws IOException {
         Trees.delete(dir.resolve(name));
     }
 
     private ServerProcess start(String name, int port, String main, List<String> more)
             throws IOException {
         Path home = Files.createDirectories(dir.resolve(name)).toAbsolutePath();
-        List<String> command = new ArrayList<>(detached());
+        List<String> command = new ArrayList<>(detachPrefix());
         command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
         command.addAll(JvmOptions.fromLauncher().of(main.equals(COORDINATOR_MAIN)));
         String archive = System.getProperty("kv.jvm.archive");
@@ -160,10 +160,10 @@ final class Launcher {
         command.addAll(more);
         command.addAll(RedisAccess.optionsOf(name));
         File log = log(name).toFile();
-        logBegins.put(name, log.length());
+        logOffsets.put(name, log.length());
         Process process = new ProcessBuilder(command)
                 .directory(home.toFile())
-                .redirectInput(ProcessBuilder.Redirect.from(nothing()))
+                .redirectInput(ProcessBuilder.Redirect.from(nullDevice()))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
                 .redirectErrorStream(true)
                 .start();
@@ -202,7 +202,7 @@ final class Launcher {
      * terminal stops it. The server ignores SIGHUP, and gets its own session if setsid exists. Its process id stays the
      * same.
      */
-    private static List<String> detached() {
+    private static List<String> detachPrefix() {
         if (File.separatorChar == '\\') {
             return List.of();
         }
@@ -211,7 +211,7 @@ final class Launcher {
         return List.of("/bin/sh", "-c", "trap '' HUP; exec " + session + "\"$@\"", "sh");
     }
 
-    private static File nothing() {
+    private static File nullDevice() {
         boolean windows = File.separatorChar == '\\';
         return new File(windows ? "NUL" : "/dev/null");
     }

@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
 
 /** A client of the cluster that was started on this machine. */
 final class LocalCluster implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(20);
-    static final Duration STATUS_PATIENCE = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
+    static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     private static final long PAUSE_NANOS = 200_000_000L;
 
     private final RingKvClient client;
@@ -43,24 +43,24 @@ final class LocalCluster implements AutoCloseable {
     /** Returns any server's reply to STATUS, or null if none responds. A node's reply may be stale. */
     @Nullable
     Reply status() {
-        return replied(client.request(Request.of(Verb.STATUS), STATUS_PATIENCE));
+        return okOrNull(client.request(Request.of(Verb.STATUS), STATUS_TIMEOUT));
     }
 
     /** Returns the STATUS reply of the coordinator in the given server process. */
     @Nullable
     Reply status(ServerProcess server) {
-        return replied(
-                client.request(Request.of(Verb.STATUS), server.coordinator(), STATUS_PATIENCE));
+        return okOrNull(
+                client.request(Request.of(Verb.STATUS), server.coordinator(), STATUS_TIMEOUT));
     }
 
     /**
      * Returns the removed nodes, as listed by the coordinator with the newest epoch; empty if no coordinator replies in
      * time. Nodes are not queried, because their reply may be stale.
      */
-    List<String> removed(List<ServerProcess> coordinators, Duration patience) {
+    List<String> removed(List<ServerProcess> coordinators, Duration timeout) {
         return coordinators.stream()
-                .map(one -> replied(
-                        client.request(Request.of(Verb.LIST_NODES), one.coordinator(), patience)))
+                .map(one -> okOrNull(
+                        client.request(Request.of(Verb.LIST_NODES), one.coordinator(), timeout)))
                 .filter(Objects::nonNull)
                 .max(Comparator.comparingLong(nodes -> nodes.longField("epoch", 0)))
                 .map(Reply::items)
@@ -71,7 +71,7 @@ final class LocalCluster implements AutoCloseable {
                 .toList();
     }
 
-    private static @Nullable Reply replied(CompletableFuture<Reply> status) {
+    private static @Nullable Reply okOrNull(CompletableFuture<Reply> status) {
         try {
             Reply reply = status.join();
             return reply.isOk() ? reply : null;

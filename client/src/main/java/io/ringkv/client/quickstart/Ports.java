@@ -26,10 +26,10 @@ final class Ports {
     }
 
     /** Returns a free port for which the ports at these offsets are free as well. */
-    int nextWith(int... behind) throws IOException {
+    int nextWith(int... offsets) throws IOException {
         while (next <= Port.MAX) {
             int port = next++;
-            if (isFree(port) && Arrays.stream(behind).allMatch(more -> isFree(port + more))) {
+            if (isFree(port) && Arrays.stream(offsets).allMatch(offset -> isFree(port + offset))) {
                 return port;
             }
         }
@@ -41,7 +41,7 @@ final class Ports {
      * Whether a program accepts connections on this port. On macOS, a server could bind 127.0.0.1 beside one that
      * listens on all addresses, and would steal its local clients.
      */
-    static boolean answers(int port) {
+    static boolean acceptsConnections(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);

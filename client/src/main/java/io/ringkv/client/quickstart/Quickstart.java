@@ -30,7 +30,7 @@ public final class Quickstart {
         this.dir = dir;
         this.out = out;
         this.launcher = new Launcher(dir);
-        this.suggestedCommands = SuggestedCommands.here(dir);
+        this.suggestedCommands = SuggestedCommands.workingDir(dir);
     }
 
     /**
@@ -52,62 +52,62 @@ public final class Quickstart {
 
     /** Starts the servers that do not run yet, and waits until the cluster is healthy. */
     public int start(int coordinators, int nodes, int basePort) throws IOException {
-        try (QuickstartLock turn = QuickstartLock.in(dir, this::say)) {
-            return startAlone(() -> startNew(coordinators, nodes, basePort));
+        try (QuickstartLock lock = QuickstartLock.acquire(dir, this::print)) {
+            return startLocked(() -> startNew(coordinators, nodes, basePort));
         }
     }
 
     /** Like {@link #start(int, int, int)}, for processes with both roles. */
     public int start(int servers, int basePort) throws IOException {
-        try (QuickstartLock turn = QuickstartLock.in(dir, this::say)) {
-            return startAlone(() -> startNew(servers, basePort));
+        try (QuickstartLock lock = QuickstartLock.acquire(dir, this::print)) {
+            return startLocked(() -> startNew(servers, basePort));
         }
     }
 
     /** Starts a new cluster. */
     @FunctionalInterface
-    private interface First {
+    private interface NewClusterStarter {
         void start() throws IOException;
     }
 
-    private int startAlone(First first) throws IOException {
-        StartedServers known = present();
+    private int startLocked(NewClusterStarter starter) throws IOException {
+        StartedServers known = currentServers();
         if (known.allRun()) {
             if (!known.nodes().isEmpty()) {
-                say(RedisAccess.of(known, launcher).explanation());
+                print(RedisAccess.of(known, launcher).explanation());
             }
-            say("the cluster in " + dir + " already runs; stop it with: "
+            print("the cluster in " + dir + " already runs; stop it with: "
                     + suggestedCommands.quickstart("stop"));
             return 0;
         }
         boolean neverFormed = known.nodes().isEmpty() && !known.anyRuns();
         if (neverFormed) {
             for (ServerProcess coordinator : known.all()) {
-                launcher.forget(coordinator.name());
+                launcher.deleteFiles(coordinator.name());
             }
         }
         if (neverFormed) {
-            first.start();
+            starter.start();
         } else {
-            say("starting the cluster in " + dir + " again");
-            new NextStart(launcher, this::say).run(known);
+            print("starting the cluster in " + dir + " again");
+            new ClusterRestart(launcher, this::print).run(known);
         }
-        if (!new StartWait(dir, launcher, suggestedCommands, this::say).await()) {
+        if (!new StartWait(dir, launcher, suggestedCommands, this::print).await()) {
             return FAILED;
         }
-        say(RedisAccess.of(servers(), launcher).explanation());
+        print(RedisAccess.of(servers(), launcher).explanation());
         return 0;
     }
 
     private void startNew(int coordinators, int nodes, int basePort) throws IOException {
-        say("starting " + (coordinators == 1 ? "a coordinator" : coordinators + " coordinators")
+        print("starting " + (coordinators == 1 ? "a coordinator" : coordinators + " coordinators")
                 + " and " + (nodes == 1 ? "one node" : nodes + " nodes") + ", files in "
                 + dir.toAbsolutePath());
-        sayWhoseFiles();
-        new FirstStart(launcher, this::say, basePort).run(coordinators, nodes);
+        warnIfInArchive();
+        new FirstStart(launcher, this::print, basePort).run(coordinators, nodes);
         StartedServers all = servers();
         List<Integer> ports = StartedServers.ports(all.coordinators());
-        say((ports.size() == 1
+        print((ports.size() == 1
                         ? "the coordinator has port " + ports.get(0)
                         : "the coordinators have " + ports)
                 + ", the nodes have "
@@ -115,94 +115,94 @@ public final class Quickstart {
     }
 
     private void startNew(int servers, int basePort) throws IOException {
-        say("starting " + (servers == 1 ? "one server" : servers + " servers")
+        print("starting " + (servers == 1 ? "one server" : servers + " servers")
                 + ", each with a coordinator and a node, files in " + dir.toAbsolutePath());
-        sayWhoseFiles();
-        new FirstStart(launcher, this::say, basePort).run(servers);
-        say("they have " + StartedServers.ports(servers().all()));
+        warnIfInArchive();
+        new FirstStart(launcher, this::print, basePort).run(servers);
+        print("they have " + StartedServers.ports(servers().all()));
     }
 
     /** Warns if the files are inside an unpacked release archive, because they would be removed with that version. */
-    private void sayWhoseFiles() {
+    private void warnIfInArchive() {
         if (Launcher.isInArchive(dir)) {
-            say("these files are in the directory of this version, and are removed with it; to "
+            print("these files are in the directory of this version, and are removed with it; to "
                     + "keep them apart, run this in another directory, or use --dir");
         }
     }
 
     /** Writes a key, kills a node, reads and writes, starts the node again, and reads. */
     public int demo() throws IOException {
-        List<ServerProcess> all = present().all();
+        List<ServerProcess> all = currentServers().all();
         List<String> stopped = all.stream()
-                .filter(server -> !server.runs())
+                .filter(server -> !server.isRunning())
                 .map(ServerProcess::name)
                 .toList();
         if (stopped.size() == all.size()) {
-            say("the cluster in " + dir + " does not run; start it with: "
+            print("the cluster in " + dir + " does not run; start it with: "
                     + suggestedCommands.quickstart("start"));
             return FAILED;
         }
         if (!stopped.isEmpty()) {
-            say("not all of the cluster in " + dir + " runs: " + String.join(", ", stopped)
+            print("not all of the cluster in " + dir + " runs: " + String.join(", ", stopped)
                     + (stopped.size() == 1 ? " is" : " are")
                     + " stopped; bring the rest back with: "
                     + suggestedCommands.quickstart("start"));
             return FAILED;
         }
         try (LocalCluster localCluster = LocalCluster.of(all)) {
-            new Demonstration(localCluster, launcher, all, this::say).run();
+            new Demonstration(localCluster, launcher, all, this::print).run();
         }
-        return new StartWait(dir, launcher, suggestedCommands, this::say).await()
-                ? whatNext(all)
+        return new StartWait(dir, launcher, suggestedCommands, this::print).await()
+                ? printNextSteps(all)
                 : FAILED;
     }
 
-    private int whatNext(List<ServerProcess> all) throws IOException {
+    private int printNextSteps(List<ServerProcess> all) throws IOException {
         int coordinator = all.get(0).port();
         int node = all.get(all.size() - 1).port();
         String server =
                 coordinator == Address.FIRST_PORT ? "" : " --server 127.0.0.1:" + coordinator;
-        say("");
-        say("Try next:");
-        say("  " + RedisAccess.of(servers(), launcher).command() + " set greeting hello");
-        say("  " + suggestedCommands.kv("put greeting hello" + server));
-        say("  " + suggestedCommands.kv("get greeting" + server));
-        say("  " + suggestedCommands.kv("explain greeting" + server));
-        say("  " + suggestedCommands.kv("status" + server));
-        say("  printf 'PUT k v\\nGET k\\n' | nc -N 127.0.0.1 " + node);
-        say("  telnet 127.0.0.1 " + node + "      then type: GET greeting");
-        say("  " + suggestedCommands.quickstart("stop") + "      and later: "
+        print("");
+        print("Try next:");
+        print("  " + RedisAccess.of(servers(), launcher).command() + " set greeting hello");
+        print("  " + suggestedCommands.kv("put greeting hello" + server));
+        print("  " + suggestedCommands.kv("get greeting" + server));
+        print("  " + suggestedCommands.kv("explain greeting" + server));
+        print("  " + suggestedCommands.kv("status" + server));
+        print("  printf 'PUT k v\\nGET k\\n' | nc -N 127.0.0.1 " + node);
+        print("  telnet 127.0.0.1 " + node + "      then type: GET greeting");
+        print("  " + suggestedCommands.quickstart("stop") + "      and later: "
                 + suggestedCommands.quickstart("clean"));
         return 0;
     }
 
     public LocalStatus status() throws IOException {
-        return new StatusInquiry(dir, suggestedCommands).of(present().all());
+        return new StatusInquiry(dir, suggestedCommands).of(currentServers().all());
     }
 
     /** Stops the nodes first, so that they can hand off their slots while the coordinators run. */
     public int stop() throws IOException {
-        return alone(this::stopAlone);
+        return withLock(this::stopLocked);
     }
 
-    private int stopAlone() throws IOException {
+    private int stopLocked() throws IOException {
         List<ServerProcess> running = new ArrayList<>(
-                servers().all().stream().filter(ServerProcess::runs).toList());
+                servers().all().stream().filter(ServerProcess::isRunning).toList());
         running.sort(Comparator.comparing(server -> !server.isNode()));
         for (ServerProcess server : running) {
             server.handle().ifPresent(process -> stop(server, process));
         }
-        say((running.isEmpty() ? "nothing runs in " : "stopped; the data stays in ")
+        print((running.isEmpty() ? "nothing runs in " : "stopped; the data stays in ")
                 + dir.toAbsolutePath());
         return 0;
     }
 
     private void stop(ServerProcess server, ProcessHandle process) {
         process.destroy();
-        if (!LocalCluster.await(() -> !server.runs(), STOP_MILLIS_MAX)) {
-            say(server.name() + " does not stop by itself; killing it");
+        if (!LocalCluster.await(() -> !server.isRunning(), STOP_MILLIS_MAX)) {
+            print(server.name() + " does not stop by itself; killing it");
             process.destroyForcibly();
-            LocalCluster.await(() -> !server.runs(), STOP_MILLIS_MAX);
+            LocalCluster.await(() -> !server.isRunning(), STOP_MILLIS_MAX);
         }
     }
 
@@ -218,13 +218,13 @@ public final class Quickstart {
 
     public int clean() throws IOException {
         if (!started()) {
-            say("there is nothing to clean: no cluster was started in " + dir);
+            print("there is nothing to clean: no cluster was started in " + dir);
             return 0;
         }
-        int cleaned = alone(this::cleanAlone);
+        int cleaned = withLock(this::cleanLocked);
         if (cleaned == 0) {
             deleteIfEmpty();
-            say("removed the cluster's files in " + dir);
+            print("removed the cluster's files in " + dir);
         }
         return cleaned;
     }
@@ -232,16 +232,16 @@ public final class Quickstart {
     /** Returns the addresses of all servers that were ever started here. */
     public List<HostAndPort> addresses() throws IOException {
         return started()
-                ? StartedServers.ever(dir).all().stream()
+                ? StartedServers.includingRemoved(dir).all().stream()
                         .map(ServerProcess::address)
                         .toList()
                 : List.of();
     }
 
-    private int cleanAlone() throws IOException {
-        StartedServers all = StartedServers.ever(dir);
+    private int cleanLocked() throws IOException {
+        StartedServers all = StartedServers.includingRemoved(dir);
         if (all.anyRuns()) {
-            say("the cluster in " + dir + " runs; stop it first: "
+            print("the cluster in " + dir + " runs; stop it first: "
                     + suggestedCommands.quickstart("stop"));
             return FAILED;
         }
@@ -265,24 +265,24 @@ public final class Quickstart {
     }
 
     /** Runs an action under the lock. If the directory does not exist, it is not created, and no lock is needed. */
-    private int alone(Change change) throws IOException {
+    private int withLock(Change change) throws IOException {
         if (!Files.isDirectory(dir)) {
             return change.run();
         }
-        try (QuickstartLock turn = QuickstartLock.in(dir, this::say)) {
+        try (QuickstartLock lock = QuickstartLock.acquire(dir, this::print)) {
             return change.run();
         }
     }
 
-    private StartedServers present() throws IOException {
-        return StartedServers.present(dir, LocalCluster.STATUS_PATIENCE);
+    private StartedServers currentServers() throws IOException {
+        return StartedServers.current(dir, LocalCluster.STATUS_TIMEOUT);
     }
 
     private StartedServers servers() throws IOException {
         return StartedServers.in(dir);
     }
 
-    private void say(String line) {
+    private void print(String line) {
         out.print(line + "\n");
         out.flush();
     }

@@ -25,7 +25,7 @@ final class QuickstartLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    static QuickstartLock in(Path dir, Consumer<String> say) throws IOException {
+    static QuickstartLock acquire(Path dir, Consumer<String> log) throws IOException {
         Path file = dir.resolve(FILE);
         while (true) {
             Files.createDirectories(dir);
@@ -34,7 +34,7 @@ final class QuickstartLock implements AutoCloseable {
             @Nullable Object opened = identity(file);
             FileLock lock = channel.tryLock();
             if (lock == null) {
-                say.accept("another quickstart is running in " + dir + "; waiting for it");
+                log.accept("another quickstart is running in " + dir + "; waiting for it");
                 lock = channel.lock();
             }
             if (opened != null && opened.equals(identity(file))) {

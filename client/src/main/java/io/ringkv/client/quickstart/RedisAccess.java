@@ -14,7 +14,7 @@ record RedisAccess(ServerProcess node, boolean hasDefaultPort) {
 
     /** Returns the extra command-line options for this server. */
     static List<String> optionsOf(String name) {
-        return name.matches("[ns]1") && !Ports.answers(DEFAULT_PORT)
+        return name.matches("[ns]1") && !Ports.acceptsConnections(DEFAULT_PORT)
                 ? List.of("--redis-port=" + DEFAULT_PORT, "--redis-port-if-free")
                 : List.of();
     }

@@ -57,7 +57,7 @@ final class RunningServers {
         Path data;
         try {
             data = Path.of(dataDir).normalize();
-        } catch (InvalidPathException strange) {
+        } catch (InvalidPathException invalid) {
             return "";
         }
         boolean isOurs = data.startsWith(home)
@@ -92,7 +92,7 @@ final class RunningServers {
         try {
             Path from = Path.of("/proc", Long.toString(process.pid()), "cwd");
             return given.isEmpty() ? "" : from.toRealPath().resolve(given).toString();
-        } catch (InvalidPathException | IOException notTold) {
+        } catch (InvalidPathException | IOException unavailable) {
             return given;
         }
     }

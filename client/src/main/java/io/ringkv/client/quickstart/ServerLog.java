@@ -19,23 +19,23 @@ final class ServerLog {
      *
      * @param begin the number of bytes to skip at the beginning of the log
      */
-    static List<String> end(Path log, long begin) {
+    static List<String> tail(Path log, long begin) {
         if (!Files.exists(log)) {
             return List.of();
         }
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             long from = Math.max(Math.min(begin, file.length()), file.length() - BYTES_MAX);
-            byte[] end = new byte[(int) (file.length() - from)];
+            byte[] tail = new byte[(int) (file.length() - from)];
             file.seek(from);
-            file.readFully(end);
-            return new String(end, StandardCharsets.UTF_8).lines().toList();
+            file.readFully(tail);
+            return new String(tail, StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     static List<String> lastLines(Path log, int lines) {
-        List<String> end = end(log, 0);
-        return end.subList(Math.max(0, end.size() - lines), end.size());
+        List<String> tail = tail(log, 0);
+        return tail.subList(Math.max(0, tail.size() - lines), tail.size());
     }
 }

@@ -24,7 +24,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
     private static final long CLOCK_ERROR_MS = 2_000;
 
     /** Returns a placeholder for a server whose pid file is gone. Its port is inferred from the other servers. */
-    static ServerProcess lost(String name, int port) {
+    static ServerProcess withoutProcess(String name, int port) {
         return new ServerProcess(name, port, 0, 0);
     }
 
@@ -36,12 +36,12 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
         return name.matches("[ns][0-9]+");
     }
 
-    boolean coordinates() {
+    boolean isCoordinator() {
         return !name.matches("n[0-9]+");
     }
 
     boolean hasBothRoles() {
-        return isNode() && coordinates();
+        return isNode() && isCoordinator();
     }
 
     /** Returns the address of this server's coordinator role. */
@@ -73,7 +73,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
                     Long.parseLong(properties.getProperty("started", "")));
             // In a copied directory, the pid file names a process of the original.
             boolean isOurs = RunningServers.mayBeIn(dir, recorded);
-            return isOurs ? recorded : lost(name, recorded.port);
+            return isOurs ? recorded : withoutProcess(name, recorded.port);
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -107,7 +107,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
     Optional<ProcessHandle> handle() {
         return (pid > 0 ? ProcessHandle.of(pid) : Optional.<ProcessHandle>empty())
                 .filter(ProcessHandle::isAlive)
-                .filter(this::isTheSame)
+                .filter(this::hasSameStartTime)
                 .filter(process -> !isZombie(process));
     }
 
@@ -119,12 +119,12 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
             return stat.startsWith("Z", stat.lastIndexOf(')') + 2);
-        } catch (IOException notTold) {
+        } catch (IOException unavailable) {
             return false;
         }
     }
 
-    private boolean isTheSame(ProcessHandle process) {
+    private boolean hasSameStartTime(ProcessHandle process) {
         return process.info()
                 .startInstant()
                 .map(Instant::toEpochMilli)
@@ -132,7 +132,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
                 .orElse(false);
     }
 
-    boolean runs() {
+    boolean isRunning() {
         return handle().isPresent();
     }
 }

@@ -20,22 +20,22 @@ final class StartWait {
      * The cluster must be healthy in this many consecutive polls, because slots move back to a node that has just
      * joined, with a brief handoff.
      */
-    private static final int HEALTHY_LOOKS = 6;
+    private static final int HEALTHY_POLLS = 6;
 
     private final Path dir;
     private final Launcher launcher;
     private final SuggestedCommands suggestedCommands;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
 
     StartWait(
             Path dir,
             Launcher launcher,
             SuggestedCommands suggestedCommands,
-            Consumer<String> say) {
+            Consumer<String> output) {
         this.dir = dir;
         this.launcher = launcher;
         this.suggestedCommands = suggestedCommands;
-        this.say = say;
+        this.output = output;
     }
 
     /**
@@ -50,27 +50,27 @@ final class StartWait {
         try (LocalCluster localCluster = LocalCluster.of(all)) {
             while (System.currentTimeMillis() < deadline) {
                 for (ServerProcess server : all) {
-                    if (!server.runs()) {
+                    if (!server.isRunning()) {
                         return wasRemoved(server)
                                 ? await()
-                                : explain(server.name() + " has ended", server);
+                                : reportFailure(server.name() + " has ended", server);
                     }
                 }
                 // Query the coordinator, since a node's reply may be stale.
                 Reply status = localCluster.status(all.get(0));
                 healthy = isHealthy(status, known.nodes().size()) ? healthy + 1 : 0;
-                if (status != null && healthy == HEALTHY_LOOKS) {
+                if (status != null && healthy == HEALTHY_POLLS) {
                     // Other nodes may have joined since the start.
                     long nodes = status.longField("nodes", 0);
-                    say.accept("the cluster is healthy: "
+                    output.accept("the cluster is healthy: "
                             + (nodes == 1 ? "one node" : nodes + " nodes"));
-                    sayWhere(all);
+                    printAddresses(all);
                     return true;
                 }
                 LocalCluster.pause();
             }
         }
-        return explain("the cluster did not become healthy in time", all.get(0));
+        return reportFailure("the cluster did not become healthy in time", all.get(0));
     }
 
     private static boolean isHealthy(@Nullable Reply status, int nodes) {
@@ -82,36 +82,36 @@ final class StartWait {
     }
 
     /** Prints the addresses. Other commands use the default port, where another program or none may be listening. */
-    private void sayWhere(List<ServerProcess> all) {
+    private void printAddresses(List<ServerProcess> all) {
         int port = all.get(0).port();
         if (port != Address.FIRST_PORT) {
-            say.accept("it does not use the usual port: "
+            output.accept("it does not use the usual port: "
                     + suggestedCommands.kv("status --server 127.0.0.1:" + port));
         }
         String addresses = all.stream()
                 .map(server -> server.address().toString())
                 .collect(Collectors.joining(","));
-        say.accept("set this variable, and commands find the cluster whichever of its processes "
+        output.accept("set this variable, and commands find the cluster whichever of its processes "
                 + "is lost: "
                 + SuggestedCommands.variable("KV_SERVER", addresses));
     }
 
     private boolean wasRemoved(ServerProcess server) throws IOException {
-        boolean removed = StartedServers.present(dir, LocalCluster.PATIENCE).all().stream()
+        boolean removed = StartedServers.current(dir, LocalCluster.TIMEOUT).all().stream()
                 .noneMatch(one -> one.name().equals(server.name()));
         if (removed) {
-            say.accept(
+            output.accept(
                     server.name() + " was removed from the cluster, and is left out from now on");
         }
         return removed;
     }
 
-    private boolean explain(String what, ServerProcess server) throws IOException {
+    private boolean reportFailure(String what, ServerProcess server) throws IOException {
         Path log = launcher.log(server.name());
-        say.accept(what + "; the end of " + log + ":");
-        ServerLog.lastLines(log, LOG_LINES).forEach(line -> say.accept("  " + line));
-        if (!server.runs() && launcher.portWasTaken(server.name())) {
-            say.accept("a cluster keeps its first ports: end the program that has port "
+        output.accept(what + "; the end of " + log + ":");
+        ServerLog.lastLines(log, LOG_LINES).forEach(line -> output.accept("  " + line));
+        if (!server.isRunning() && launcher.portWasTaken(server.name())) {
+            output.accept("a cluster keeps its first ports: end the program that has port "
                     + server.port() + ", which may be the cluster that this directory was "
                     + "copied from, or start a new cluster with its own --dir");
         }

@@ -23,7 +23,7 @@ record StartedServers(List<ServerProcess> all) {
 
     /** Returns the servers, except nodes that are marked as removed from the cluster. */
     static StartedServers in(Path dir) throws IOException {
-        return new StartedServers(ever(dir).all.stream()
+        return new StartedServers(includingRemoved(dir).all.stream()
                 .filter(one -> !ServerProcess.wasRemoved(dir, one.name()))
                 .toList());
     }
@@ -31,21 +31,21 @@ record StartedServers(List<ServerProcess> all) {
     /**
      * Returns the current members. Queries the running coordinators, and marks nodes that were removed meanwhile.
      *
-     * @param patience the timeout for each coordinator
+     * @param timeout the timeout for each coordinator
      */
-    static StartedServers present(Path dir, Duration patience) throws IOException {
+    static StartedServers current(Path dir, Duration timeout) throws IOException {
         StartedServers known = in(dir);
         List<ServerProcess> running =
-                known.coordinators().stream().filter(ServerProcess::runs).toList();
-        List<ServerProcess> ended = known.nodes().stream()
-                .filter(node -> !node.coordinates() && !node.runs())
+                known.coordinators().stream().filter(ServerProcess::isRunning).toList();
+        List<ServerProcess> stopped = known.nodes().stream()
+                .filter(node -> !node.isCoordinator() && !node.isRunning())
                 .toList();
-        if (running.isEmpty() || ended.isEmpty()) {
+        if (running.isEmpty() || stopped.isEmpty()) {
             return known;
         }
         try (LocalCluster local = LocalCluster.of(running)) {
-            List<String> removed = local.removed(running, patience);
-            for (ServerProcess node : ended) {
+            List<String> removed = local.removed(running, timeout);
+            for (ServerProcess node : stopped) {
                 if (removed.contains(node.name())) {
                     ServerProcess.markRemoved(dir, node.name());
                 }
@@ -58,12 +58,12 @@ record StartedServers(List<ServerProcess> all) {
      * Returns all servers ever started here, from their pid files. If a pid file is missing or stale, a process that
      * runs in that directory is used instead.
      */
-    static StartedServers ever(Path dir) throws IOException {
+    static StartedServers includingRemoved(Path dir) throws IOException {
         Map<String, ServerProcess> running = RunningServers.in(dir);
         List<ServerProcess> both = find(dir, running, "s", Quickstart.NODES_MAX);
         if (!both.isEmpty()) {
             return new StartedServers(
-                    withPorts(both, both.get(both.size() - 1).port() - both.size()));
+                    inferMissingPorts(both, both.get(both.size() - 1).port() - both.size()));
         }
         List<ServerProcess> nodes = find(dir, running, "n", Quickstart.NODES_MAX);
         List<ServerProcess> all = new ArrayList<>(coordinatorsIn(dir, running));
@@ -71,14 +71,14 @@ record StartedServers(List<ServerProcess> all) {
             return new StartedServers(List.of());
         }
         if (all.isEmpty()) {
-            all.add(ServerProcess.lost(COORDINATOR, portBefore(nodes)));
+            all.add(ServerProcess.withoutProcess(COORDINATOR, portBefore(nodes)));
         }
-        all.addAll(withPorts(nodes, all.get(all.size() - 1).port()));
+        all.addAll(inferMissingPorts(nodes, all.get(all.size() - 1).port()));
         return new StartedServers(all);
     }
 
     List<ServerProcess> coordinators() {
-        return all.stream().filter(ServerProcess::coordinates).toList();
+        return all.stream().filter(ServerProcess::isCoordinator).toList();
     }
 
     List<ServerProcess> nodes() {
@@ -90,12 +90,12 @@ record StartedServers(List<ServerProcess> all) {
     }
 
     boolean anyRuns() {
-        return all.stream().anyMatch(ServerProcess::runs);
+        return all.stream().anyMatch(ServerProcess::isRunning);
     }
 
     /** Whether all servers run, and there is at least one. */
     boolean allRun() {
-        return !all.isEmpty() && all.stream().allMatch(ServerProcess::runs);
+        return !all.isEmpty() && all.stream().allMatch(ServerProcess::isRunning);
     }
 
     static List<Integer> ports(List<ServerProcess> some) {
@@ -110,12 +110,12 @@ record StartedServers(List<ServerProcess> all) {
         }
         List<ServerProcess> known = find(dir, running, "c", Quickstart.COORDINATORS_MAX);
         List<ServerProcess> found = new ArrayList<>();
-        int behind = 0;
+        int nextPort = 0;
         for (int i = known.size() - 1; i >= 0; i--) {
             ServerProcess one = known.get(i);
             boolean lost = one.port() == 0;
-            found.add(0, lost ? ServerProcess.lost(one.name(), behind - 1) : one);
-            behind = found.get(0).port();
+            found.add(0, lost ? ServerProcess.withoutProcess(one.name(), nextPort - 1) : one);
+            nextPort = found.get(0).port();
         }
         return found;
     }
@@ -124,16 +124,16 @@ record StartedServers(List<ServerProcess> all) {
      * Returns the servers with this name prefix, up to the highest known number. Missing ones in between have port 0.
      */
     private static List<ServerProcess> find(
-            Path dir, Map<String, ServerProcess> running, String letter, int max)
+            Path dir, Map<String, ServerProcess> running, String prefix, int max)
             throws IOException {
         int highest = max;
-        while (highest > 0 && find(dir, running, letter + highest) == null) {
+        while (highest > 0 && find(dir, running, prefix + highest) == null) {
             highest--;
         }
         List<ServerProcess> all = new ArrayList<>();
         for (int number = 1; number <= highest; number++) {
-            ServerProcess one = find(dir, running, letter + number);
-            all.add(one == null ? ServerProcess.lost(letter + number, 0) : one);
+            ServerProcess one = find(dir, running, prefix + number);
+            all.add(one == null ? ServerProcess.withoutProcess(prefix + number, 0) : one);
         }
         return all;
     }
@@ -143,16 +143,16 @@ record StartedServers(List<ServerProcess> all) {
             Path dir, Map<String, ServerProcess> running, String name) throws IOException {
         ServerProcess recorded = ServerProcess.read(dir, name);
         ServerProcess found = running.get(name);
-        return found != null && (recorded == null || !recorded.runs()) ? found : recorded;
+        return found != null && (recorded == null || !recorded.isRunning()) ? found : recorded;
     }
 
-    private static List<ServerProcess> withPorts(List<ServerProcess> some, int before) {
+    private static List<ServerProcess> inferMissingPorts(List<ServerProcess> some, int before) {
         List<ServerProcess> all = new ArrayList<>();
         int port = before;
         for (ServerProcess one : some) {
             boolean lost = one.port() == 0;
             port = lost ? port + 1 : one.port();
-            all.add(lost ? ServerProcess.lost(one.name(), port) : one);
+            all.add(lost ? ServerProcess.withoutProcess(one.name(), port) : one);
         }
         return all;
     }

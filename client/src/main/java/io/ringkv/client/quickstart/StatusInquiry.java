@@ -35,17 +35,17 @@ final class StatusInquiry {
         }
         List<String> reasons = new ArrayList<>();
         if (!stopped.isEmpty()) {
-            reasons.add(missing(running, stopped, leaderless(all)));
+            reasons.add(stoppedMessage(running, stopped, leaderless(all)));
         }
-        Health health = ask(all, reasons);
+        Health health = queryHealth(all, reasons);
         return new LocalStatus(health, reasons, shown);
     }
 
     /** Whether the running coordinators are too few for a majority. */
     private static boolean leaderless(List<ServerProcess> all) {
         List<ServerProcess> coordinators =
-                all.stream().filter(ServerProcess::coordinates).toList();
-        long run = coordinators.stream().filter(ServerProcess::runs).count();
+                all.stream().filter(ServerProcess::isCoordinator).toList();
+        long run = coordinators.stream().filter(ServerProcess::isRunning).count();
         return run <= coordinators.size() / 2;
     }
 
@@ -56,7 +56,7 @@ final class StatusInquiry {
                 .toList();
     }
 
-    private String missing(List<String> running, List<String> stopped, boolean leaderless) {
+    private String stoppedMessage(List<String> running, List<String> stopped, boolean leaderless) {
         return String.join(", ", stopped) + (stopped.size() == 1 ? " is" : " are") + " stopped, "
                 + String.join(", ", running) + (running.size() == 1 ? " runs" : " run")
                 + (leaderless
@@ -66,9 +66,9 @@ final class StatusInquiry {
                 + "; start what is stopped with: " + suggestedCommands.quickstart("start");
     }
 
-    private static Health ask(List<ServerProcess> all, List<String> reasons) {
+    private static Health queryHealth(List<ServerProcess> all, List<String> reasons) {
         List<ServerProcess> coordinators = all.stream()
-                .filter(server -> server.coordinates() && server.runs())
+                .filter(server -> server.isCoordinator() && server.isRunning())
                 .toList();
         try (LocalCluster localCluster = LocalCluster.of(all)) {
             Reply reply = null;
@@ -85,10 +85,10 @@ final class StatusInquiry {
                 return Health.UNAVAILABLE;
             }
             // Only problems found locally degrade a healthy cluster; notes in its reply do not.
-            boolean seenHere = !reasons.isEmpty();
+            boolean hasLocalProblems = !reasons.isEmpty();
             reasons.addAll(Health.reasons(reply));
-            Health said = Health.of(reply);
-            return said == Health.HEALTHY && seenHere ? Health.DEGRADED : said;
+            Health reported = Health.of(reply);
+            return reported == Health.HEALTHY && hasLocalProblems ? Health.DEGRADED : reported;
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 final class SuggestedCommands {
     /** The system property in which the launcher script passes the path that it was invoked by. */
-    private static final String CALLED = "kv.command";
+    private static final String INVOKED_AS_PROPERTY = "kv.command";
 
     private static final String PROGRAM = "kv";
 
@@ -26,39 +26,39 @@ final class SuggestedCommands {
         this.dir = dir;
     }
 
-    static SuggestedCommands here(Path dir) {
+    static SuggestedCommands workingDir(Path dir) {
         return of(
-                System.getProperty(CALLED, PROGRAM),
+                System.getProperty(INVOKED_AS_PROPERTY, PROGRAM),
                 Path.of("").toAbsolutePath(),
                 System.getenv(),
                 dir);
     }
 
-    static SuggestedCommands of(String called, Path here, Map<String, String> env, Path dir) {
+    static SuggestedCommands of(String invokedAs, Path workingDir, Map<String, String> env, Path dir) {
         String given = dir.equals(DIR_DEFAULT) ? "" : " --dir " + quoted(dir.toString());
         return new SuggestedCommands(
-                quoted(program(called, here, env.getOrDefault("PATH", ""))), given);
+                quoted(program(invokedAs, workingDir, env.getOrDefault("PATH", ""))), given);
     }
 
     /**
      * Returns the program's name if the search path finds it, and its relative path if it lies below this directory.
      */
-    private static String program(String called, Path here, String searched) {
-        Path file = path(called);
+    private static String program(String invokedAs, Path workingDir, String searchPath) {
+        Path file = path(invokedAs);
         if (!file.isAbsolute()) {
-            return called;
+            return invokedAs;
         }
         String name = String.valueOf(file.getFileName());
-        for (String place : searched.split(File.pathSeparator, -1)) {
-            if (!place.isEmpty() && path(place).resolve(name).equals(file)) {
+        for (String entry : searchPath.split(File.pathSeparator, -1)) {
+            if (!entry.isEmpty() && path(entry).resolve(name).equals(file)) {
                 return name.endsWith(".bat") ? PROGRAM : name;
             }
         }
-        if (!file.startsWith(here)) {
-            return called;
+        if (!file.startsWith(workingDir)) {
+            return invokedAs;
         }
-        Path way = here.relativize(file);
-        return (way.getNameCount() == 1 ? "." + File.separator : "") + way;
+        Path relative = workingDir.relativize(file);
+        return (relative.getNameCount() == 1 ? "." + File.separator : "") + relative;
     }
 
     private static Path path(String text) {

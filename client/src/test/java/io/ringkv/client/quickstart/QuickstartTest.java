@@ -31,7 +31,7 @@ class QuickstartTest {
             ahead.withMembers(ahead.asMember("n1", MemberState.REMOVED));
             running("c1", ahead);
             running("c2", behind);
-            write(ServerProcess.lost("n1", ahead.address().port() + 1));
+            write(ServerProcess.withoutProcess("n1", ahead.address().port() + 1));
             Quickstart quickstart = new Quickstart(
                     dir,
                     new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));

@@ -19,7 +19,7 @@ class RedisAccessTest {
         Files.createDirectories(dir.resolve("n1"));
         Files.writeString(launcher.log("n1"), log);
         List<ServerProcess> servers =
-                List.of(ServerProcess.lost("coordinator", 5000), ServerProcess.lost("n1", 5001));
+                List.of(ServerProcess.withoutProcess("coordinator", 5000), ServerProcess.withoutProcess("n1", 5001));
         return RedisAccess.of(new StartedServers(servers), launcher);
     }
 

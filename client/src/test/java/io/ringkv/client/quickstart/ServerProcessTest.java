@@ -47,7 +47,7 @@ class ServerProcessTest {
     void aRecordIsReadBackAsItWasWritten() throws IOException {
         ServerProcess self = self(startedMs());
         assertThat(ServerProcess.read(dir, "coordinator")).isEqualTo(self);
-        assertThat(self.runs()).isTrue();
+        assertThat(self.isRunning()).isTrue();
     }
 
     @Test
@@ -64,7 +64,7 @@ class ServerProcessTest {
     @Test
     void anUnrelatedProcessWithAReusedPidIsNotStopped() throws IOException {
         ServerProcess stranger = self(startedMs() - 60_000);
-        assertThat(stranger.runs()).isFalse();
+        assertThat(stranger.isRunning()).isFalse();
         assertThat(quickstart().stop()).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("nothing runs");
     }
@@ -105,13 +105,13 @@ class ServerProcessTest {
     @Test
     void onlyTheTailOfALongLogIsRead() throws IOException {
         Path log = dir.resolve("log");
-        assertThat(ServerLog.end(log, 0)).isEmpty();
+        assertThat(ServerLog.tail(log, 0)).isEmpty();
         try (RandomAccessFile sparse = new RandomAccessFile(log.toFile(), "rw")) {
             sparse.setLength(5L << 30);
         }
         Files.writeString(log, "\none\ntwo\nthree\n", StandardOpenOption.APPEND);
         assertThat(ServerLog.lastLines(log, 2)).containsExactly("two", "three");
-        assertThat(ServerLog.end(log, Files.size(log) - 6)).containsExactly("three");
+        assertThat(ServerLog.tail(log, Files.size(log) - 6)).containsExactly("three");
         assertThat(ServerLog.lastLines(log, 9)).hasSize(4).endsWith("one", "two", "three");
     }
 
@@ -126,7 +126,7 @@ class ServerProcessTest {
             ProcessHandle child = ProcessHandle.of(pid).orElseThrow();
             long started = child.info().startInstant().orElseThrow().toEpochMilli();
             ServerProcess server = new ServerProcess("n1", 5001, pid, started);
-            assertThat(server.runs()).isTrue();
+            assertThat(server.isRunning()).isTrue();
             Path parentsName = Path.of("/proc", Long.toString(parent.pid()), "comm");
             while (!Files.readString(parentsName).startsWith("sleep")) {
                 Thread.onSpinWait();
@@ -136,7 +136,7 @@ class ServerProcessTest {
             while (!Files.readString(stat).contains(") Z")) {
                 Thread.onSpinWait();
             }
-            assertThat(server.runs()).isFalse();
+            assertThat(server.isRunning()).isFalse();
         } finally {
             parent.destroyForcibly();
         }

@@ -23,7 +23,7 @@ class StatusInquiryTest {
     private static final Function<Request, Reply> HEALTHY =
             request -> Reply.ok().with("health", "HEALTHY");
 
-    private final StatusInquiry inquiry = new StatusInquiry(DIR, SuggestedCommands.here(DIR));
+    private final StatusInquiry inquiry = new StatusInquiry(DIR, SuggestedCommands.workingDir(DIR));
 
     private static ServerProcess running(String name, ScriptedServer server) {
         ProcessHandle self = ProcessHandle.current();
@@ -35,7 +35,7 @@ class StatusInquiryTest {
     void nodesWithoutTheirCoordinatorAreDegraded() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
             LocalStatus status =
-                    inquiry.of(List.of(ServerProcess.lost("coordinator", 1), running("n1", node)));
+                    inquiry.of(List.of(ServerProcess.withoutProcess("coordinator", 1), running("n1", node)));
             assertThat(status.health()).isEqualTo(Health.DEGRADED);
             assertThat(status.reasons())
                     .singleElement()

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Restarts the stopped servers of an existing cluster, each with its previous port and directory. */
-final class NextStart {
+final class ClusterRestart {
     private final Launcher launcher;
-    private final Consumer<String> say;
+    private final Consumer<String> log;
 
-    NextStart(Launcher launcher, Consumer<String> say) {
+    ClusterRestart(Launcher launcher, Consumer<String> log) {
         this.launcher = launcher;
-        this.say = say;
+        this.log = log;
     }
 
     void run(StartedServers known) throws IOException {
@@ -27,13 +27,13 @@ final class NextStart {
                     ? "the coordinator's data is gone from "
                             + launcher.data(StartedServers.COORDINATOR) + "; it is started"
                     : "the data of all coordinators is gone; they are started";
-            say.accept(gone + " with --rebuild, and go" + (coordinators.size() == 1 ? "es" : "")
+            log.accept(gone + " with --rebuild, and go" + (coordinators.size() == 1 ? "es" : "")
                     + " on from what the nodes know");
             rebuild = new String[] {"--rebuild"};
         }
         List<ServerProcess> started = new ArrayList<>();
         for (ServerProcess server : known.all()) {
-            if (!server.runs()) {
+            if (!server.isRunning()) {
                 started.add(
                         server.isNode()
                                 ? launcher.restart(server, known.all())
@@ -60,7 +60,7 @@ final class NextStart {
             nodesHaveData |= !Trees.isEmptyOrGone(launcher.data(node.name()));
         }
         for (ServerProcess coordinator : known.coordinators()) {
-            if (coordinator.runs() || !Trees.isEmptyOrGone(launcher.data(coordinator.name()))) {
+            if (coordinator.isRunning() || !Trees.isEmptyOrGone(launcher.data(coordinator.name()))) {
                 return false;
             }
         }
