@@ -20,23 +20,23 @@ import java.util.function.Supplier;
  */
 public final class HealthPrompt implements AutoCloseable {
     /** The result of a health check; the health is null if no server responded. */
-    private record Heard(@Nullable Health health) {}
+    private record CheckResult(@Nullable Health health) {}
 
     /** The longest wait for a forced refresh; short enough not to disturb the user. */
-    private static final long RENEW_MILLIS = 1_500;
+    private static final long WAIT_MILLIS = 1_500;
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Supplier<@Nullable Health> question;
-    private final ExecutorService aside;
-    private final AtomicBoolean asking = new AtomicBoolean();
-    private volatile @Nullable Heard heard;
-    private volatile long heardAt;
+    private final Supplier<@Nullable Health> healthCheck;
+    private final ExecutorService executor;
+    private final AtomicBoolean inFlight = new AtomicBoolean();
+    private volatile @Nullable CheckResult lastResult;
+    private volatile long lastResultAt;
 
-    /** @param question runs on another thread, and returns null if no server responds */
-    public HealthPrompt(Supplier<@Nullable Health> question) {
-        this.question = question;
-        this.aside = Executors.newSingleThreadExecutor(task -> {
+    /** @param healthCheck runs on another thread, and returns null if no server responds */
+    public HealthPrompt(Supplier<@Nullable Health> healthCheck) {
+        this.healthCheck = healthCheck;
+        this.executor = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "health");
             thread.setDaemon(true);
             return thread;
@@ -46,24 +46,24 @@ public final class HealthPrompt implements AutoCloseable {
 
     /** Starts a health check, unless one is in flight. */
     public void refresh() {
-        if (asking.compareAndSet(false, true)) {
-            aside.execute(this::ask);
+        if (inFlight.compareAndSet(false, true)) {
+            executor.execute(this::check);
         }
     }
 
-    private void ask() {
+    private void check() {
         try {
-            heard = new Heard(question.get());
-            heardAt = System.nanoTime();
+            lastResult = new CheckResult(healthCheck.get());
+            lastResultAt = System.nanoTime();
         } finally {
-            asking.set(false);
+            inFlight.set(false);
         }
     }
 
     /** Always starts a health check, and waits briefly for its result. */
-    public void renew() {
+    public void refreshAndWait() {
         try {
-            CompletableFuture.runAsync(this::ask, aside).get(RENEW_MILLIS, TimeUnit.MILLISECONDS);
+            CompletableFuture.runAsync(this::check, executor).get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // The next prompt shows the result.
         } catch (InterruptedException e) {
@@ -72,13 +72,13 @@ public final class HealthPrompt implements AutoCloseable {
     }
 
     /** Waits for the check in flight; for tests. */
-    void awaitAnswer() {
-        CompletableFuture.runAsync(() -> {}, aside).join();
+    void awaitCheck() {
+        CompletableFuture.runAsync(() -> {}, executor).join();
     }
 
     public String text(boolean coloured) {
-        Heard last = heard;
-        if (last != null && System.nanoTime() - heardAt > FRESH_NANOS) {
+        CheckResult last = lastResult;
+        if (last != null && System.nanoTime() - lastResultAt > FRESH_NANOS) {
             refresh();
         }
         if (last == null) {
@@ -99,6 +99,6 @@ public final class HealthPrompt implements AutoCloseable {
 
     @Override
     public void close() {
-        aside.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -26,20 +26,20 @@ final class Hints {
     static void show(LineReader reader, Vocabulary vocabulary) {
         reader.setAutosuggestion(LineReader.SuggestionType.TAIL_TIP);
         for (String name : EDITS) {
-            Widget plain = reader.getWidgets().get(name);
-            if (plain != null) {
+            Widget original = reader.getWidgets().get(name);
+            if (original != null) {
                 reader.getWidgets().put(name, () -> {
-                    boolean done = plain.apply();
+                    boolean done = original.apply();
                     reader.setTailTip(vocabulary.hint(reader.getBuffer().toString()));
                     return done;
                 });
             }
         }
         for (String end : List.of(LineReader.ACCEPT_LINE, LineReader.CALLBACK_INIT)) {
-            Widget plain = reader.getWidgets().get(end);
+            Widget original = reader.getWidgets().get(end);
             reader.getWidgets().put(end, () -> {
                 reader.setTailTip("");
-                return plain == null || plain.apply();
+                return original == null || original.apply();
             });
         }
     }

@@ -18,14 +18,14 @@ final class HistoryLines {
     private HistoryLines() {}
 
     /** Removes the malformed lines, and keeps the others. */
-    static void mend(Path history) throws IOException {
+    static void repair(Path history) throws IOException {
         byte[] found = Files.readAllBytes(history);
         byte[] good = readable(history).getBytes(StandardCharsets.UTF_8);
         if (!Arrays.equals(found, good)) {
-            Path mended = Files.createTempFile(
+            Path repaired = Files.createTempFile(
                     history.toAbsolutePath().getParent(), history.getFileName() + ".", "");
-            Files.write(mended, good);
-            Files.move(mended, history, StandardCopyOption.REPLACE_EXISTING);
+            Files.write(repaired, good);
+            Files.move(repaired, history, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

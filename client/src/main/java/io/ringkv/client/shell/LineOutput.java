@@ -13,16 +13,16 @@ public final class LineOutput implements AutoCloseable {
 
     /** Runs after all output is written. */
     @FunctionalInterface
-    private interface End {
+    private interface Finisher {
         void run();
     }
 
     private final PrintStream stream;
-    private final End end;
+    private final Finisher finisher;
 
-    private LineOutput(PrintStream stream, End end) {
+    private LineOutput(PrintStream stream, Finisher finisher) {
         this.stream = stream;
-        this.end = end;
+        this.finisher = finisher;
     }
 
     static LineOutput plain(OutputStream terminal) {
@@ -41,10 +41,10 @@ public final class LineOutput implements AutoCloseable {
     /**
      * Pipes the output to a program.
      *
-     * @param say receives a message if the program fails, because the program itself may print none
+     * @param warn receives a message if the program fails, because the program itself may print none
      * @throws IOException if the program cannot be started
      */
-    public static LineOutput toProgram(String command, Consumer<String> say) throws IOException {
+    public static LineOutput toProgram(String command, Consumer<String> warn) throws IOException {
         Process program = Program.start(command);
         PrintStream stream = print(program.getOutputStream());
         return new LineOutput(stream, () -> {
@@ -52,7 +52,7 @@ public final class LineOutput implements AutoCloseable {
             stream.close();
             int exitCode = Program.await(program);
             if (exitCode != 0 && exitCode != ENDED_BY_CTRL_C) {
-                say.accept("'" + command + "' failed with exit code " + exitCode);
+                warn.accept("'" + command + "' failed with exit code " + exitCode);
             }
         });
     }
@@ -68,6 +68,6 @@ public final class LineOutput implements AutoCloseable {
     /** Waits until the pager or program has finished. */
     @Override
     public void close() {
-        end.run();
+        finisher.run();
     }
 }

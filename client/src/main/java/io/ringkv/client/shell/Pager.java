@@ -17,7 +17,7 @@ final class Pager extends OutputStream {
     private final int rowsMax;
     private final int columns;
     private final String command;
-    private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private int rows;
     private int column;
     private @Nullable Process program;
@@ -73,7 +73,7 @@ final class Pager extends OutputStream {
             reader.getOutputStream().write(bytes, from, count);
             return;
         }
-        held.write(bytes, from, count);
+        buffer.write(bytes, from, count);
         for (int i = from; i < from + count; i++) {
             column = bytes[i] == '\n' ? 0 : column + 1;
             if (column == 0 || column % columns == 0) {
@@ -83,8 +83,8 @@ final class Pager extends OutputStream {
         if (rows > rowsMax) {
             reader = Program.start(command);
             program = reader;
-            held.writeTo(reader.getOutputStream());
-            held.reset();
+            buffer.writeTo(reader.getOutputStream());
+            buffer.reset();
         }
     }
 
@@ -93,7 +93,7 @@ final class Pager extends OutputStream {
         Process reader = program;
         try {
             if (reader == null) {
-                held.writeTo(screen);
+                buffer.writeTo(screen);
                 screen.flush();
             } else {
                 reader.getOutputStream().close();

@@ -22,16 +22,16 @@ public record PipedLine(String command, @Nullable String program) {
         if (verb != null && verb.shape().valued()) {
             return new PipedLine(line, null);
         }
-        boolean ofProtocol = !first[0].equals(first[0].toLowerCase(Locale.ROOT));
+        boolean isProtocolLine = !first[0].equals(first[0].toLowerCase(Locale.ROOT));
         byte[] bytes = line.getBytes(UTF_8);
         QuotedWords words = new QuotedWords(bytes, 0, bytes.length);
         try {
-            while (words.more()) {
-                TypedWord word = ofProtocol ? words.nextOfProtocol() : words.next();
-                if (word.text().equals("|") && !word.quoted() && words.more()) {
+            while (words.hasNext()) {
+                TypedWord word = isProtocolLine ? words.nextProtocolWord() : words.next();
+                if (word.text().equals("|") && !word.quoted() && words.hasNext()) {
                     return new PipedLine(
                             new String(bytes, 0, word.from(), UTF_8).stripTrailing(),
-                            words.rest(words.at()).strip());
+                            words.rest(words.position()).strip());
                 }
             }
         } catch (IllegalArgumentException e) {

@@ -21,7 +21,7 @@ public final class QuotedWords {
     }
 
     /** Whether another word follows. */
-    public boolean more() {
+    public boolean hasNext() {
         return words.more();
     }
 
@@ -52,21 +52,21 @@ public final class QuotedWords {
      * none.
      */
     private int openingQuote(int from) {
-        int at = from;
-        if (at + 1 < to && line[at] == '-' && line[at + 1] == '-') {
-            while (at < to && line[at] != '=' && line[at] != ' ') {
-                at++;
+        int position = from;
+        if (position + 1 < to && line[position] == '-' && line[position + 1] == '-') {
+            while (position < to && line[position] != '=' && line[position] != ' ') {
+                position++;
             }
-            if (at == to || line[at] != '=') {
+            if (position == to || line[position] != '=') {
                 return -1;
             }
-            at++;
+            position++;
         }
-        return at < to && line[at] == QUOTE ? at : -1;
+        return position < to && line[position] == QUOTE ? position : -1;
     }
 
     /** Returns the next word by the protocol's rules, in which a single quote is an ordinary character. */
-    public TypedWord nextOfProtocol() {
+    public TypedWord nextProtocolWord() {
         return words.next();
     }
 
@@ -76,7 +76,7 @@ public final class QuotedWords {
     }
 
     /** Returns the position where the next word begins, or the line ends. */
-    public int at() {
+    public int position() {
         return words.at();
     }
 

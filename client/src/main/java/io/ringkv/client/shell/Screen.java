@@ -36,16 +36,16 @@ public final class Screen {
     /**
      * Returns the user's answer; null after Ctrl-C or at the end of the input. The history does not keep the answer.
      */
-    public @Nullable String ask(String question) {
-        LineReader asked = Objects.requireNonNull(reader);
-        asked.setVariable(LineReader.DISABLE_HISTORY, true);
-        asked.setVariable(LineReader.DISABLE_COMPLETION, true);
+    public @Nullable String prompt(String question) {
+        LineReader lineInput = Objects.requireNonNull(reader);
+        lineInput.setVariable(LineReader.DISABLE_HISTORY, true);
+        lineInput.setVariable(LineReader.DISABLE_COMPLETION, true);
         try {
-            return asked.readLine(question);
+            return lineInput.readLine(question);
         } catch (UserInterruptException | EndOfFileException e) {
             return null;
         } finally {
-            asked.setVariable(LineReader.DISABLE_COMPLETION, false);
+            lineInput.setVariable(LineReader.DISABLE_COMPLETION, false);
         }
     }
 

@@ -38,7 +38,7 @@ public final class Shell {
         State run(String line, Screen screen);
 
         /** Cancels the block that a line announced, because it will not come. */
-        void forgetBlock();
+        void cancelBlock();
 
         String prompt(Screen screen);
 
@@ -104,20 +104,20 @@ public final class Shell {
 
     private State next(State state) {
         // A Ctrl-C that arrived after the command finished must not cancel the next line.
-        boolean late = Thread.interrupted();
+        boolean lateInterrupt = Thread.interrupted();
         try {
             boolean block = state == State.NEEDS_BLOCK;
             // A block is data, so the history does not offer it as a command.
             reader.setVariable(LineReader.DISABLE_HISTORY, block);
             String prompt = block ? handler.blockPrompt() : handler.prompt(screen);
-            String line = reader.readLine(late ? "\n" + prompt : prompt);
+            String line = reader.readLine(lateInterrupt ? "\n" + prompt : prompt);
             freshLineAfter(line);
             return handler.run(line, screen);
         } catch (UserInterruptException e) {
             if (screen.dumb()) {
                 reader.getTerminal().writer().print("\n");
             }
-            handler.forgetBlock();
+            handler.cancelBlock();
             return State.READY;
         } catch (EndOfFileException e) {
             return State.ENDED;
@@ -143,7 +143,7 @@ public final class Shell {
                 .appName("kv")
                 .parser(new DefaultParser().quoteChars(new char[0]).escapeChars(new char[0]))
                 .completer(new VocabularyCompleter(vocabulary))
-                .history(new DiscreetHistory())
+                .history(new SecretFilteringHistory())
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true);
         if (prepare(history)) {
             builder.variable(LineReader.HISTORY_FILE, history);
@@ -159,7 +159,7 @@ public final class Shell {
     static boolean prepare(Path history) {
         try {
             if (Files.exists(history)) {
-                HistoryLines.mend(history);
+                HistoryLines.repair(history);
             } else {
                 Files.createFile(history);
             }

@@ -74,8 +74,8 @@ public final class Vocabulary {
     }
 
     /** Returns the possible first words, in the case that the user types in. */
-    private List<String> firstWords(String begun) {
-        boolean upper = !begun.isEmpty() && begun.equals(begun.toUpperCase(Locale.ROOT));
+    private List<String> firstWords(String prefix) {
+        boolean upper = !prefix.isEmpty() && prefix.equals(prefix.toUpperCase(Locale.ROOT));
         List<String> all = new ArrayList<>(verbs(upper));
         commands.keySet().stream().filter(word -> !all.contains(word)).forEach(all::add);
         RedisVocabulary.names(upper).stream().filter(word -> !all.contains(word)).forEach(all::add);
@@ -95,18 +95,18 @@ public final class Vocabulary {
             return last.startsWith("--") ? options(Verb.CALL, last) : redis.complete(keys);
         }
         Verb verb = Verb.named(first);
-        List<String> ofCommand = commands.get(first);
+        List<String> commandWords = commands.get(first);
         String before = typed.get(typed.size() - 2);
-        if (ofCommand != null && before.startsWith("--") && hasOption(ofCommand, before)) {
-            return optionValues(ofCommand, before);
+        if (commandWords != null && before.startsWith("--") && hasOption(commandWords, before)) {
+            return optionValues(commandWords, before);
         }
-        if (ofCommand != null && last.startsWith(NODE_OPTION + "=")) {
-            return optionValues(ofCommand, NODE_OPTION).stream()
+        if (commandWords != null && last.startsWith(NODE_OPTION + "=")) {
+            return optionValues(commandWords, NODE_OPTION).stream()
                     .map(id -> NODE_OPTION + "=" + id)
                     .toList();
         }
-        if (ofCommand != null && last.startsWith("-")) {
-            return ofCommand;
+        if (commandWords != null && last.startsWith("-")) {
+            return commandWords;
         }
         long argumentsBefore = typed.subList(1, typed.size() - 1).stream()
                 .filter(word -> !word.startsWith("--"))
@@ -114,53 +114,53 @@ public final class Vocabulary {
         if (verb != null && last.startsWith("--") && argumentsBefore == 0) {
             return options(verb, last);
         }
-        if (ofCommand != null && ofCommand.contains(NODE_WORD)) {
+        if (commandWords != null && commandWords.contains(NODE_WORD)) {
             return argumentsBefore == 0 ? nodes : List.of();
         }
         List<String> all = new ArrayList<>();
-        if (ofCommand != null) {
-            ofCommand.stream().filter(word -> !word.startsWith("-")).forEach(all::add);
+        if (commandWords != null) {
+            commandWords.stream().filter(word -> !word.startsWith("-")).forEach(all::add);
         }
         if (verb != null) {
             all.addAll(arguments(verb, (int) argumentsBefore));
         }
-        return all.isEmpty() && ofCommand != null ? ofCommand : all;
+        return all.isEmpty() && commandWords != null ? commandWords : all;
     }
 
-    private static boolean hasOption(List<String> ofCommand, String option) {
-        return ofCommand.stream().anyMatch(word -> word.startsWith(option + "="));
+    private static boolean hasOption(List<String> commandWords, String option) {
+        return commandWords.stream().anyMatch(word -> word.startsWith(option + "="));
     }
 
     /** Returns the values of an option that is followed by a space instead of an equals sign. */
-    private List<String> optionValues(List<String> ofCommand, String option) {
-        if (option.equals(NODE_OPTION) && hasOption(ofCommand, option)) {
+    private List<String> optionValues(List<String> commandWords, String option) {
+        if (option.equals(NODE_OPTION) && hasOption(commandWords, option)) {
             return nodes;
         }
         String start = option + "=";
-        return ofCommand.stream()
+        return commandWords.stream()
                 .filter(word -> word.startsWith(start))
                 .map(word -> word.substring(start.length()))
                 .filter(value -> !value.isEmpty())
                 .toList();
     }
 
-    private static List<String> options(Verb verb, String begun) {
+    private static List<String> options(Verb verb, String prefix) {
         List<String> all = new ArrayList<>();
         for (Option option : Option.values()) {
             // Skip internal and framing options, which users do not type.
             if (verb.supports(option) && option != Option.FORWARDED && !option.framing()) {
-                all.addAll(withValues(option, begun));
+                all.addAll(withValues(option, prefix));
             }
         }
         return all;
     }
 
-    private static List<String> withValues(Option option, String begun) {
+    private static List<String> withValues(Option option, String prefix) {
         if (option.kind() == OptionKind.FLAG) {
             return List.of(option.toString());
         }
         String start = option + "=";
-        List<String> values = begun.startsWith(start) ? values(option.kind()) : List.of("");
+        List<String> values = prefix.startsWith(start) ? values(option.kind()) : List.of("");
         return values.stream().map(value -> start + value).toList();
     }
 
@@ -173,12 +173,12 @@ public final class Vocabulary {
     }
 
     /** Returns the possible words for an argument, by its name in the verb's syntax. */
-    private List<String> arguments(Verb verb, int place) {
+    private List<String> arguments(Verb verb, int position) {
         List<String> names = argumentNames(verb);
-        if (place >= names.size()) {
+        if (position >= names.size()) {
             return List.of();
         }
-        return switch (names.get(place)) {
+        return switch (names.get(position)) {
             case "key", "key..." -> List.copyOf(keys);
             case "node" -> nodes;
             case "[verb]" -> verbs(false);
@@ -208,23 +208,23 @@ public final class Vocabulary {
         if (verb == null) {
             return "";
         }
-        boolean between = words.get(words.size() - 1).isEmpty();
+        boolean endsWithSpace = words.get(words.size() - 1).isEmpty();
         long typed = words.stream()
                 .skip(1)
                 .filter(word -> !word.isEmpty() && !word.startsWith("--"))
                 .count();
         List<String> names = argumentNames(verb);
-        List<String> ofCommand = commandArguments.getOrDefault(words.get(0), List.of());
-        if (ofCommand.size() > names.size()) {
+        List<String> commandWords = commandArguments.getOrDefault(words.get(0), List.of());
+        if (commandWords.size() > names.size()) {
             // The command takes an argument where the verb takes an option, such as the TTL of
             // expire.
-            names = ofCommand;
+            names = commandWords;
         }
         List<String> missing =
                 new ArrayList<>(names.subList((int) Math.min(typed, names.size()), names.size()));
         if (typed == 0 && verb.supports(Option.LEVEL)) {
             missing.add(0, "[options]");
         }
-        return missing.isEmpty() ? "" : (between ? "" : " ") + String.join(" ", missing);
+        return missing.isEmpty() ? "" : (endsWithSpace ? "" : " ") + String.join(" ", missing);
     }
 }

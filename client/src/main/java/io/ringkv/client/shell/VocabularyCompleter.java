@@ -19,8 +19,8 @@ final class VocabularyCompleter implements Completer {
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         for (String word : vocabulary.complete(line.words().subList(0, line.wordIndex() + 1))) {
             // After an equals sign the value follows, so no space is appended.
-            boolean whole = !word.endsWith("=");
-            candidates.add(new Candidate(word, word, null, null, null, null, whole));
+            boolean isComplete = !word.endsWith("=");
+            candidates.add(new Candidate(word, word, null, null, null, null, isComplete));
         }
     }
 }

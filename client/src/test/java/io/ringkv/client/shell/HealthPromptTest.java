@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 class HealthPromptTest {
     private static String shown(@Nullable Health health, boolean coloured) {
         try (HealthPrompt prompt = new HealthPrompt(() -> health)) {
-            prompt.awaitAnswer();
+            prompt.awaitCheck();
             return prompt.text(coloured);
         }
     }
@@ -53,10 +53,10 @@ class HealthPromptTest {
         answers.add(Health.DEGRADED);
         answers.add(Health.HEALTHY);
         try (HealthPrompt prompt = new HealthPrompt(answers::poll)) {
-            prompt.awaitAnswer();
+            prompt.awaitCheck();
             assertThat(prompt.text(false)).isEqualTo("kv (degraded)> ");
             prompt.refresh();
-            prompt.awaitAnswer();
+            prompt.awaitCheck();
             assertThat(prompt.text(false)).isEqualTo("kv> ");
         }
     }

@@ -44,7 +44,7 @@ class ShellTest {
         LineReader reader = LineReaderBuilder.builder()
                 .terminal(new DumbTerminal(
                         InputStream.nullInputStream(), new ByteArrayOutputStream()))
-                .history(new DiscreetHistory())
+                .history(new SecretFilteringHistory())
                 .variable(LineReader.HISTORY_FILE, history)
                 .build();
         reader.getHistory().attach(reader);

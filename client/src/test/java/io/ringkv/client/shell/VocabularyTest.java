@@ -31,8 +31,8 @@ class VocabularyTest {
         assertThat(complete("MSET a 1 u")).containsExactly("user:1");
         assertThat(complete("SET a 1 K")).containsExactly("KEEPTTL");
         assertThat(vocabulary.hint("SETEX a ")).isEqualTo("seconds value");
-        assertThat(DiscreetHistory.tellsSecret("CALL acl setuser ada >secret")).isTrue();
-        assertThat(DiscreetHistory.tellsSecret("ACL LIST")).isFalse();
+        assertThat(SecretFilteringHistory.containsSecret("CALL acl setuser ada >secret")).isTrue();
+        assertThat(SecretFilteringHistory.containsSecret("ACL LIST")).isFalse();
     }
 
     @Test

@@ -52,9 +52,9 @@ final class KvLine {
         // ACL rules contain words such as >PASSWORD and +config|get.
         boolean takesAclRules = command.positionalParameters().stream()
                 .anyMatch(word -> word.paramLabel().contains("RULE"));
-        while (words.more()) {
+        while (words.hasNext()) {
             if (!readOption()) {
-                int from = words.at();
+                int from = words.position();
                 TypedWord word = words.next();
                 if (!takesValue && !takesAclRules && !word.quoted()) {
                     refuseRedirection(word.text(), from);
@@ -74,7 +74,7 @@ final class KvLine {
             throw usageError("'" + word + "' does not redirect output here. In the shell write "
                     + "LINE | cat > FILE; put a key that begins like this into double quotes");
         }
-        if (word.contains("|") && (from > 0 && words.more() || word.equals("|"))) {
+        if (word.contains("|") && (from > 0 && words.hasNext() || word.equals("|"))) {
             throw usageError("'" + word + "' has a bar, which makes a pipe only in the shell and "
                     + "between spaces. Write LINE | PROGRAM there; put a key with a bar into "
                     + "double quotes");
@@ -83,7 +83,7 @@ final class KvLine {
 
     /** Reads the options after the key, and then the value, which may be the rest of the line. */
     private void readUpToValue() {
-        while (words.more()) {
+        while (words.hasNext()) {
             if (!readOption()) {
                 readValue();
                 return;
@@ -99,20 +99,20 @@ final class KvLine {
         TypedWord word = words.next();
         boolean takesValue = takesArgument(word);
         add(word);
-        if (takesValue && words.more()) {
+        if (takesValue && words.hasNext()) {
             add(words.next());
         }
         return true;
     }
 
     private void readValue() {
-        int from = words.at();
+        int from = words.position();
         TypedWord first = words.next();
-        if (!words.more()) {
+        if (!words.hasNext()) {
             add(first);
         } else if (!optionsEnded && nextStartsWithDashes()) {
             add(first);
-            while (words.more()) {
+            while (words.hasNext()) {
                 add(words.next());
             }
         } else {
@@ -121,7 +121,7 @@ final class KvLine {
     }
 
     private boolean isOption() {
-        int at = words.at();
+        int at = words.position();
         boolean option = !optionsEnded && words.next().dashed();
         words.moveTo(at);
         return option;
@@ -129,7 +129,7 @@ final class KvLine {
 
     /** Peeks at the next word without checking its quotes, because it may be part of an unquoted value. */
     private boolean nextStartsWithDashes() {
-        int at = words.at();
+        int at = words.position();
         boolean dashed = words.nextBare().dashed();
         words.moveTo(at);
         return dashed;
@@ -144,7 +144,7 @@ final class KvLine {
                             : "a whole value in quotes")
                     + "; nothing was written. Put the whole value into quotes" + UPPER_CASE_HINT);
         }
-        while (words.more()) {
+        while (words.hasNext()) {
             TypedWord word = words.nextBare();
             if (word.dashed() && !optionsEnded) {
                 throw usageError("'" + word.text() + "' is part of a value of several words, and "

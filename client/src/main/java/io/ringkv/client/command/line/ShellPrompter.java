@@ -23,6 +23,6 @@ final class ShellPrompter implements Prompter {
     @Override
     public @Nullable String prompt(String question) {
         Screen terminal = screen.get();
-        return terminal == null ? null : terminal.ask(question);
+        return terminal == null ? null : terminal.prompt(question);
     }
 }

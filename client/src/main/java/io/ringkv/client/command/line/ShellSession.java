@@ -171,7 +171,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     /** Asks for confirmation before running pasted lines one by one, because they may be one multi-line value. */
     private Shell.State runPasted(String text, Screen terminal) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-        String answer = terminal.ask(lines.size()
+        String answer = terminal.prompt(lines.size()
                 + " lines were pasted, and each would run by itself; for a value of several "
                 + "lines use a file: put KEY @FILE. Run each? [y/N] ");
         if (answer == null || !(answer.startsWith("y") || answer.startsWith("Y"))) {
@@ -193,7 +193,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         boolean complete =
                 runner.runLine((line + "\n").getBytes(StandardCharsets.UTF_8), out, toProgram);
         if (CLUSTER_COMMANDS.contains(firstWord(line))) {
-            prompt.renew();
+            prompt.refreshAndWait();
         }
         String key = runner.lastKey();
         if (key != null) {
@@ -215,7 +215,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     }
 
     private void refresh(PrintStream out) {
-        prompt.renew();
+        prompt.refreshAndWait();
         try {
             View view = cluster.view();
             updateNodes(view);
@@ -238,7 +238,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     }
 
     @Override
-    public void forgetBlock() {
+    public void cancelBlock() {
         runner.cancelBlock();
     }
 

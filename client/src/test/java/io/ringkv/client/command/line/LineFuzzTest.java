@@ -26,10 +26,10 @@ class LineFuzzTest {
     void theTokenizerRejectsAWordOrAdvances() {
         Fuzz.run(5_000, IllegalArgumentException.class, LINES, line -> {
             QuotedWords words = new QuotedWords(line, 0, line.length);
-            while (words.more()) {
-                int before = words.at();
+            while (words.hasNext()) {
+                int before = words.position();
                 words.next();
-                assertThat(words.at()).isBetween(before + 1, line.length);
+                assertThat(words.position()).isBetween(before + 1, line.length);
             }
         });
     }

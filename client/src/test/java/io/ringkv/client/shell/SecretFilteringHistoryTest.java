@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DiscreetHistoryTest {
+class SecretFilteringHistoryTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -20,7 +20,7 @@ class DiscreetHistoryTest {
                 "load --from-redis=:s3 cret@h:6379"
             })
     void aSecretIsNotRemembered(String line) {
-        assertThat(DiscreetHistory.tellsSecret(line)).isTrue();
+        assertThat(SecretFilteringHistory.containsSecret(line)).isTrue();
     }
 
     @ParameterizedTest
@@ -34,6 +34,6 @@ class DiscreetHistoryTest {
                 "load --from-redis h:1"
             })
     void everythingElseIs(String line) {
-        assertThat(DiscreetHistory.tellsSecret(line)).isFalse();
+        assertThat(SecretFilteringHistory.containsSecret(line)).isFalse();
     }
 }

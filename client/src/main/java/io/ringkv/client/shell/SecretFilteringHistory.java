@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A shell history that omits lines with a secret. The protocol's tables define which verbs and options are secret. */
-final class DiscreetHistory extends DefaultHistory {
+final class SecretFilteringHistory extends DefaultHistory {
     /** A Redis URL may have a password before the at sign. */
     private static final Pattern REDIS = Pattern.compile("(--from-redis|rediss?://).*@");
 
@@ -23,17 +23,17 @@ final class DiscreetHistory extends DefaultHistory {
 
     @Override
     public void add(Instant time, String line) {
-        if (!tellsSecret(line)) {
+        if (!containsSecret(line)) {
             super.add(time, line);
         }
     }
 
-    static boolean tellsSecret(String line) {
+    static boolean containsSecret(String line) {
         String[] words = line.strip().split("\\s+", -1);
         Stream<String> first = Arrays.stream(words).limit(2);
         RedisVocabulary redis = RedisVocabulary.of(List.of(words).subList(words.length > 1 && words[0].startsWith("@") ? 1 : 0, words.length));
         return redis != null && redis.isSecret() || first.map(Verb::named).anyMatch(verb -> verb != null && verb.secret())
-                || Arrays.stream(words).anyMatch(DiscreetHistory::isSecretOption)
+                || Arrays.stream(words).anyMatch(SecretFilteringHistory::isSecretOption)
                 || REDIS.matcher(line).find()
                 || USERS.matcher(line).find();
     }
