@@ -21,13 +21,13 @@ class HealthPromptTest {
     }
 
     @Test
-    void aHealthyClusterIsTheShortPrompt() {
+    void aHealthyClusterHasTheShortPrompt() {
         assertThat(shown(Health.HEALTHY, false)).isEqualTo("kv> ");
         assertThat(shown(Health.HEALTHY, true)).isEqualTo("\u001b[32mkv\u001b[0m> ");
     }
 
     @Test
-    void whatIsWrongIsNamedWithAndWithoutColours() {
+    void anUnhealthyStateIsShownWithAndWithoutColours() {
         assertThat(shown(Health.DEGRADED, false)).isEqualTo("kv (degraded)> ");
         assertThat(shown(Health.UNAVAILABLE, true))
                 .isEqualTo("\u001b[31mkv (unavailable)\u001b[0m> ");
@@ -35,7 +35,7 @@ class HealthPromptTest {
     }
 
     @Test
-    void nobodyWaitsForAnAnswer() {
+    void thePromptDoesNotWaitForTheHealthCheck() {
         CountDownLatch never = new CountDownLatch(1);
         try (HealthPrompt prompt = new HealthPrompt(() -> {
             while (never.getCount() > 0 && !Thread.currentThread().isInterrupted()) {
@@ -48,7 +48,7 @@ class HealthPromptTest {
     }
 
     @Test
-    void aRefreshAsksAgain() {
+    void aRefreshChecksAgain() {
         BlockingQueue<Health> answers = new ArrayBlockingQueue<>(2);
         answers.add(Health.DEGRADED);
         answers.add(Health.HEALTHY);

@@ -14,10 +14,10 @@ import java.util.List;
 
 @DisabledOnOs(OS.WINDOWS)
 class LineOutputTest {
-    private final List<String> said = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     private void pipe(String text, String program) throws IOException {
-        try (LineOutput output = LineOutput.toProgram(program, said::add)) {
+        try (LineOutput output = LineOutput.toProgram(program, messages::add)) {
             output.stream().print(text);
         }
     }
@@ -27,24 +27,24 @@ class LineOutputTest {
         Path seen = dir.resolve("seen");
         pipe("one\ntwo\n", "cat > '" + seen + "'");
         assertThat(seen).hasContent("one\ntwo\n");
-        assertThat(said).isEmpty();
+        assertThat(messages).isEmpty();
     }
 
     @Test
     void aProgramThatFailsIsNamedWithItsExitCode() throws IOException {
         pipe("value", "exit 7");
-        assertThat(said).containsExactly("'exit 7' failed with exit code 7");
+        assertThat(messages).containsExactly("'exit 7' failed with exit code 7");
     }
 
     @Test
-    void oneThatHasReadEnoughHasNotFailed() throws IOException {
+    void aProgramThatStopsReadingHasNotFailed() throws IOException {
         pipe("line\n".repeat(100_000), "head -c 1 > /dev/null");
-        assertThat(said).isEmpty();
+        assertThat(messages).isEmpty();
     }
 
     @Test
-    void oneThatAPersonEndedIsNoNews() throws IOException {
+    void aProgramKilledBySigintIsNotReported() throws IOException {
         pipe("value", "kill -INT $$");
-        assertThat(said).isEmpty();
+        assertThat(messages).isEmpty();
     }
 }

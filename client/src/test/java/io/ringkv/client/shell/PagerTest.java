@@ -52,7 +52,7 @@ class PagerTest {
     }
 
     @Test
-    void itIsThePersonsChoice() {
+    void thePagerVariableSelectsThePager() {
         assertThat(Pager.command(Map.of("PAGER", "more"))).isEqualTo("more");
         assertThat(Pager.command(Map.of("PAGER", ""))).isEmpty();
         assertThat(Pager.command(Map.of("PAGER", "cat"))).isEmpty();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class PipedLineTest {
     @Test
-    void aBarDividesWhereTheLineCarriesNoValue() {
+    void aPipeSymbolSplitsALineWithoutAValue() {
         assertThat(PipedLine.of("get k | jq . | head -1"))
                 .isEqualTo(new PipedLine("get k", "jq . | head -1"));
         assertThat(PipedLine.of("nodes | wc -l")).isEqualTo(new PipedLine("nodes", "wc -l"));
@@ -15,7 +15,7 @@ class PipedLineTest {
     }
 
     @Test
-    void inQuotesABarIsData() {
+    void aQuotedPipeSymbolIsData() {
         assertThat(PipedLine.of("get \"a | b\"").program()).isNull();
         assertThat(PipedLine.of("get \"a | b\" | wc -c"))
                 .isEqualTo(new PipedLine("get \"a | b\"", "wc -c"));
@@ -28,7 +28,7 @@ class PipedLineTest {
     }
 
     @Test
-    void aValueMayHoldBars() {
+    void aValueMayContainPipeSymbols() {
         assertThat(PipedLine.of("PUT k a | b").program()).isNull();
         assertThat(PipedLine.of("@1 put k a | b").program()).isNull();
     }

@@ -19,7 +19,7 @@ class SecretFilteringHistoryTest {
                 "load redis://me:s3cret@h",
                 "load --from-redis=:s3 cret@h:6379"
             })
-    void aSecretIsNotRemembered(String line) {
+    void linesWithSecretsAreFiltered(String line) {
         assertThat(SecretFilteringHistory.containsSecret(line)).isTrue();
     }
 
@@ -33,7 +33,7 @@ class SecretFilteringHistoryTest {
                 "hello --client=x 1",
                 "load --from-redis h:1"
             })
-    void everythingElseIs(String line) {
+    void otherLinesAreKept(String line) {
         assertThat(SecretFilteringHistory.containsSecret(line)).isFalse();
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 class ShellTest {
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void theHistoryIsForItsOwnerAlone(@TempDir Path dir) throws IOException {
+    void theHistoryFileIsReadableOnlyByItsOwner(@TempDir Path dir) throws IOException {
         Path history = Files.createFile(dir.resolve("history"));
         Files.setPosixFilePermissions(history, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(Shell.prepare(history)).isTrue();
@@ -34,7 +34,7 @@ class ShellTest {
     }
 
     @Test
-    void aHistoryWithOtherBytesThanTextLosesThoseLinesAlone(@TempDir Path dir) throws IOException {
+    void onlyTheMalformedLinesOfAHistoryAreDropped(@TempDir Path dir) throws IOException {
         Path history = dir.resolve("history");
         Files.write(history, "\uFEFF1765000000000:get a\r\n1765000000001:get ".getBytes(UTF_8));
         Files.write(history, new byte[] {(byte) 0xC3, '\n'}, StandardOpenOption.APPEND);

@@ -83,7 +83,7 @@ class VocabularyTest {
     }
 
     @Test
-    void nodesAreOfferedBehindTheOptionOfACommand() {
+    void nodesAreOfferedAsTheValueOfTheNodeOption() {
         Vocabulary own = new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")));
         own.nodes(List.of("n1", "n2"));
         assertThat(own.complete(List.of("log-level", "debug", "--node", "")))
@@ -101,7 +101,7 @@ class VocabularyTest {
 
     /** After an upper-case verb and its key, the rest of the line is the value. */
     @Test
-    void aCommandInLowerCaseHasItsOptionsBehindItsWordsToo() {
+    void aLowerCaseCommandAlsoCompletesOptionsAfterItsArguments() {
         Vocabulary own = new Vocabulary(
                 Map.of("put", List.of("--hex", "--level=one", "--level=all", "--if=")));
         own.remember("user:1");
