@@ -73,7 +73,7 @@ class SimLogGroupTest {
     }
 
     private List<String> told(SimLogMember member) {
-        return Objects.requireNonNull(cores.get(member.name())).told();
+        return Objects.requireNonNull(cores.get(member.name())).events();
     }
 
     @Test

@@ -39,15 +39,15 @@ public abstract class MetadataLogContract {
     /** Advances the log's clock by some milliseconds. */
     protected abstract void letTimePass();
 
-    private Process startOnly() throws Exception {
+    private Process startWithoutWaiting() throws Exception {
         Process process = start();
         started.add(process);
         return process;
     }
 
     private Process startAndLead() throws Exception {
-        Process process = startOnly();
-        await(process, core -> core.told().contains("leading"));
+        Process process = startWithoutWaiting();
+        await(process, core -> core.events().contains("leading"));
         return process;
     }
 
@@ -61,7 +61,7 @@ public abstract class MetadataLogContract {
     private void await(Process process, Predicate<RecordingCore> condition) {
         for (int steps = 0; !condition.test(process.core()); steps++) {
             assertThat(steps)
-                    .as("waited too long; told: %s", process.core().told())
+                    .as("waited too long; told: %s", process.core().events())
                     .isLessThan(STEPS_MAX);
             letTimePass();
         }
@@ -87,15 +87,15 @@ public abstract class MetadataLogContract {
     }
 
     @Test
-    void whatIsAppendedIsCommittedOnceAndInOrder() throws Exception {
+    void appendedEntriesAreCommittedOnceAndInOrder() throws Exception {
         Process process = startAndLead();
         List<String> entries = append(process, 0, 15);
         assertThat(process.core().state()).isEqualTo(entries);
-        assertThat(process.core().told()).startsWith("leading").doesNotContain("failed");
+        assertThat(process.core().events()).startsWith("leading").doesNotContain("failed");
     }
 
     @Test
-    void whatIsProposedTwiceIsCommittedTwice() throws Exception {
+    void anEntryProposedTwiceIsCommittedTwice() throws Exception {
         Process process = startAndLead();
         propose(process, "again");
         propose(process, "again");
@@ -104,46 +104,46 @@ public abstract class MetadataLogContract {
     }
 
     @Test
-    void aKilledProcessLeavesEverythingCommittedToTheNext() throws Exception {
+    void committedEntriesSurviveAKill() throws Exception {
         Process first = startAndLead();
         List<String> entries = append(first, 0, 10);
         first.kill();
         Process second = startAndLead();
         assertThat(second.core().state()).isEqualTo(entries);
-        assertThat(second.core().told()).endsWith("leading");
+        assertThat(second.core().events()).endsWith("leading");
         entries.addAll(append(second, 10, 15));
         assertThat(second.core().state()).isEqualTo(entries);
     }
 
     @Test
-    void aLongLogIsASnapshotAndTheEntriesAfterIt() throws Exception {
+    void aLongLogIsRestoredFromASnapshotAndTheEntriesAfterIt() throws Exception {
         Process process = startAndLead();
         List<String> entries = append(process, 0, 105);
         for (int starts = 0; starts < 2; starts++) {
             process.kill();
             process = startAndLead();
             assertThat(process.core().state()).isEqualTo(entries);
-            assertThat(process.core().told()).startsWith("restored").endsWith("leading");
-            assertThat(process.core().told()).hasSizeLessThan(2 * SNAPSHOT_ENTRIES);
+            assertThat(process.core().events()).startsWith("restored").endsWith("leading");
+            assertThat(process.core().events()).hasSizeLessThan(2 * SNAPSHOT_ENTRIES);
             int from = entries.size();
             entries.addAll(append(process, from, from + 5));
         }
     }
 
     @Test
-    void aSnapshotAndWhatFollowsItGiveTheStateThatAllEntriesGave() throws Exception {
+    void restoringASnapshotGivesTheSameStateAsReplayingAllEntries() throws Exception {
         Process first = startAndLead();
         append(first, 0, 50);
-        assertThat(first.core().told()).doesNotContain("restored");
-        List<String> byEntriesAlone = first.core().state();
+        assertThat(first.core().events()).doesNotContain("restored");
+        List<String> stateWithoutSnapshot = first.core().state();
         first.kill();
         Process second = startAndLead();
-        assertThat(second.core().told()).contains("restored");
-        assertThat(second.core().state()).isEqualTo(byEntriesAlone);
+        assertThat(second.core().events()).contains("restored");
+        assertThat(second.core().state()).isEqualTo(stateWithoutSnapshot);
     }
 
     @Test
-    void proposalsThatAreUnderWayTogetherHaveOneOrderForAll() throws Exception {
+    void concurrentProposalsKeepTheirOrderAfterARestart() throws Exception {
         Process first = startAndLead();
         List<String> proposed = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -160,16 +160,16 @@ public abstract class MetadataLogContract {
     }
 
     @Test
-    void whatWasUnderWayWhenTheProcessDiedIsThereWholeOrNotAtAllAndNeverTwice() throws Exception {
+    void entriesInFlightAtACrashAreCommittedAtMostOnceAndInOrder() throws Exception {
         Process first = startAndLead();
         List<String> known = append(first, 0, 3);
-        List<String> underWay = propose(first, 3, 8);
+        List<String> inFlight = propose(first, 3, 8);
         first.kill();
         Process second = startAndLead();
         List<String> outcome = second.core().state();
         assertThat(outcome).startsWith(known.toArray(String[]::new)).doesNotHaveDuplicates();
         List<String> proposed = new ArrayList<>(known);
-        proposed.addAll(underWay);
+        proposed.addAll(inFlight);
         assertThat(proposed).containsSubsequence(outcome);
         List<String> afterwards = new ArrayList<>(outcome);
         afterwards.addAll(append(second, 8, 10));
@@ -179,11 +179,11 @@ public abstract class MetadataLogContract {
     }
 
     @Test
-    void aProposalBeforeTheProcessLeadsIsAnsweredAndTakesEffectAtMostOnce() throws Exception {
-        Process first = startOnly();
+    void aProposalBeforeLeadershipFailsOrCommitsAtMostOnce() throws Exception {
+        Process first = startWithoutWaiting();
         propose(first, "early");
-        await(first, core -> core.told().contains("failed") || core.state().contains("early"));
-        await(first, core -> core.told().contains("leading"));
+        await(first, core -> core.events().contains("failed") || core.state().contains("early"));
+        await(first, core -> core.events().contains("leading"));
         append(first, 0, 1);
         List<String> outcome = first.core().state();
         assertThat(outcome).isSubsetOf("early", "e0").doesNotHaveDuplicates();
@@ -192,7 +192,7 @@ public abstract class MetadataLogContract {
     }
 
     @Test
-    void aProposalAfterTheEndHarmsNobodyAndTakesEffectAtMostOnce() throws Exception {
+    void aProposalAfterTheKillIsHarmlessAndTakesEffectAtMostOnce() throws Exception {
         Process first = startAndLead();
         List<String> entries = append(first, 0, 3);
         first.kill();

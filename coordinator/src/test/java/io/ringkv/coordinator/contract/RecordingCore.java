@@ -13,7 +13,7 @@ import java.util.List;
 /** A fake coordinator core: its state is the list of all entries, and it records the log's events in order. */
 public final class RecordingCore implements Actor, LogEvents {
     private final List<String> state = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     /** Returns all entries, whether restored from a snapshot or committed individually. */
     public synchronized List<String> state() {
@@ -21,13 +21,13 @@ public final class RecordingCore implements Actor, LogEvents {
     }
 
     /** Returns the names of the events: restored, leading, lost, failed; a committed entry appears as its text. */
-    public synchronized List<String> told() {
-        return List.copyOf(told);
+    public synchronized List<String> events() {
+        return List.copyOf(events);
     }
 
     @Override
     public synchronized void restored(long now, byte[] snapshot) {
-        told.add("restored");
+        events.add("restored");
         state.clear();
         new String(snapshot, StandardCharsets.UTF_8).lines().forEach(state::add);
     }
@@ -35,23 +35,23 @@ public final class RecordingCore implements Actor, LogEvents {
     @Override
     public synchronized void committed(long now, byte[] entry) {
         String text = new String(entry, StandardCharsets.UTF_8);
-        told.add(text);
+        events.add(text);
         state.add(text);
     }
 
     @Override
     public synchronized void leading(long now, boolean leading) {
-        told.add(leading ? "leading" : "lost");
+        events.add(leading ? "leading" : "lost");
     }
 
     @Override
     public synchronized void appendFailed(long now) {
-        told.add("failed");
+        events.add("failed");
     }
 
     @Override
     public synchronized void membersChanged(long now, long number, String problem) {
-        told.add("members " + number + " " + problem);
+        events.add("members " + number + " " + problem);
     }
 
     @Override

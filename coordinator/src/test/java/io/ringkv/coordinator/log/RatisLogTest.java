@@ -75,7 +75,7 @@ class RatisLogTest extends MetadataLogContract {
             first.log().append("v".repeat(size).getBytes(StandardCharsets.UTF_8));
         }
         awaitState(first, 3);
-        assertThat(first.core().told()).doesNotContain("lost", "failed");
+        assertThat(first.core().events()).doesNotContain("lost", "failed");
         first.kill();
         Process second = start();
         awaitState(second, 3);
@@ -108,6 +108,6 @@ class RatisLogTest extends MetadataLogContract {
         await().dontCatchUncaughtExceptions()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> process.core().state().size() >= entries
-                        && process.core().told().contains("leading"));
+                        && process.core().events().contains("leading"));
     }
 }

@@ -83,15 +83,15 @@ class SentSnapshotTest {
             Running asked = members[number % members.length];
             String outcome = "members " + number + " ";
             asked.log.add(number, second);
-            asked.waitFor(core -> core.told().stream().anyMatch(told -> told.startsWith(outcome)));
-            return asked.core.told().contains(outcome);
+            asked.waitFor(core -> core.events().stream().anyMatch(told -> told.startsWith(outcome)));
+            return asked.core.events().contains(outcome);
         });
     }
 
     @Test
     void aMemberThatIsAddedLateBeginsWithASnapshot() throws IOException {
         try (Running leader = new Running(first, List.of(first), null)) {
-            leader.waitFor(core -> core.told().contains("leading"));
+            leader.waitFor(core -> core.events().contains("leading"));
             for (int i = 0; i < ENTRIES; i++) {
                 leader.log.append("e".repeat(ENTRY_BYTES).getBytes(StandardCharsets.UTF_8));
             }
@@ -99,13 +99,13 @@ class SentSnapshotTest {
             try (Running added = new Running(second, List.of(), leader.log.id())) {
                 addSecond(leader, added);
                 added.waitFor(SentSnapshotTest::hasAll);
-                assertThat(added.core.told())
+                assertThat(added.core.events())
                         .filteredOn(told -> !told.startsWith("members "))
                         .startsWith("restored");
             }
             try (Running again = new Running(second, List.of(), leader.log.id())) {
                 again.waitFor(SentSnapshotTest::hasAll);
-                assertThat(again.core.told()).startsWith("restored");
+                assertThat(again.core.events()).startsWith("restored");
             }
         }
     }

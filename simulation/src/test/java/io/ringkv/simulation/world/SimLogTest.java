@@ -82,31 +82,31 @@ class SimLogTest extends MetadataLogContract {
 
     @Test
     void anAppendWhoseAnswerGotLostIsCommittedAllTheSame() {
-        assertThat(afterOneOf(AppendFate.FAILED_BUT_COMMITTED).told())
+        assertThat(afterOneOf(AppendFate.FAILED_BUT_COMMITTED).events())
                 .containsExactly("leading", "failed", "first", "second");
     }
 
     @Test
     void aLateAppendIsCommittedBehindWhatItsProposerDidNext() {
-        assertThat(afterOneOf(AppendFate.FAILED_AND_COMMITTED_LATER).told())
+        assertThat(afterOneOf(AppendFate.FAILED_AND_COMMITTED_LATER).events())
                 .containsExactly("leading", "failed", "second", "first");
     }
 
     @Test
     void aLostAppendIsReportedAndNeverSeen() {
-        assertThat(afterOneOf(AppendFate.FAILED_AND_LOST).told())
+        assertThat(afterOneOf(AppendFate.FAILED_AND_LOST).events())
                 .containsExactly("leading", "failed", "second");
     }
 
     @Test
     void anEntryThatWasAppendedAgainBelowIsDeliveredTwice() {
-        assertThat(afterOneOf(AppendFate.COMMITTED_TWICE).told())
+        assertThat(afterOneOf(AppendFate.COMMITTED_TWICE).events())
                 .containsExactly("leading", "first", "first", "second");
     }
 
     @Test
     void aLeaderThatIsDeposedWithAnAppendUnderWayIsToldAndRefusedUntilItLeadsAgain() {
-        List<String> told = afterOneOf(AppendFate.LEADER_LOST).told();
+        List<String> told = afterOneOf(AppendFate.LEADER_LOST).events();
         assertThat(told).startsWith("leading", "lost");
         assertThat(told.subList(2, told.size())).contains("failed", "leading");
         assertThat(told).doesNotContain("second");
@@ -127,7 +127,7 @@ class SimLogTest extends MetadataLogContract {
             RecordingCore core = start(member).core();
             heardAtFirst.add(core.state().size());
             seconds(1);
-            assertThat(core.told()).containsExactly("e0", "e1", "e2", "e3", "leading");
+            assertThat(core.events()).containsExactly("e0", "e1", "e2", "e3", "leading");
         }
         assertThat(heardAtFirst).containsExactly(0, 1, 2, 3, 4);
     }
@@ -152,7 +152,7 @@ class SimLogTest extends MetadataLogContract {
             for (int starts = 0; starts < 4; starts++) {
                 RecordingCore core = start(only).core();
                 for (int i = 0; i < 30; i++) {
-                    if (core.told().contains("leading")) {
+                    if (core.events().contains("leading")) {
                         appended.add(starts + "." + i);
                         append(only, starts + "." + i);
                     }
@@ -186,7 +186,7 @@ class SimLogTest extends MetadataLogContract {
                 .filter(entry -> entry.startsWith(starts + "."))
                 .filter(entry -> !core.state().contains(entry))
                 .count();
-        long excuses = core.told().stream()
+        long excuses = core.events().stream()
                 .filter(what -> what.equals("failed") || what.equals("lost"))
                 .count();
         assertThat(missing == 0 || excuses > 0).isTrue();
