@@ -108,7 +108,7 @@ public final class Cluster {
     }
 
     /** Reports the current term of every slot as active. */
-    public void allActive() {
+    public void activateAllTerms() {
         SlotTerms terms = new SlotTerms();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             terms.add(slot, assignment(slot).term());
@@ -157,14 +157,14 @@ public final class Cluster {
     }
 
     /** Puts all current members into the target ring. */
-    public void countMembers() {
+    public void addMembersToTarget() {
         Target target = metadata.target();
         apply(List.of(new MetadataRecord.TargetSet(
                 target.withMembers(Target.ringMembers(view().members())))));
     }
 
-    public void keepTwoCopies() {
-        allActive();
+    public void reduceToTwoReplicas() {
+        activateAllTerms();
         apply(List.of(new MetadataRecord.TargetSet(metadata.target().withReplicas(2))));
     }
 

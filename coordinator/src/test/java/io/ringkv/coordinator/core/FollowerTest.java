@@ -30,40 +30,40 @@ class FollowerTest {
 
     @BeforeEach
     void follow() {
-        led("c2");
+        setLeader("c2");
         coordinator.leading(false);
     }
 
-    private void led(String leader) {
+    private void setLeader(String leader) {
         coordinator.log.group = new LogGroup("c1", leader, THREE, List.of());
     }
 
-    private long link() {
+    private long leaderConnection() {
         return coordinator.network.openedTo("h2:5000");
     }
 
-    private void ask(Request request) {
+    private void send(Request request) {
         coordinator.core.request(coordinator.now(), CLIENT, 0, request);
         coordinator.seconds(0.05);
     }
 
-    private List<Reply> answers() {
+    private List<Reply> replies() {
         return coordinator.network.answersOn(CLIENT);
     }
 
-    private Request passedOn() {
-        List<Request> sent = coordinator.network.requestsOn(link());
+    private Request lastForwarded() {
+        List<Request> sent = coordinator.network.requestsOn(leaderConnection());
         return sent.get(sent.size() - 1);
     }
 
-    private void leaderAnswers(Reply reply) {
+    private void leaderReplies(Reply reply) {
         coordinator.core.reply(
-                coordinator.now(), link(), reply.withTag(passedOn().tag()));
+                coordinator.now(), leaderConnection(), reply.withTag(lastForwarded().tag()));
     }
 
     @Test
-    void a_node_is_sent_on_to_the_leader() {
-        Reply reply = coordinator.ask(1, ScriptedCoordinator.heartbeat("n1", 1));
+    void a_node_is_redirected_to_the_leader() {
+        Reply reply = coordinator.send(1, ScriptedCoordinator.heartbeat("n1", 1));
         assertThat(reply.isError(ErrorCode.NOT_LEADER)).isTrue();
         assertThat(reply.errorClass()).isEqualTo(ErrorClass.REDIRECT);
         assertThat(reply.field("node")).isEqualTo("c2");
@@ -72,121 +72,121 @@ class FollowerTest {
 
     @Test
     void a_node_is_told_when_no_leader_is_known() {
-        led("");
+        setLeader("");
         Reply reply = coordinator.register(4, "n4", 4);
         assertThat(reply.isError(ErrorCode.NOT_LEADER)).isTrue();
         assertThat(reply.field("addr")).isNull();
     }
 
     @Test
-    void what_the_log_says_is_answered_here() {
-        assertThat(coordinator.ask(CLIENT, Request.of(Verb.LIST_NODES)).items()).hasSize(3);
+    void queries_of_replicated_metadata_are_served_locally() {
+        assertThat(coordinator.send(CLIENT, Request.of(Verb.LIST_NODES)).items()).hasSize(3);
         assertThat(coordinator.network.connects()).doesNotContainValue("h2:5000");
     }
 
     @Test
-    void what_deaths_would_mean_is_the_leaders_to_say_and_nobodys_without_one() {
+    void failure_forecasts_come_from_the_leader_and_are_omitted_without_one() {
         Request explain = Request.builder(Verb.EXPLAIN).argument("k").build();
-        ask(explain);
-        assertThat(passedOn().verb()).isEqualTo(Verb.EXPLAIN);
-        led("");
-        Reply placed = coordinator.ask(CLIENT, explain);
+        send(explain);
+        assertThat(lastForwarded().verb()).isEqualTo(Verb.EXPLAIN);
+        setLeader("");
+        Reply placed = coordinator.send(CLIENT, explain);
         assertThat(placed.isOk()).isTrue();
         assertThat(placed.items()).noneMatch(item -> item.word(0).equals("IF_DIES"));
     }
 
     @Test
-    void a_change_is_passed_on_once_greeted_and_answered_in_the_leaders_words() {
-        ask(DRAIN);
-        List<Request> sent = coordinator.network.requestsOn(link());
+    void a_change_is_forwarded_after_the_handshake_and_gets_the_leaders_reply() {
+        send(DRAIN);
+        List<Request> sent = coordinator.network.requestsOn(leaderConnection());
         assertThat(sent).extracting(Request::verb).containsExactly(Verb.HELLO, Verb.DRAIN);
         assertThat(sent.get(0).option(Option.ROLE)).isEqualTo("coordinator");
         assertThat(sent.get(0).option(Option.CLUSTER)).isEqualTo(Cluster.ID);
-        leaderAnswers(Reply.ok().with("epoch", "17"));
-        assertThat(answers()).containsExactly(Reply.ok().with("epoch", "17"));
+        leaderReplies(Reply.ok().with("epoch", "17"));
+        assertThat(replies()).containsExactly(Reply.ok().with("epoch", "17"));
     }
 
     @Test
-    void many_use_one_connection() {
-        ask(DRAIN);
-        ask(STATUS);
+    void forwarded_requests_share_one_connection() {
+        send(DRAIN);
+        send(STATUS);
         assertThat(coordinator.network.connects().values().stream().filter("h2:5000"::equals))
                 .hasSize(1);
-        leaderAnswers(Reply.ok().with("health", "HEALTHY"));
-        assertThat(answers()).hasSize(1);
+        leaderReplies(Reply.ok().with("health", "HEALTHY"));
+        assertThat(replies()).hasSize(1);
     }
 
     @Test
-    void a_change_whose_connection_breaks_is_unknown_and_a_question_is_not() {
-        ask(DRAIN);
-        ask(STATUS);
-        coordinator.core.disconnected(coordinator.now(), link());
-        assertThat(answers().get(0).isError(ErrorCode.CONNECTION_LOST)).isTrue();
-        assertThat(answers().get(0).errorClass()).isEqualTo(ErrorClass.UNKNOWN);
-        assertThat(answers().get(1).isError(ErrorCode.UNAVAILABLE)).isTrue();
+    void a_broken_connection_makes_a_change_unknown_and_a_query_retryable() {
+        send(DRAIN);
+        send(STATUS);
+        coordinator.core.disconnected(coordinator.now(), leaderConnection());
+        assertThat(replies().get(0).isError(ErrorCode.CONNECTION_LOST)).isTrue();
+        assertThat(replies().get(0).errorClass()).isEqualTo(ErrorClass.UNKNOWN);
+        assertThat(replies().get(1).isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
     @Test
     void a_change_that_was_not_sent_changed_nothing() {
         coordinator.core.request(coordinator.now(), CLIENT, 0, DRAIN);
-        coordinator.core.disconnected(coordinator.now(), link());
-        assertThat(answers().get(0).errorClass()).isEqualTo(ErrorClass.RETRY);
+        coordinator.core.disconnected(coordinator.now(), leaderConnection());
+        assertThat(replies().get(0).errorClass()).isEqualTo(ErrorClass.RETRY);
     }
 
     @Test
-    void who_does_not_answer_in_time_is_not_waited_for() {
-        ask(DRAIN);
+    void a_forwarded_request_times_out_and_its_late_reply_is_ignored() {
+        send(DRAIN);
         coordinator.seconds(3.1);
-        assertThat(answers()).hasSize(1);
-        assertThat(answers().get(0).errorClass()).isEqualTo(ErrorClass.UNKNOWN);
-        leaderAnswers(Reply.ok());
-        assertThat(answers()).hasSize(1);
+        assertThat(replies()).hasSize(1);
+        assertThat(replies().get(0).errorClass()).isEqualTo(ErrorClass.UNKNOWN);
+        leaderReplies(Reply.ok());
+        assertThat(replies()).hasSize(1);
     }
 
     @Test
-    void another_leader_is_asked_from_then_on_and_what_the_old_one_owes_is_unknown() {
-        ask(DRAIN);
-        long old = link();
-        led("c3");
+    void after_a_leader_change_pending_requests_are_unknown_and_new_ones_go_to_the_new_leader() {
+        send(DRAIN);
+        long old = leaderConnection();
+        setLeader("c3");
         coordinator.seconds(0.1);
         assertThat(coordinator.network.closed()).contains(old);
-        assertThat(answers().get(0).errorClass()).isEqualTo(ErrorClass.UNKNOWN);
-        ask(DRAIN);
+        assertThat(replies().get(0).errorClass()).isEqualTo(ErrorClass.UNKNOWN);
+        send(DRAIN);
         assertThat(coordinator.network.connects()).containsValue("h3:5000");
     }
 
     @Test
-    void who_was_taken_for_the_leader_and_is_none_has_changed_nothing() {
+    void a_request_forwarded_to_a_former_leader_changes_nothing() {
         List<LogEntry> before = List.copyOf(coordinator.log.appended);
-        ask(DRAIN);
-        leaderAnswers(Reply.error(ErrorCode.NOT_LEADER, "c3 leads").with("addr", "h3:5000"));
-        assertThat(answers().get(0).isError(ErrorCode.UNAVAILABLE)).isTrue();
-        assertThat(answers().get(0).text()).contains("nothing was changed");
+        send(DRAIN);
+        leaderReplies(Reply.error(ErrorCode.NOT_LEADER, "c3 leads").with("addr", "h3:5000"));
+        assertThat(replies().get(0).isError(ErrorCode.UNAVAILABLE)).isTrue();
+        assertThat(replies().get(0).text()).contains("nothing was changed");
         assertThat(coordinator.log.appended).isEqualTo(before);
     }
 
     @Test
-    void what_a_coordinator_passes_on_is_not_passed_on_again() {
+    void a_forwarded_request_is_not_forwarded_again() {
         coordinator.core.accepted(coordinator.now(), 60, true);
-        coordinator.ask(
+        coordinator.send(
                 60,
                 Request.builder(Verb.HELLO)
                         .option(Option.ROLE, "coordinator")
                         .argument("1")
                         .build());
-        assertThat(coordinator.ask(60, DRAIN).isError(ErrorCode.NOT_LEADER)).isTrue();
+        assertThat(coordinator.send(60, DRAIN).isError(ErrorCode.NOT_LEADER)).isTrue();
     }
 
     @Test
     void without_a_leader_a_change_is_refused_and_the_status_says_what_waits() {
-        led("");
-        assertThat(coordinator.ask(CLIENT, DRAIN).isError(ErrorCode.UNAVAILABLE))
+        setLeader("");
+        assertThat(coordinator.send(CLIENT, DRAIN).isError(ErrorCode.UNAVAILABLE))
                 .isTrue();
-        assertThat(coordinator.ask(CLIENT, STATUS).isError(ErrorCode.UNAVAILABLE))
+        assertThat(coordinator.send(CLIENT, STATUS).isError(ErrorCode.UNAVAILABLE))
                 .as("one may be about to be elected")
                 .isTrue();
         coordinator.seconds(2.1);
-        Reply status = coordinator.ask(CLIENT, STATUS);
+        Reply status = coordinator.send(CLIENT, STATUS);
         assertThat(status.field("health")).isEqualTo("DEGRADED");
         assertThat(status.field("led")).isEqualTo("no");
         assertThat(status.items().toString())
@@ -195,25 +195,25 @@ class FollowerTest {
 
     @Test
     void before_the_first_election_the_status_says_that_the_cluster_is_forming() {
-        ScriptedCoordinator fresh = ScriptedCoordinator.beforeItBegins();
+        ScriptedCoordinator fresh = ScriptedCoordinator.beforeFirstTick();
         fresh.log.group = new LogGroup("c1", "", THREE, List.of());
         fresh.leading(false);
         fresh.seconds(2.1);
 
-        assertThat(fresh.ask(CLIENT, STATUS).items())
+        assertThat(fresh.send(CLIENT, STATUS).items())
                 .singleElement()
                 .asString()
                 .contains("still forming", "c2 (h2");
 
         fresh.core.belongsTo("k1");
-        assertThat(fresh.ask(CLIENT, STATUS).items().toString()).contains("no majority");
+        assertThat(fresh.send(CLIENT, STATUS).items().toString()).contains("no majority");
     }
 
     @Test
-    void without_a_leader_nobody_can_tell_what_the_others_are() {
-        led("");
+    void without_a_leader_the_roles_of_the_others_are_unknown() {
+        setLeader("");
         coordinator.seconds(2.1);
-        Reply list = coordinator.ask(CLIENT, Request.of(Verb.LIST_COORDINATORS));
+        Reply list = coordinator.send(CLIENT, Request.of(Verb.LIST_COORDINATORS));
         assertThat(list.items().toString())
                 .contains(
                         "c1 h1:5000 role=follower",
@@ -223,11 +223,11 @@ class FollowerTest {
     }
 
     @Test
-    void who_leads_again_judges_nobody_before_the_node_timeout_and_two_seconds() {
+    void a_reelected_leader_marks_no_node_down_before_the_node_timeout_plus_two_seconds() {
         coordinator.seconds(20);
-        led("c1");
+        setLeader("c1");
         coordinator.leading(true);
-        coordinator.fallsSilent(1);
+        coordinator.stopHeartbeats(1);
         coordinator.seconds(4.9);
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.UP);
         coordinator.seconds(0.3);
@@ -235,22 +235,22 @@ class FollowerTest {
     }
 
     @Test
-    void who_leads_again_takes_nobody_for_lost_whom_it_has_not_heard_yet() {
-        led("c1");
+    void a_reelected_leader_does_not_report_nodes_as_lost_before_their_first_heartbeat() {
+        setLeader("c1");
         coordinator.leading(true);
         for (int i = 1; i <= 3; i++) {
-            coordinator.fallsSilent(i);
+            coordinator.stopHeartbeats(i);
         }
-        Reply status = coordinator.ask(CLIENT, STATUS);
+        Reply status = coordinator.send(CLIENT, STATUS);
         assertThat(status.field("health")).isEqualTo("DEGRADED");
         assertThat(status.field("unavailable")).isEqualTo("0");
         assertThat(status.items().toString()).contains("n1", "n2", "n3", "not been heard yet");
         coordinator.seconds(5.3);
-        assertThat(coordinator.ask(CLIENT, STATUS).field("health")).isEqualTo("UNAVAILABLE");
+        assertThat(coordinator.send(CLIENT, STATUS).field("health")).isEqualTo("UNAVAILABLE");
     }
 
     @Test
-    void the_leader_names_the_coordinators_in_the_view_and_those_that_are_away_in_the_status() {
+    void the_leader_lists_the_coordinators_in_the_view_and_unreachable_ones_in_the_status() {
         coordinator.log.group = new LogGroup("c1", "c1", THREE, List.of("c3"));
         coordinator.leading(true);
         for (int i = 1; i <= 3; i++) {
@@ -258,7 +258,7 @@ class FollowerTest {
         }
         coordinator.seconds(1);
         assertThat(coordinator.view().coordinators()).isEqualTo(THREE);
-        Reply status = coordinator.ask(CLIENT, STATUS);
+        Reply status = coordinator.send(CLIENT, STATUS);
         assertThat(status.field("health")).isEqualTo("DEGRADED");
         assertThat(status.items().toString()).contains("coordinator c3 at h3:5000 is away");
     }

@@ -20,6 +20,6 @@ class RequestFuzzTest {
             coordinator.core.request(coordinator.now(), 8, sequence[0]++, request);
             coordinator.seconds(0.05);
         });
-        assertThat(coordinator.ask(9, Request.of(Verb.STATUS)).isOk()).isTrue();
+        assertThat(coordinator.send(9, Request.of(Verb.STATUS)).isOk()).isTrue();
     }
 }

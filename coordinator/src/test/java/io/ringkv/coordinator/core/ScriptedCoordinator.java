@@ -39,19 +39,19 @@ public final class ScriptedCoordinator {
     public static final long SECOND = 1_000_000_000L;
 
     private static final long STEP = SECOND / 20;
-    private static final int STEPS_A_HEARTBEAT = 10;
+    private static final int STEPS_PER_HEARTBEAT = 10;
 
     public final ScriptedNetwork network = new ScriptedNetwork();
     public final ScriptedLog log = new ScriptedLog();
     public final CoordinatorCore core;
-    private final Map<Long, Request> beating = new LinkedHashMap<>();
-    private final Map<String, Optional<Reply>> greetings = new LinkedHashMap<>();
-    private Predicate<LogEntry> loses = entry -> false;
-    private View carried = View.none();
+    private final Map<Long, Request> heartbeats = new LinkedHashMap<>();
+    private final Map<String, Optional<Reply>> helloReplies = new LinkedHashMap<>();
+    private Predicate<LogEntry> dropEntries = entry -> false;
+    private View savedView = View.none();
     private long now;
     private long steps;
-    private int settled;
-    private int answered;
+    private int entriesHandled;
+    private int connectsHandled;
 
     /** Creates the leader of an empty log. */
     ScriptedCoordinator() {
@@ -60,7 +60,7 @@ public final class ScriptedCoordinator {
     }
 
     /** Returns a coordinator that has just become the leader of an empty log, before its first tick. */
-    static ScriptedCoordinator beforeItBegins() {
+    static ScriptedCoordinator beforeFirstTick() {
         return new ScriptedCoordinator(core -> {});
     }
 
@@ -85,10 +85,10 @@ public final class ScriptedCoordinator {
     }
 
     /** Returns the leader of an empty log after its disk was lost; every node that it queries returns this view. */
-    public static ScriptedCoordinator rebuilding(Set<String> without, View carried) {
+    public static ScriptedCoordinator rebuilding(Set<String> without, View savedView) {
         ScriptedCoordinator coordinator = new ScriptedCoordinator(core -> core.rebuild(without));
         coordinator.seconds(0.1);
-        coordinator.carried = carried;
+        coordinator.savedView = savedView;
         return coordinator;
     }
 
@@ -103,17 +103,17 @@ public final class ScriptedCoordinator {
     }
 
     /** From now on the log fails to append these entries, and reports the failure. */
-    public void loses(Predicate<LogEntry> which) {
-        loses = which;
+    public void dropEntries(Predicate<LogEntry> which) {
+        dropEntries = which;
     }
 
     /** @param greeting the reply to HELLO at this address (OK by default); empty if the address is unreachable */
-    public void greets(String address, Optional<Reply> greeting) {
-        greetings.put(address, greeting);
+    public void setHelloReply(String address, Optional<Reply> greeting) {
+        helloReplies.put(address, greeting);
     }
 
     private @Nullable Reply greeting(@Nullable String address) {
-        return greetings.getOrDefault(address, Optional.of(Reply.ok())).orElse(null);
+        return helloReplies.getOrDefault(address, Optional.of(Reply.ok())).orElse(null);
     }
 
     public long now() {
@@ -131,17 +131,17 @@ public final class ScriptedCoordinator {
     /** A node opens a connection and registers; it sends heartbeats if it is admitted. */
     public Reply register(long connection, String id, long incarnation) {
         core.accepted(now, connection, true);
-        ask(
+        send(
                 connection,
                 Request.builder(Verb.HELLO)
                         .option(Option.ROLE, "node")
                         .argument("1")
                         .build());
-        Reply reply = ask(
+        Reply reply = send(
                 connection,
                 Cluster.registration(id, incarnation, "d" + id.substring(1)).build());
         if (reply.isOk()) {
-            beating.put(connection, heartbeat(id, incarnation));
+            heartbeats.put(connection, heartbeat(id, incarnation));
         }
         return reply;
     }
@@ -154,23 +154,23 @@ public final class ScriptedCoordinator {
     }
 
     /** From now on the node on this connection sends these heartbeats. */
-    public void beats(long connection, Request heartbeat) {
-        beating.put(connection, heartbeat);
-        ask(connection, heartbeat);
+    public void setHeartbeat(long connection, Request heartbeat) {
+        heartbeats.put(connection, heartbeat);
+        send(connection, heartbeat);
     }
 
     /** Stops the heartbeats on this connection without closing it. */
-    public void fallsSilent(long connection) {
-        beating.remove(connection);
+    public void stopHeartbeats(long connection) {
+        heartbeats.remove(connection);
     }
 
-    public void breaks(long connection) {
-        beating.remove(connection);
+    public void disconnect(long connection) {
+        heartbeats.remove(connection);
         core.disconnected(now, connection);
         settle();
     }
 
-    public Reply ask(long connection, Request request) {
+    public Reply send(long connection, Request request) {
         core.request(now, connection, 0, request);
         settle();
         return network.answerOn(connection);
@@ -182,7 +182,7 @@ public final class ScriptedCoordinator {
     }
 
     /** Simulates a process pause: the clock advances, but no events are delivered. */
-    void standsStill(double seconds) {
+    void pause(double seconds) {
         now += (long) (seconds * SECOND);
     }
 
@@ -190,30 +190,30 @@ public final class ScriptedCoordinator {
         for (long until = now + (long) (seconds * SECOND); now < until; ) {
             now += STEP;
             core.tick(now);
-            if (steps++ % STEPS_A_HEARTBEAT == 0) {
-                new ArrayList<>(beating.entrySet())
-                        .forEach(beat -> ask(beat.getKey(), beat.getValue()));
+            if (steps++ % STEPS_PER_HEARTBEAT == 0) {
+                new ArrayList<>(heartbeats.entrySet())
+                        .forEach(beat -> send(beat.getKey(), beat.getValue()));
             }
             settle();
         }
     }
 
     private void settle() {
-        while (settled < log.appended.size() || answered < network.connects().size()) {
-            if (settled < log.appended.size()) {
-                LogEntry entry = log.appended.get(settled++);
-                if (loses.test(entry)) {
+        while (entriesHandled < log.appended.size() || connectsHandled < network.connects().size()) {
+            if (entriesHandled < log.appended.size()) {
+                LogEntry entry = log.appended.get(entriesHandled++);
+                if (dropEntries.test(entry)) {
                     core.appendFailed(now);
                 } else {
                     core.committed(now, entry.encode());
                 }
             } else {
-                answerAtAddress(List.copyOf(network.connects().keySet()).get(answered++));
+                replyAsPeer(List.copyOf(network.connects().keySet()).get(connectsHandled++));
             }
         }
     }
 
-    private void answerAtAddress(long connection) {
+    private void replyAsPeer(long connection) {
         Reply greeting = greeting(network.connects().get(connection));
         if (greeting == null) {
             core.disconnected(now, connection);
@@ -221,13 +221,13 @@ public final class ScriptedCoordinator {
         }
         core.connected(now, connection);
         List<Request> sent = network.requestsOn(connection);
-        Request question = sent.get(sent.size() - 1);
-        Reply reply = switch (question.verb()) {
+        Request request = sent.get(sent.size() - 1);
+        Reply reply = switch (request.verb()) {
             case HELLO, INFO -> greeting;
             case PING -> Reply.pong();
-            case GET_VIEW -> ViewReplies.view(carried, -1);
+            case GET_VIEW -> ViewReplies.view(savedView, -1);
             default -> Reply.ok();
         };
-        core.reply(now, connection, reply.withTag(question.tag()));
+        core.reply(now, connection, reply.withTag(request.tag()));
     }
 }

@@ -60,7 +60,7 @@ class CoordinatorMembersTest {
         for (int i = 0; i < fields.length; i += 2) {
             greeting = greeting.with(fields[i], fields[i + 1]);
         }
-        coordinator.greets(host + ":5000", Optional.of(greeting));
+        coordinator.setHelloReply(host + ":5000", Optional.of(greeting));
     }
 
     @Test
@@ -131,7 +131,7 @@ class CoordinatorMembersTest {
     @Test
     void who_does_not_answer_is_not_added_and_the_next_change_need_not_wait() {
         leads(THREE.subList(0, 2));
-        coordinator.greets("h3:5000", Optional.empty());
+        coordinator.setHelloReply("h3:5000", Optional.empty());
         ask(add("c3", "h3"));
         assertThat(answers().get(0).isError(ErrorCode.UNAVAILABLE)).isTrue();
         assertThat(answers().get(0).text())
@@ -162,7 +162,7 @@ class CoordinatorMembersTest {
         ask(add("c3", "h3"));
         at("h3", "role", "coordinator", "id", "c3", "log", "another");
         ask(add("c3", "h3"));
-        coordinator.greets(
+        coordinator.setHelloReply(
                 "h3:5000", Optional.of(Reply.error(ErrorCode.WRONG_CLUSTER, "it serves another")));
         ask(add("c3", "h3"));
         assertThat(answers()).allMatch(reply -> reply.isError(ErrorCode.BAD_ARGUMENT));
@@ -239,7 +239,7 @@ class CoordinatorMembersTest {
     void who_keeps_the_log_is_listed() {
         leads(THREE, "c3");
         assertThat(coordinator
-                        .ask(CLIENT, Request.of(Verb.LIST_COORDINATORS))
+                        .send(CLIENT, Request.of(Verb.LIST_COORDINATORS))
                         .items()
                         .toString())
                 .contains(
@@ -278,7 +278,7 @@ class CoordinatorMembersTest {
         long connection = 60L + logPort;
         coordinator.core.accepted(coordinator.now(), connection, true);
         Request hello = CoordinatorHello.waiting("", new LogMember(waiting, logPort));
-        assertThat(coordinator.ask(connection, hello).isOk()).isTrue();
+        assertThat(coordinator.send(connection, hello).isOk()).isTrue();
     }
 
     private String notes() {

@@ -208,7 +208,7 @@ class RebuildTest {
         coordinator.seconds(5);
         assertThat(refused).allMatch(reply -> reply.isError(ErrorCode.STARTING));
         assertThat(coordinator.log.appended).isEmpty();
-        Reply status = coordinator.ask(1, Request.of(Verb.STATUS));
+        Reply status = coordinator.send(1, Request.of(Verb.STATUS));
         assertThat(status.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(status.items().toString()).contains("waits for n4");
 

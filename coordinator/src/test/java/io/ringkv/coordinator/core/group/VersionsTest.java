@@ -28,12 +28,12 @@ class VersionsTest {
                 .option(Option.FORMAT, Formats.NEWEST)
                 .option(Option.CLUSTER_PORT, 15_000 + node)
                 .build();
-        coordinator.beats(node, beat);
+        coordinator.setHeartbeat(node, beat);
         coordinator.seconds(0.1);
     }
 
     private String status() {
-        return coordinator.ask(9, Request.of(Verb.STATUS)).toString();
+        return coordinator.send(9, Request.of(Verb.STATUS)).toString();
     }
 
     @Test
@@ -50,7 +50,7 @@ class VersionsTest {
 
     @Test
     void a_node_that_is_away_is_waited_for() {
-        coordinator.breaks(2);
+        coordinator.disconnect(2);
         coordinator.seconds(4);
         assertThat(coordinator.member("n2").state()).isEqualTo(MemberState.DOWN);
         upgrades(1);
@@ -62,14 +62,14 @@ class VersionsTest {
     void another_coordinator_must_read_the_log_too() {
         coordinator.log.group =
                 new LogGroup("c1", "c1", ScriptedCoordinator.THREE.subList(0, 2), List.of());
-        coordinator.greets("h2:5000", Optional.of(Reply.ok().with("role", "coordinator")));
+        coordinator.setHelloReply("h2:5000", Optional.of(Reply.ok().with("role", "coordinator")));
         coordinator.seconds(3);
         upgrades(1);
         upgrades(2);
         upgrades(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
         assertThat(status()).contains("not yet known of: c2");
-        coordinator.greets("h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
+        coordinator.setHelloReply("h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
         coordinator.seconds(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
     }
@@ -96,7 +96,7 @@ class VersionsTest {
                 new LogEntry(last.basedOn() + 1, List.of(new MetadataRecord.FormatRaised(2)))
                         .encode());
         coordinator.seconds(0.1);
-        assertThat(coordinator.ask(9, set).text()).contains("commands that RingKV lacks", "n1");
+        assertThat(coordinator.send(9, set).text()).contains("commands that RingKV lacks", "n1");
     }
 
     @Test
@@ -125,7 +125,7 @@ class VersionsTest {
         coordinator.seconds(2);
         assertThat(coordinator.view().epoch()).as("no more is to be said").isEqualTo(epoch);
         assertThat(coordinator.register(4, "n1", 8).isOk()).isFalse();
-        coordinator.breaks(1);
+        coordinator.disconnect(1);
         coordinator.seconds(4);
         assertThat(coordinator.register(4, "n1", 8).isOk()).isTrue();
         assertThat(coordinator.member("n1").clusterPort()).isEqualTo(15_001);

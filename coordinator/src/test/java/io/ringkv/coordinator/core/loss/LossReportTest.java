@@ -68,7 +68,7 @@ class LossReportTest {
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
         powerOfAllIsCut();
         long read = notes().get(0).longField("epoch", 0);
-        cluster.allActive();
+        cluster.activateAllTerms();
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.apply(cluster.membership.down(id));
             cluster.apply(cluster.membership.up(id));

@@ -124,7 +124,7 @@ class LostMajoritiesTest {
     @Test
     void a_store_of_an_earlier_list_alone_leads_again_where_the_next_one_was_lost_too_early() {
         use(Cluster.formed(1, 2));
-        cluster.allActive();
+        cluster.activateAllTerms();
         SlotSet moved = cluster.primariesOf("n1");
         cluster.apply(List.of(new MetadataRecord.SlotsAssigned(
                 List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(

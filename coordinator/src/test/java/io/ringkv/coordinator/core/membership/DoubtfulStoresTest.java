@@ -38,7 +38,7 @@ class DoubtfulStoresTest {
     /** Its primary has every acknowledged write, and brings the others in sync. */
     @Test
     void a_slot_that_is_served_needs_no_doubt_accepted() {
-        cluster.allActive();
+        cluster.activateAllTerms();
         doubt("n2", "n3");
         int slot = cluster.slotOf("n1", "n2", "n3");
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");

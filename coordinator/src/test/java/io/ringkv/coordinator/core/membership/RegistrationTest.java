@@ -29,7 +29,7 @@ class RegistrationTest {
 
     @Test
     void a_node_whose_old_connection_is_half_open_waits_for_the_node_timeout_and_is_let_in() {
-        coordinator.fallsSilent(1);
+        coordinator.stopHeartbeats(1);
         coordinator.seconds(0.5);
         long connection = 10;
         double waited = 0.5;
@@ -46,20 +46,20 @@ class RegistrationTest {
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.UP);
 
         long epoch = coordinator.view().epoch();
-        coordinator.breaks(1);
+        coordinator.disconnect(1);
         coordinator.seconds(10);
         assertThat(coordinator.view().epoch()).isEqualTo(epoch);
     }
 
     @Test
     void a_node_whose_old_connection_is_known_to_be_gone_is_let_in_at_once() {
-        coordinator.breaks(1);
+        coordinator.disconnect(1);
         assertThat(coordinator.register(10, "n1", 11).isOk()).isTrue();
     }
 
     @Test
     void a_registration_whose_connection_broke_before_it_was_committed_keeps_nobody_out() {
-        coordinator.breaks(1);
+        coordinator.disconnect(1);
         coordinator.core.accepted(coordinator.now(), 10, true);
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
@@ -68,7 +68,7 @@ class RegistrationTest {
         coordinator.core.request(coordinator.now(), 10, 0, hello);
         coordinator.core.request(
                 coordinator.now(), 10, 1, Cluster.registration("n1", 11, "d1").build());
-        coordinator.breaks(10);
+        coordinator.disconnect(10);
         assertThat(incarnation()).isEqualTo(11);
         assertThat(coordinator.register(12, "n1", 12).isOk()).isTrue();
     }
@@ -86,10 +86,10 @@ class RegistrationTest {
 
     @Test
     void who_was_replaced_while_it_was_silent_is_not_heard_any_more() {
-        coordinator.fallsSilent(1);
+        coordinator.stopHeartbeats(1);
         coordinator.seconds(4);
         assertThat(coordinator.register(10, "n1", 11).isOk()).isTrue();
-        Reply heartbeat = coordinator.ask(1, ScriptedCoordinator.heartbeat("n1", 1));
+        Reply heartbeat = coordinator.send(1, ScriptedCoordinator.heartbeat("n1", 1));
         assertThat(heartbeat.isError(ErrorCode.STALE_EPOCH)).isTrue();
         assertThat(coordinator.register(12, "n1", 1).isError(ErrorCode.STARTING))
                 .isTrue();
@@ -100,22 +100,22 @@ class RegistrationTest {
     void the_same_process_may_come_over_another_connection_and_only_the_newest_counts() {
         assertThat(coordinator.register(10, "n1", 1).isOk()).isTrue();
         assertThat(coordinator
-                        .ask(1, ScriptedCoordinator.heartbeat("n1", 1))
+                        .send(1, ScriptedCoordinator.heartbeat("n1", 1))
                         .isError(ErrorCode.STALE_EPOCH))
                 .isTrue();
         long epoch = coordinator.view().epoch();
-        coordinator.breaks(1);
+        coordinator.disconnect(1);
         coordinator.seconds(10);
         assertThat(coordinator.view().epoch()).isEqualTo(epoch);
     }
 
     @Test
     void an_answer_is_given_only_once_the_registration_is_committed() {
-        coordinator.loses(entry -> true);
+        coordinator.dropEntries(entry -> true);
         Reply reply = coordinator.register(10, "n9", 9);
         assertThat(reply.isError(ErrorCode.TIMEOUT)).isTrue();
         assertThat(coordinator.view().member("n9")).isNull();
-        coordinator.loses(entry -> false);
+        coordinator.dropEntries(entry -> false);
         assertThat(coordinator.register(10, "n9", 9).isOk()).isTrue();
     }
 
@@ -128,18 +128,18 @@ class RegistrationTest {
         Request handOver =
                 Request.builder(Verb.HAND_OVER).argument("n1").value(junk).build();
         for (Request report : List.of(active, handOver)) {
-            assertThatThrownBy(() -> coordinator.ask(1, report))
+            assertThatThrownBy(() -> coordinator.send(1, report))
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        assertThat(coordinator.ask(1, ScriptedCoordinator.heartbeat("n1", 1)).isOk())
+        assertThat(coordinator.send(1, ScriptedCoordinator.heartbeat("n1", 1)).isOk())
                 .isTrue();
     }
 
     @Test
     void a_goodbye_takes_a_node_down_and_one_of_an_earlier_incarnation_does_not() {
-        coordinator.ask(1, goodbye(7));
+        coordinator.send(1, goodbye(7));
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.UP);
-        coordinator.ask(1, goodbye(1));
+        coordinator.send(1, goodbye(1));
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.DOWN);
     }
 

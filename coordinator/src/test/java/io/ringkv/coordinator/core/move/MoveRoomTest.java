@@ -25,9 +25,9 @@ class MoveRoomTest {
 
     @BeforeEach
     void a_fourth_is_counted() {
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.join("n4");
-        cluster.countMembers();
+        cluster.addMembersToTarget();
     }
 
     private void promoteAll() {
@@ -57,11 +57,11 @@ class MoveRoomTest {
                 left[0]--;
             }
         });
-        cluster.allActive();
+        cluster.activateAllTerms();
         assertThat(few.next()).isEmpty();
         cluster.apply(
                 cluster.promote(first.intersection(cluster.moving()).first()).records());
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.apply(few.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
     }
@@ -73,7 +73,7 @@ class MoveRoomTest {
             cluster.apply(careful.next());
             assertThat(cluster.moving().size()).isEqualTo(atOnce);
             promoteAll();
-            cluster.allActive();
+            cluster.activateAllTerms();
         }
     }
 
@@ -82,7 +82,7 @@ class MoveRoomTest {
         Cluster three = Cluster.formed(3, 3);
         three.register(Cluster.registration("n1", 11, "new").build(), false);
         three.apply(three.membership.up("n1"));
-        three.allActive();
+        three.activateAllTerms();
         Moves careful = new Moves(three.metadata, three.nodeStates, new MoveRoom(3_000, 900));
         three.apply(careful.next());
         assertThat(three.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(900);
@@ -90,7 +90,7 @@ class MoveRoomTest {
 
     @Test
     void more_slots_at_once_give_copies_up_than_get_new_ones() {
-        cluster.keepTwoCopies();
+        cluster.reduceToTwoReplicas();
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
         cluster.apply(few.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
@@ -103,7 +103,7 @@ class MoveRoomTest {
         cluster.apply(few.next());
         cluster.apply(cluster.membership.down("n4"));
         cluster.join("n5");
-        cluster.countMembers();
+        cluster.addMembersToTarget();
         cluster.apply(few.next());
         assertThat(cluster.slotsWhere(a ->
                         a.learners().stream().anyMatch(voter -> voter.node().equals("n5"))))
@@ -116,7 +116,7 @@ class MoveRoomTest {
         cluster.apply(few.next());
         cluster.nodeStates.of("n4").sick = "disk-full";
         cluster.join("n5");
-        cluster.countMembers();
+        cluster.addMembersToTarget();
         cluster.apply(few.next());
         assertThat(cluster.slotsWhere(a ->
                         a.learners().stream().anyMatch(voter -> voter.node().equals("n5"))))
@@ -133,7 +133,7 @@ class MoveRoomTest {
             cluster.moving()
                     .without(ofN1)
                     .forEach(slot -> cluster.apply(cluster.promote(slot).records()));
-            cluster.allActive();
+            cluster.activateAllTerms();
         }
         assertThat(cluster.slotsWhere(a -> a.voters().contains(N4)).size()).isGreaterThan(300);
     }
@@ -141,7 +141,7 @@ class MoveRoomTest {
     @Test
     void slots_whose_primary_is_gone_take_nobodys_room() {
         Cluster single = Cluster.formed(1, 4);
-        single.allActive();
+        single.activateAllTerms();
         single.apply(single.membership.down("n1"));
         Target target = single.metadata.target();
         List<RingMember> stay = target.members().stream()

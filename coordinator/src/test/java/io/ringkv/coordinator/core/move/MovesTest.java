@@ -28,9 +28,9 @@ class MovesTest {
 
     @BeforeEach
     void a_fourth_is_counted() {
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.join("n4");
-        cluster.countMembers();
+        cluster.addMembersToTarget();
     }
 
     private void begin() {
@@ -54,9 +54,9 @@ class MovesTest {
 
     @Test
     void no_copy_is_given_up_for_one_that_is_away() {
-        cluster.keepTwoCopies();
+        cluster.reduceToTwoReplicas();
         cluster.apply(cluster.membership.down("n1"));
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.apply(moves.next());
         assertThat(cluster.slotsWhere(a ->
                                 a.learners().isEmpty() && Disk.nodes(a.next()).contains("n1"))
@@ -81,7 +81,7 @@ class MovesTest {
                 cluster.metadata.target().withLeaving("n4", Target.Leaving.DRAINS))));
         cluster.apply(moves.next());
         assertThat(cluster.assignment(slot).next()).isEmpty();
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.apply(moves.next());
         assertThat(cluster.assignment(slot).next()).isNotEmpty().doesNotContain(N4);
     }
@@ -196,7 +196,7 @@ class MovesTest {
     void no_list_follows_most_of_which_is_away() {
         cluster.apply(cluster.membership.down("n1"));
         cluster.apply(cluster.membership.down("n4"));
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.apply(
                 List.of(new MetadataRecord.TargetSet(cluster.metadata.target().withReplicas(2))));
         begin();
@@ -237,9 +237,9 @@ class MovesTest {
         begin();
         cluster.register(Cluster.registration("n1", 11, "new").build(), false);
         cluster.apply(cluster.membership.up("n1"));
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.apply(moves.next());
-        cluster.allActive();
+        cluster.activateAllTerms();
         cluster.apply(moves.next());
         Disk here = new Disk("n1", "new");
         SlotSet places = cluster.slotsWhere(a -> a.next().contains(here));
@@ -268,7 +268,7 @@ class MovesTest {
         assertThat(released(leaves, slot)).as("it is a voter").isEqualTo(SlotSet.NONE);
         cluster.apply(cluster.promote(slot).records());
         assertThat(released(leaves, slot)).as("a take-over may need it").isEqualTo(SlotSet.NONE);
-        cluster.allActive();
+        cluster.activateAllTerms();
         assertThat(released(leaves, slot)).isEqualTo(SlotSet.parse("" + slot));
         assertThat(released(N4, slot)).isEqualTo(SlotSet.NONE);
         assertThat(moves.isNeeded(cluster.member("n4"))).isTrue();

@@ -147,7 +147,7 @@ public class RingMembershipTest {
         assertThat(cluster.state("n2"))
                 .as("a take-over may need it")
                 .isEqualTo(MemberState.DRAINING);
-        cluster.allActive();
+        cluster.activateAllTerms();
         settles(6, 7);
         assertThat(cluster.state("n2")).isEqualTo(MemberState.REMOVED);
         assertThat(cluster.metadata.target().leaving()).isEmpty();
@@ -167,7 +167,7 @@ public class RingMembershipTest {
     @Test
     void a_node_that_has_just_joined_takes_the_place_of_one_that_leaves() {
         Cluster two = Cluster.formed(1, 1);
-        two.allActive();
+        two.activateAllTerms();
         two.join("n2");
         RingMembership young = new RingMembership(config(false), two.metadata, two.moves);
         two.apply(young.drain(0, "n1").records());
