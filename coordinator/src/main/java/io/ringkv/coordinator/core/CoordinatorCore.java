@@ -27,13 +27,13 @@ public final class CoordinatorCore implements Actor, LogEvents {
      * Moves are delayed for this long after a view change, so that slots whose terms have just started are served
      * first.
      */
-    private static final long CALM_NANOS = 250_000_000L;
+    private static final long MOVE_DELAY_NANOS = 250_000_000L;
 
     private final CoordinatorParts parts;
     private final RequestRouter router;
     private Consumer<String> whenCreated = cluster -> {};
     private long viewChangedAt;
-    private long timesLed;
+    private long leaderTerms;
 
     /** @param journal receives events for operators; never part of a decision */
     public CoordinatorCore(
@@ -50,14 +50,14 @@ public final class CoordinatorCore implements Actor, LogEvents {
      * Makes a new coordinator rebuild the metadata from the nodes' saved views instead of creating a new cluster,
      * unless its log has metadata (rule M4). Call before {@link #start}.
      *
-     * @param without nodes that are permanently lost
+     * @param lostNodes nodes that are permanently lost
      */
-    public void rebuild(Set<String> without) {
-        parts.rebuild(without);
+    public void rebuild(Set<String> lostNodes) {
+        parts.rebuild(lostNodes);
     }
 
     /** Sets the cluster id from the data directory; empty for none. Call before {@link #start}. */
-    public void belongsTo(String cluster) {
+    public void setSavedCluster(String cluster) {
         parts.handshakes.belongsTo(cluster);
     }
 
@@ -79,7 +79,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void start(long at) {
         parts.now = at;
-        parts.pauseDetector.begins(at);
+        parts.pauseDetector.start(at);
         parts.group.start(at);
         parts.enforced.start();
     }
@@ -92,20 +92,20 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void request(long at, long connection, long sequence, Request request) {
         parts.now = at;
-        parts.pauseDetector.turns(at);
+        parts.pauseDetector.onEvent(at);
         router.request(connection, sequence, request);
     }
 
     @Override
     public void connected(long at, long connection) {
         parts.now = at;
-        parts.own.connected(connection);
+        parts.outbound.connected(connection);
     }
 
     @Override
     public void reply(long at, long connection, Reply reply) {
         parts.now = at;
-        parts.own.reply(connection, reply);
+        parts.outbound.reply(connection, reply);
     }
 
     @Override
@@ -116,8 +116,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void disconnected(long at, long connection) {
         parts.now = at;
-        if (parts.own.owns(connection)) {
-            parts.own.disconnected(connection);
+        if (parts.outbound.owns(connection)) {
+            parts.outbound.disconnected(connection);
             return;
         }
         parts.handshakes.disconnected(connection);
@@ -134,11 +134,11 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void tick(long at) {
         parts.now = at;
-        parts.pauseDetector.turns(at);
-        parts.own.tick(parts.now);
+        parts.pauseDetector.onEvent(at);
+        parts.outbound.tick(parts.now);
         parts.group.tick(parts.now);
         parts.members.tick();
-        parts.spreading.tick(parts.now);
+        parts.userPropagation.tick(parts.now);
         if (!parts.proposals.leading()) {
             return;
         }
@@ -147,17 +147,17 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.proposals.propose(() -> parts.metadata.created() ? List.of() : inquiry.records());
             return;
         }
-        if (parts.pauseDetector.isJustOver(parts.now)) {
+        if (parts.pauseDetector.wasRecentlyPaused(parts.now)) {
             parts.detector.giveTimeToReturn(parts.now);
         }
         parts.detector.tick(parts.now);
-        parts.takeOvers.tick(parts.now);
-        parts.upkeep.tick(parts.now);
+        parts.recoveries.tick(parts.now);
+        parts.maintenance.tick(parts.now);
         parts.versions.lead(parts.now);
         parts.proposals.propose(parts.versions::raised);
         parts.proposals.propose(parts.group::changed);
         parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
-        if (parts.now - viewChangedAt >= CALM_NANOS) {
+        if (parts.now - viewChangedAt >= MOVE_DELAY_NANOS) {
             parts.proposals.propose(parts.moves::next);
         }
     }
@@ -176,14 +176,14 @@ public final class CoordinatorCore implements Actor, LogEvents {
         View before = parts.metadata.view();
         parts.metadata.restore(snapshot);
         enforceUsers();
-        tellOfChange(before);
+        publishChange(before);
     }
 
     private void enforceUsers() {
         parts.enforced.metadataChanged(parts.proposals.leading() && parts.rebuilding() == null);
     }
 
-    private void tellOfChange(View before) {
+    private void publishChange(View before) {
         if (parts.metadata.view().epoch() != before.epoch()) {
             viewChangedAt = parts.now;
             parts.subscribers.push(before, parts.metadata.view());
@@ -205,7 +205,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             // Members of a rebuilt cluster need time to register again.
             parts.detector.began(parts.now);
         }
-        tellOfChange(before);
+        publishChange(before);
         if (parts.metadata.view().epoch() != before.epoch()) {
             parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": " + entry.summary());
         }
@@ -213,24 +213,24 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     /** Returns how often this coordinator has become the leader. */
-    public long timesLed() {
-        return timesLed;
+    public long leaderTerms() {
+        return leaderTerms;
     }
 
     @Override
     public void leading(long at, boolean nowLeading) {
         parts.now = at;
         if (nowLeading && !parts.proposals.leading()) {
-            timesLed++;
+            leaderTerms++;
             parts.nodeStates.forgetAll();
             parts.detector.began(parts.now);
-            parts.upkeep.began();
+            parts.maintenance.began();
             parts.versions.began();
             parts.ringMembership.began();
-            if (parts.openDoor.isOpen()) {
+            if (parts.accessWarnings.isOpen()) {
                 parts.journal.accept(Users.NOTICE_OF_NONE);
             }
-            if (parts.rebuildAsked() && parts.metadata.created()) {
+            if (parts.rebuildRequested() && parts.metadata.created()) {
                 parts.journal.accept(
                         "--rebuild is ignored: this coordinator has the metadata of cluster "
                                 + parts.metadata.view().clusterId()

@@ -56,9 +56,9 @@ final class CoordinatorParts {
     final NodeStates nodeStates = new NodeStates();
     final Membership membership = new Membership(metadata, nodeStates);
     final Moves moves = new Moves(metadata, nodeStates);
-    final TakeOvers takeOvers = new TakeOvers(metadata);
+    final TakeOvers recoveries = new TakeOvers(metadata);
     final PauseDetector pauseDetector = new PauseDetector();
-    final OpenedConnections own = new OpenedConnections();
+    final OpenedConnections outbound = new OpenedConnections();
     final CoordinatorGroup group;
     final WaitingCoordinators waiting;
     final Forwarding forwarding;
@@ -67,15 +67,15 @@ final class CoordinatorParts {
     final FailureDetector detector;
     final CoordinatorHandshakes handshakes;
     final Queries queries;
-    final Upkeep upkeep;
+    final Upkeep maintenance;
     final RingMembership ringMembership;
     final Versions versions;
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
-    final Spreading spreading = new Spreading(metadata, nodeStates);
+    final Spreading userPropagation = new Spreading(metadata, nodeStates);
     final UserChanges userChanges;
-    final OpenDoor openDoor;
+    final OpenDoor accessWarnings;
     final EnforcedUsers enforced;
     /** The time of the event that is being handled. */
     long now;
@@ -96,15 +96,15 @@ final class CoordinatorParts {
         this.waiting = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
-        this.openDoor = new OpenDoor(metadata, config.secret());
+        this.accessWarnings = new OpenDoor(metadata, config.secret());
         this.enforced = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
         Probing probing = new Probing(network, config.secret());
         this.detector =
-                new FailureDetector(config, nodeStates, probing, metadata::view, this::judgedDown);
+                new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
         this.versions =
                 new Versions(network, metadata, nodeStates, () -> log.group().self());
-        this.userChanges = new UserChanges(metadata, proposals, versions, spreading, openDoor);
+        this.userChanges = new UserChanges(metadata, proposals, versions, userPropagation, accessWarnings);
         LossReport losses = new LossReport(metadata);
         LostMajorities lost = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
@@ -112,7 +112,7 @@ final class CoordinatorParts {
                 nodeStates,
                 losses,
                 lost,
-                takeOvers,
+                recoveries,
                 group::away,
                 () -> detector.hasJustBegun(now));
         this.queries = new Queries(
@@ -122,12 +122,12 @@ final class CoordinatorParts {
                 handshakes,
                 versions,
                 waiting,
-                openDoor);
-        this.upkeep =
+                accessWarnings);
+        this.maintenance =
                 new Upkeep(config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, moves);
-        Introduction introduction = new Introduction(network, log);
-        this.members = new CoordinatorMembers(log, metadata, moves, introduction, journal);
+        Introduction candidateCheck = new Introduction(network, log);
+        this.members = new CoordinatorMembers(log, metadata, moves, candidateCheck, journal);
         this.operatorRequests = new OperatorRequests(
                 network,
                 metadata,
@@ -148,7 +148,7 @@ final class CoordinatorParts {
                 membership,
                 moves,
                 proposals,
-                upkeep,
+                maintenance,
                 () -> now,
                 clock,
                 journal);
@@ -162,19 +162,19 @@ final class CoordinatorParts {
                 new Heartbeats(
                         network, metadata, nodeStates, membership, proposals, probing, clock),
                 this::rebuilding);
-        own.add(probing, forwarding, introduction, versions, enforced);
+        outbound.add(probing, forwarding, candidateCheck, versions, enforced);
     }
 
     /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */
-    void rebuild(Set<String> without) {
+    void rebuild(Set<String> lostNodes) {
         RebuildInquiry inquiry =
-                new RebuildInquiry(new Rebuild(without), network, config.secret(), journal);
+                new RebuildInquiry(new Rebuild(lostNodes), network, config.secret(), journal);
         rebuild = inquiry;
-        own.add(inquiry);
+        outbound.add(inquiry);
     }
 
     /** Whether a rebuild was requested, even if the log has metadata. */
-    boolean rebuildAsked() {
+    boolean rebuildRequested() {
         return rebuild != null;
     }
 
@@ -184,11 +184,11 @@ final class CoordinatorParts {
         return metadata.created() ? null : rebuild;
     }
 
-    private void judgedDown(String id, String why) {
+    private void declareDown(String id, String reason) {
         proposals.propose(() -> {
             List<MetadataRecord> records = membership.down(id);
             if (!records.isEmpty()) {
-                journal.accept(id + " is DOWN: " + why);
+                journal.accept(id + " is DOWN: " + reason);
             }
             return records;
         });

@@ -72,7 +72,7 @@ final class NodeRequests {
         }
     }
 
-    private static Reply beginning() {
+    private static Reply clusterStartingError() {
         return Reply.error(
                 ErrorCode.STARTING,
                 "the cluster is still being created; nothing was changed. Try again");
@@ -86,7 +86,7 @@ final class NodeRequests {
         } else if (inquiry != null) {
             inquiry.register(connection, sequence, request);
         } else if (!metadata.created()) {
-            network.answer(connection, sequence, beginning());
+            network.answer(connection, sequence, clusterStartingError());
         } else {
             registration.register(connection, sequence, request);
         }

@@ -62,7 +62,7 @@ final class OperatorRequests {
     void request(long connection, long sequence, Request request) {
         proposals.submit(() -> decide(request), reply -> {
             if (reply.isOk() && !request.has(Option.PLAN)) {
-                tellOfLoss(request, reply);
+                logAcceptedLoss(request, reply);
             }
             boolean isAboutLoss =
                     request.verb() == Verb.ACKNOWLEDGE_LOSS || request.verb() == Verb.ACCEPT_LOSS;
@@ -103,11 +103,11 @@ final class OperatorRequests {
 
     /** Adds the epoch that a change produced; the reply to a plan already has the epoch of the plan. */
     private Reply withEpoch(Reply reply) {
-        boolean names = reply.isOk() && reply.field(EPOCH) == null;
-        return names ? reply.with(EPOCH, metadata.view().epoch()) : reply;
+        boolean needsEpoch = reply.isOk() && reply.field(EPOCH) == null;
+        return needsEpoch ? reply.with(EPOCH, metadata.view().epoch()) : reply;
     }
 
-    private void tellOfLoss(Request request, Reply reply) {
+    private void logAcceptedLoss(Request request, Reply reply) {
         if (request.verb() == Verb.ACCEPT_LOSS) {
             journal.accept("an operator accepted the loss of stores: " + reply.field("slots")
                     + " slots continue with the surviving stores");

@@ -9,32 +9,32 @@ import io.ringkv.protocol.Reply;
  */
 final class PauseDetector {
     /** A shorter pause is ignored, because clients' timeouts are longer than this. */
-    private static final long NOTICED_NANOS = 1_000_000_000L;
+    private static final long PAUSE_THRESHOLD_NANOS = 1_000_000_000L;
 
     /** After this time every request that waited during the pause has been read. */
-    private static final long AFTERMATH_NANOS = 500_000_000L;
+    private static final long DRAIN_NANOS = 500_000_000L;
 
-    static final Reply ASK_AGAIN = Reply.error(
+    static final Reply RETRY_ERROR = Reply.error(
             ErrorCode.STARTING,
             "this coordinator was paused, and the request may be out of date; nothing was changed."
                     + " Try again");
 
-    private long lastTurn;
-    private long over = Long.MIN_VALUE;
+    private long lastEventAt;
+    private long recentPauseUntil = Long.MIN_VALUE;
 
-    void begins(long now) {
-        lastTurn = now;
+    void start(long now) {
+        lastEventAt = now;
     }
 
     /** Call on every tick and every request. */
-    void turns(long now) {
-        if (now - lastTurn > NOTICED_NANOS) {
-            over = now + AFTERMATH_NANOS;
+    void onEvent(long now) {
+        if (now - lastEventAt > PAUSE_THRESHOLD_NANOS) {
+            recentPauseUntil = now + DRAIN_NANOS;
         }
-        lastTurn = now;
+        lastEventAt = now;
     }
 
-    boolean isJustOver(long now) {
-        return now < over;
+    boolean wasRecentlyPaused(long now) {
+        return now < recentPauseUntil;
     }
 }

@@ -24,7 +24,7 @@ final class Queries {
     private final CoordinatorHandshakes handshakes;
     private final Versions versions;
     private final WaitingCoordinators waiting;
-    private final OpenDoor openDoor;
+    private final OpenDoor accessWarnings;
 
     Queries(
             Metadata metadata,
@@ -33,9 +33,9 @@ final class Queries {
             CoordinatorHandshakes handshakes,
             Versions versions,
             WaitingCoordinators waiting,
-            OpenDoor openDoor) {
+            OpenDoor accessWarnings) {
         this.waiting = waiting;
-        this.openDoor = openDoor;
+        this.accessWarnings = accessWarnings;
         this.metadata = metadata;
         this.safeToStop = safeToStop;
         this.status = status;
@@ -44,24 +44,24 @@ final class Queries {
     }
 
     /** The part of {@code EXPLAIN} that needs no leader. */
-    Reply place(Request request) {
+    Reply placement(Request request) {
         return status.place(request);
     }
 
-    Reply answer(Request request) {
+    Reply handle(Request request) {
         View view = metadata.view();
         return switch (request.verb()) {
             case PING -> Reply.pong();
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(view, request.slot());
             case LIST_NODES -> ViewReplies.nodes(view);
             case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
-            case STATUS -> openDoor.addedTo(versions.addedTo(waiting.addedTo(status.status())));
+            case STATUS -> accessWarnings.addedTo(versions.addedTo(waiting.addedTo(status.status())));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.answer(request.argument(0));
             case INFO -> handshakes.info();
             default ->
                 request.verb().isData()
-                        ? elsewhere(view, request.slot())
+                        ? redirectToPrimary(view, request.slot())
                         : notServedHere(view, request.verb());
         };
     }
@@ -77,7 +77,7 @@ final class Queries {
     }
 
     /** Names the key's primary, since a coordinator holds no data. */
-    private static Reply elsewhere(View view, int slot) {
+    private static Reply redirectToPrimary(View view, int slot) {
         Member primary = view.primaryOf(slot);
         return primary == null
                 ? ViewReplies.nodesFor(view, slot)

@@ -19,20 +19,20 @@ final class RequestRouter {
     void request(long connection, long sequence, Request request) {
         Verb verb = request.verb();
         if (verb.side() != Verb.Side.COORDINATOR && verb != Verb.STATUS) {
-            answerHere(connection, sequence, request);
+            handleLocally(connection, sequence, request);
         } else if (verb.role() == Verb.Role.NODE) {
             parts.nodeRequests.request(parts.now, connection, sequence, request);
-        } else if (parts.pauseDetector.isJustOver(parts.now) && request.changes()) {
-            parts.network.answer(connection, sequence, PauseDetector.ASK_AGAIN);
+        } else if (parts.pauseDetector.wasRecentlyPaused(parts.now) && request.changes()) {
+            parts.network.answer(connection, sequence, PauseDetector.RETRY_ERROR);
         } else if (parts.proposals.leading()) {
-            ofLeader(connection, sequence, request);
+            handleAsLeader(connection, sequence, request);
         } else {
-            passOn(connection, sequence, request);
+            forwardToLeader(connection, sequence, request);
         }
     }
 
     /** Handles a request that needs no leader. */
-    private void answerHere(long connection, long sequence, Request request) {
+    private void handleLocally(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case HELLO -> {
                 parts.handshakes.hello(connection, sequence, request);
@@ -41,7 +41,7 @@ final class RequestRouter {
                 }
             }
             case PING, INFO ->
-                parts.network.answer(connection, sequence, parts.queries.answer(request));
+                parts.network.answer(connection, sequence, parts.queries.handle(request));
             case LIST_USERS ->
                 parts.network.answer(
                         connection, sequence, UserReplies.list(parts.enforced.users(), request));
@@ -64,15 +64,15 @@ final class RequestRouter {
                         sequence,
                         parts.group.isStarting()
                                 ? CoordinatorGroup.starting()
-                                : parts.queries.answer(request));
+                                : parts.queries.handle(request));
         }
     }
 
     /** Handles a change, or a query about state that only the leader has. */
-    private void ofLeader(long connection, long sequence, Request request) {
+    private void handleAsLeader(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case STATUS, EXPLAIN, SAFE_TO_STOP ->
-                parts.network.answer(connection, sequence, answer(request));
+                parts.network.answer(connection, sequence, query(request));
             case LIST_COORDINATORS ->
                 parts.network.answer(connection, sequence, parts.members.list());
             case ADD_COORDINATOR, REMOVE_COORDINATOR ->
@@ -93,7 +93,7 @@ final class RequestRouter {
      * Forwards a request to the leader, at most once. Without a leader, {@code STATUS} and {@code LIST_COORDINATORS}
      * are handled locally.
      */
-    private void passOn(long connection, long sequence, Request request) {
+    private void forwardToLeader(long connection, long sequence, Request request) {
         if (parts.handshakes.isCoordinator(connection)) {
             parts.network.answer(connection, sequence, parts.group.redirect());
         } else if (request.verb() == Verb.STATUS && parts.group.isLeaderless(parts.now)) {
@@ -102,16 +102,16 @@ final class RequestRouter {
                 && parts.group.isLeaderless(parts.now)) {
             parts.network.answer(connection, sequence, parts.members.list());
         } else if (request.verb() == Verb.EXPLAIN && !parts.forwarding.knowsLeader()) {
-            parts.network.answer(connection, sequence, parts.queries.place(request));
+            parts.network.answer(connection, sequence, parts.queries.placement(request));
         } else {
             parts.forwarding.forward(parts.now, connection, sequence, request);
         }
     }
 
-    private Reply answer(Request request) {
+    private Reply query(Request request) {
         RebuildInquiry inquiry = parts.rebuilding();
         return inquiry != null && request.verb() == Verb.STATUS
                 ? inquiry.status()
-                : parts.queries.answer(request);
+                : parts.queries.handle(request);
     }
 }

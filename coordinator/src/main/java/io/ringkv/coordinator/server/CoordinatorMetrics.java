@@ -47,7 +47,7 @@ final class CoordinatorMetrics implements MetricSource {
 
     private CompletionStage<Long> timesLed() {
         CompletableFuture<Long> times = new CompletableFuture<>();
-        loop.execute(actor -> times.complete(((CoordinatorCore) actor).timesLed()));
+        loop.execute(actor -> times.complete(((CoordinatorCore) actor).leaderTerms()));
         return times;
     }
 

@@ -148,7 +148,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                     JOURNAL.info(event);
                     events.add(event);
                 });
-        core.belongsTo(directory.cluster());
+        core.setSavedCluster(directory.cluster());
         core.whenCreated(directory::belongsTo);
         if (settings.rebuild()) {
             core.rebuild(settings.rebuildWithout());

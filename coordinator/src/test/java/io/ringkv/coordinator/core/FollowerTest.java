@@ -205,7 +205,7 @@ class FollowerTest {
                 .asString()
                 .contains("still forming", "c2 (h2");
 
-        fresh.core.belongsTo("k1");
+        fresh.core.setSavedCluster("k1");
         assertThat(fresh.send(CLIENT, STATUS).items().toString()).contains("no majority");
     }
 
