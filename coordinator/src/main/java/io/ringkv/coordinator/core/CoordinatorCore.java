@@ -58,7 +58,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
 
     /** Sets the cluster id from the data directory; empty for none. Call before {@link #start}. */
     public void setSavedCluster(String cluster) {
-        parts.handshakes.belongsTo(cluster);
+        parts.handshakes.setSavedCluster(cluster);
     }
 
     /** Sets the callback that receives the cluster id as soon as it is known. Call before {@link #start}. */

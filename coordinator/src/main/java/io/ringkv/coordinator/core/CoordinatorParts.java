@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
-import io.ringkv.coordinator.core.connection.OpenedConnections;
+import io.ringkv.coordinator.core.connection.OutboundConnections;
 import io.ringkv.coordinator.core.connection.Subscribers;
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
 import io.ringkv.coordinator.core.group.CoordinatorMembers;
@@ -58,7 +58,7 @@ final class CoordinatorParts {
     final Moves moves = new Moves(metadata, nodeStates);
     final TakeOvers recoveries = new TakeOvers(metadata);
     final PauseDetector pauseDetector = new PauseDetector();
-    final OpenedConnections outbound = new OpenedConnections();
+    final OutboundConnections outbound = new OutboundConnections();
     final CoordinatorGroup group;
     final WaitingCoordinators waiting;
     final Forwarding forwarding;

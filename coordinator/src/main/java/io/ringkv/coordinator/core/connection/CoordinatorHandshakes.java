@@ -41,7 +41,7 @@ public final class CoordinatorHandshakes {
     }
 
     /** Sets the cluster of the directory, which is known before the log has been replayed. */
-    public void belongsTo(String cluster) {
+    public void setSavedCluster(String cluster) {
         savedCluster = cluster;
     }
 
@@ -85,20 +85,20 @@ public final class CoordinatorHandshakes {
             network.allowOvertaking(connection);
         }
         network.answer(
-                connection, sequence, coordinators.contains(connection) ? info() : greeting());
+                connection, sequence, coordinators.contains(connection) ? info() : helloReply());
     }
 
     /** Returns the reply to {@code INFO}: this process's identity in the cluster and in the group of coordinators. */
     public Reply info() {
         LogGroup group = log.group();
-        return greeting()
+        return helloReply()
                 .with("id", group.self())
                 .with("leader", group.hasLeader() ? group.leader() : "-")
                 .with("log", log.id())
                 .with("disk", group.disk(group.self()));
     }
 
-    private Reply greeting() {
+    private Reply helloReply() {
         return Reply.ok()
                 .with("proto", "1")
                 .with("role", "coordinator")

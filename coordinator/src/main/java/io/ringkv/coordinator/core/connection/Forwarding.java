@@ -19,23 +19,23 @@ import java.util.function.Supplier;
  * each is sent once, and the leader's reply is relayed. The outcome of a change without a reply is UNKNOWN. If no
  * leader is found, nothing was changed.
  */
-public final class Forwarding implements OwnConnections {
-    private static final int OPEN_MAX = 1_000;
-    private static final long PATIENCE_NANOS = 3_000_000_000L;
+public final class Forwarding implements ConnectionOwner {
+    private static final int IN_FLIGHT_MAX = 1_000;
+    private static final long TIMEOUT_NANOS = 3_000_000_000L;
     /** Adding a member takes longer, because the new member must first catch up. */
-    private static final long MEMBERS_PATIENCE_NANOS = 10_000_000_000L;
+    private static final long MEMBER_CHANGE_TIMEOUT_NANOS = 10_000_000_000L;
 
     private static final String HELLO_TAG = "hello";
 
     /** One forwarded request. */
-    private static final class Passed {
+    private static final class ForwardedRequest {
         final long connection;
         final long sequence;
         final Request request;
         final long deadline;
         boolean sent;
 
-        Passed(long connection, long sequence, Request request, long deadline) {
+        ForwardedRequest(long connection, long sequence, Request request, long deadline) {
             this.connection = connection;
             this.sequence = sequence;
             this.request = request;
@@ -47,10 +47,10 @@ public final class Forwarding implements OwnConnections {
     private final String secret;
     private final Metadata metadata;
     private final Supplier<LogGroup> group;
-    private final Map<String, Passed> open = new LinkedHashMap<>();
-    private long link = -1;
-    private boolean greeted;
-    private String linkedTo = "";
+    private final Map<String, ForwardedRequest> inFlight = new LinkedHashMap<>();
+    private long leaderConnection = -1;
+    private boolean handshakeDone;
+    private String leaderAddress = "";
     private long tags;
 
     public Forwarding(Network network, String secret, Metadata metadata, Supplier<LogGroup> group) {
@@ -66,25 +66,25 @@ public final class Forwarding implements OwnConnections {
 
     public void forward(long now, long connection, long sequence, Request request) {
         Coordinator leader = group.get().leaderElsewhere();
-        if (leader == null || open.size() >= OPEN_MAX) {
+        if (leader == null || inFlight.size() >= IN_FLIGHT_MAX) {
             network.answer(connection, sequence, noLeader());
             return;
         }
-        if (!leader.address().equals(linkedTo)) {
-            hangUp();
+        if (!leader.address().equals(leaderAddress)) {
+            closeConnection();
         }
-        if (link < 0) {
-            link = network.connect(leader.host(), leader.port());
-            linkedTo = leader.address();
+        if (leaderConnection < 0) {
+            leaderConnection = network.connect(leader.host(), leader.port());
+            leaderAddress = leader.address();
         }
-        open.put("f" + ++tags, new Passed(connection, sequence, request, now + patience(request)));
+        inFlight.put("f" + ++tags, new ForwardedRequest(connection, sequence, request, now + timeoutFor(request)));
         sendAll();
     }
 
-    private static long patience(Request request) {
+    private static long timeoutFor(Request request) {
         return switch (request.verb()) {
-            case ADD_COORDINATOR, REMOVE_COORDINATOR -> MEMBERS_PATIENCE_NANOS;
-            default -> PATIENCE_NANOS;
+            case ADD_COORDINATOR, REMOVE_COORDINATOR -> MEMBER_CHANGE_TIMEOUT_NANOS;
+            default -> TIMEOUT_NANOS;
         };
     }
 
@@ -96,61 +96,61 @@ public final class Forwarding implements OwnConnections {
     }
 
     private void sendAll() {
-        if (!greeted) {
+        if (!handshakeDone) {
             return;
         }
-        open.forEach((tag, passed) -> {
-            if (!passed.sent) {
-                passed.sent = true;
-                network.request(link, passed.request.withTag(tag));
+        inFlight.forEach((tag, forwarded) -> {
+            if (!forwarded.sent) {
+                forwarded.sent = true;
+                network.request(leaderConnection, forwarded.request.withTag(tag));
             }
         });
     }
 
     @Override
     public boolean owns(long connection) {
-        return connection == link && link >= 0;
+        return connection == leaderConnection && leaderConnection >= 0;
     }
 
     @Override
     public void connected(long connection) {
         network.request(
-                link, CoordinatorHello.with(secret, metadata).tag(HELLO_TAG).build());
+                leaderConnection, CoordinatorHello.with(secret, metadata).tag(HELLO_TAG).build());
     }
 
     @Override
     public void reply(long connection, Reply reply) {
         if (HELLO_TAG.equals(reply.tag())) {
             if (reply.isOk()) {
-                greeted = true;
+                handshakeDone = true;
                 sendAll();
             } else {
-                hangUp();
+                closeConnection();
             }
             return;
         }
-        Passed passed = reply.tag() == null ? null : open.remove(reply.tag());
-        if (passed != null) {
+        ForwardedRequest forwarded = reply.tag() == null ? null : inFlight.remove(reply.tag());
+        if (forwarded != null) {
             // The other coordinator is no longer the leader, so it has changed nothing.
-            boolean isLeaders = !reply.isError(ErrorCode.NOT_LEADER);
-            answer(passed, isLeaders ? reply.withTag(null) : noLeader());
+            boolean fromLeader = !reply.isError(ErrorCode.NOT_LEADER);
+            respond(forwarded, fromLeader ? reply.withTag(null) : noLeader());
         }
     }
 
     @Override
     public void disconnected(long connection) {
-        link = -1;
-        greeted = false;
-        linkedTo = "";
-        List<Passed> all = new ArrayList<>(open.values());
-        open.clear();
-        all.forEach(passed -> answer(passed, unanswered(passed, "the connection to it broke")));
+        leaderConnection = -1;
+        handshakeDone = false;
+        leaderAddress = "";
+        List<ForwardedRequest> all = new ArrayList<>(inFlight.values());
+        inFlight.clear();
+        all.forEach(forwarded -> respond(forwarded, noReplyError(forwarded, "the connection to it broke")));
     }
 
-    private void hangUp() {
-        if (link >= 0) {
-            network.close(link);
-            disconnected(link);
+    private void closeConnection() {
+        if (leaderConnection >= 0) {
+            network.close(leaderConnection);
+            disconnected(leaderConnection);
         }
     }
 
@@ -158,26 +158,26 @@ public final class Forwarding implements OwnConnections {
     @Override
     public void tick(long now) {
         Coordinator leader = group.get().leaderElsewhere();
-        if (link >= 0 && (leader == null || !leader.address().equals(linkedTo))) {
-            hangUp();
+        if (leaderConnection >= 0 && (leader == null || !leader.address().equals(leaderAddress))) {
+            closeConnection();
         }
-        for (Map.Entry<String, Passed> entry : new ArrayList<>(open.entrySet())) {
+        for (Map.Entry<String, ForwardedRequest> entry : new ArrayList<>(inFlight.entrySet())) {
             if (entry.getValue().deadline <= now) {
-                open.remove(entry.getKey());
-                answer(entry.getValue(), unanswered(entry.getValue(), "it did not answer in time"));
+                inFlight.remove(entry.getKey());
+                respond(entry.getValue(), noReplyError(entry.getValue(), "it did not answer in time"));
             }
         }
     }
 
-    private void answer(Passed passed, Reply reply) {
-        network.answer(passed.connection, passed.sequence, reply);
+    private void respond(ForwardedRequest forwarded, Reply reply) {
+        network.answer(forwarded.connection, forwarded.sequence, reply);
     }
 
-    private static Reply unanswered(Passed passed, String why) {
-        return passed.sent && passed.request.changes()
+    private static Reply noReplyError(ForwardedRequest forwarded, String reason) {
+        return forwarded.sent && forwarded.request.changes()
                 ? Reply.error(
                         ErrorCode.CONNECTION_LOST,
-                        "the change was forwarded to the leading coordinator, and " + why
+                        "the change was forwarded to the leading coordinator, and " + reason
                                 + ": it may have been made. Check STATUS, then retry")
                 : noLeader();
     }

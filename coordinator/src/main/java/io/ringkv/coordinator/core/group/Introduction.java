@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.OwnConnections;
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.ErrorCode;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * Checks a coordinator before it is added: whether it responds at its address, has the expected id, and waits for this
  * log. The log itself would retry for a long time and could not name the problem. One check runs at a time.
  */
-public final class Introduction implements OwnConnections {
+public final class Introduction implements ConnectionOwner {
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
 
     /** The log id reported by a coordinator that has not found its log yet. */

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.group;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
-import io.ringkv.coordinator.core.connection.OwnConnections;
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * Collects the views of nodes for a rebuild. It queries every node that tries to register, at its advertised address.
  * No node is admitted before {@link Rebuild} has enough views, and nodes retry by themselves.
  */
-public final class RebuildInquiry implements OwnConnections {
+public final class RebuildInquiry implements ConnectionOwner {
     private static final String VIEW_TAG = "v";
     private static final String USERS_TAG = "u";
     private static final long PATIENCE_NANOS = 5_000_000_000L;

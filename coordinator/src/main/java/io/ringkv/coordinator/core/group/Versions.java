@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.OwnConnections;
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * Raises the format version of the cluster once every member supports a newer one. Nodes report theirs with each
  * heartbeat. Other coordinators are queried one after the other, because they must be able to read the log as well.
  */
-public final class Versions implements OwnConnections {
+public final class Versions implements ConnectionOwner {
     private static final long PAUSE_NANOS = 2_000_000_000L;
 
     private final Network network;

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.liveness;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
-import io.ringkv.coordinator.core.connection.OwnConnections;
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
  * Probes nodes over short-lived connections, with one request each: whether a node responds at its advertised address,
  * or, with {@code PROBE}, whether it reaches another node.
  */
-public final class Probing implements OwnConnections {
+public final class Probing implements ConnectionOwner {
     private static final long TIMEOUT_NANOS = 1_500_000_000L;
     private static final String PROBE_TAG = "p";
 

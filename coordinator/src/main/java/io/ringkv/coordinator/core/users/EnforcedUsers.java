@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.users;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
-import io.ringkv.coordinator.core.connection.OwnConnections;
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.ErrorCode;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * The users that this coordinator enforces. After a start its log may be empty or partly replayed, and so seem to allow
  * unrestricted access. It therefore admits nobody until it leads, or has fetched the users from the leader.
  */
-public final class EnforcedUsers implements OwnConnections {
+public final class EnforcedUsers implements ConnectionOwner {
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final String TAG = "users";
 
