@@ -29,13 +29,13 @@ import java.util.Set;
 class RebuildTest {
     private final Cluster lost = Cluster.formed(3, 4);
 
-    private View older() {
+    private View advanceAndGetOlderView() {
         View before = lost.view();
         lost.apply(lost.membership.down("n4"));
         return before;
     }
 
-    private static Rebuild carried(View view, String... ids) {
+    private static Rebuild rebuildFrom(View view, String... ids) {
         Rebuild rebuild = new Rebuild(Set.of());
         for (String id : ids) {
             rebuild.carries(id, view);
@@ -47,12 +47,12 @@ class RebuildTest {
 
     @Test
     void without_any_view_it_waits_for_nodes() {
-        assertThat(carried(View.none(), "n1").obstacle()).contains("no node with a saved view");
+        assertThat(rebuildFrom(View.none(), "n1").obstacle()).contains("no node with a saved view");
     }
 
     @Test
-    void it_waits_for_every_member_of_the_newest_view_and_names_who_is_missing() {
-        Rebuild rebuild = carried(lost.view(), "n1", "n2");
+    void it_waits_for_every_member_of_the_newest_view_and_names_the_missing_ones() {
+        Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2");
         assertThat(rebuild.obstacle())
                 .contains(
                         "n3 (host-n3:5000), n4 (host-n4:5000)",
@@ -66,8 +66,8 @@ class RebuildTest {
 
     @Test
     void the_newest_view_wins_and_the_epoch_lies_above_every_one_that_was_seen() {
-        View before = older();
-        Rebuild rebuild = carried(before, "n1", "n2", "n4");
+        View before = advanceAndGetOlderView();
+        Rebuild rebuild = rebuildFrom(before, "n1", "n2", "n4");
         rebuild.carries("n3", lost.view());
         rebuild.seen(4_711);
         View result = rebuild.result();
@@ -80,10 +80,10 @@ class RebuildTest {
     }
 
     @Test
-    void a_member_of_a_newer_view_alone_is_waited_for_as_well() {
+    void a_member_that_is_only_in_a_newer_view_is_waited_for_too() {
         View before = lost.view();
         lost.join("n5");
-        Rebuild rebuild = carried(before, "n1", "n2", "n3");
+        Rebuild rebuild = rebuildFrom(before, "n1", "n2", "n3");
         rebuild.carries("n4", lost.view());
         assertThat(rebuild.obstacle()).contains("waits for n5 (host-n5:5000)");
     }
@@ -101,11 +101,11 @@ class RebuildTest {
     }
 
     @Test
-    void a_new_disk_has_nothing_to_say_and_counts_for_nothing() {
-        Rebuild rebuild = carried(lost.view(), "n1", "n2", "n3");
+    void an_empty_disk_has_no_view_and_counts_for_no_majority() {
+        Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2", "n3");
         rebuild.carries("n4", View.none());
         assertThat(rebuild.obstacle()).isNull();
-        Rebuild two = carried(lost.view(), "n1", "n2");
+        Rebuild two = rebuildFrom(lost.view(), "n1", "n2");
         two.carries("n3", View.none());
         two.carries("n4", View.none());
         assertThat(two.obstacle()).contains("a majority of the replicas");
@@ -113,14 +113,14 @@ class RebuildTest {
 
     @Test
     void nodes_of_two_clusters_are_never_mixed() {
-        Rebuild rebuild = carried(lost.view(), "n1", "n2", "n3", "n4");
+        Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2", "n3", "n4");
         View v = lost.view();
         rebuild.carries(
                 "x1", new View("other", "", 1, 3, 20, v.members(), List.of(), EpochGaps.NONE));
         assertThat(rebuild.obstacle()).contains("x1 belongs to cluster other");
     }
 
-    private static View leapt(View view, String name, long epoch, EpochGaps gaps) {
+    private static View withEpoch(View view, String name, long epoch, EpochGaps gaps) {
         return new View(
                 view.clusterId(),
                 name,
@@ -133,20 +133,20 @@ class RebuildTest {
     }
 
     @Test
-    void of_two_histories_the_one_that_most_nodes_know_goes_on_above_both() {
+    void of_two_histories_the_one_on_most_nodes_continues_with_an_epoch_above_both() {
         long last = lost.view().epoch();
-        View cluster = leapt(lost.view(), "whole", 2_000, EpochGaps.NONE.with(last + 1, 1_999));
-        for (long copys : new long[] {1_500, 9_000}) {
-            View copy = leapt(lost.view(), "copy", copys, EpochGaps.NONE.with(last + 1, copys - 1));
+        View cluster = withEpoch(lost.view(), "whole", 2_000, EpochGaps.NONE.with(last + 1, 1_999));
+        for (long copyEpoch : new long[] {1_500, 9_000}) {
+            View copy = withEpoch(lost.view(), "copy", copyEpoch, EpochGaps.NONE.with(last + 1, copyEpoch - 1));
             Rebuild rebuild = new Rebuild(Set.of());
             rebuild.carries("n1", cluster);
             rebuild.carries("n2", copy);
             rebuild.carries("n3", cluster);
             rebuild.carries("n4", cluster);
             View result = rebuild.result();
-            assertThat(result.epoch()).isGreaterThan(Math.max(copys, 2_000));
+            assertThat(result.epoch()).isGreaterThan(Math.max(copyEpoch, 2_000));
             assertThat(result.clusterName()).isEqualTo("whole");
-            assertThat(result.lacks(copys))
+            assertThat(result.lacks(copyEpoch))
                     .as("whoever followed it may come back")
                     .isFalse();
         }
@@ -155,9 +155,9 @@ class RebuildTest {
     // ---- the record
 
     @Test
-    void what_is_rebuilt_is_the_same_through_the_log_and_its_snapshot() {
-        older();
-        View result = carried(lost.view(), "n1", "n2", "n3", "n4").result();
+    void the_rebuilt_view_survives_the_log_and_its_snapshot() {
+        advanceAndGetOlderView();
+        View result = rebuildFrom(lost.view(), "n1", "n2", "n3", "n4").result();
         Cluster again = new Cluster();
         again.apply(List.of(MetadataRecord.ClusterRebuilt.of(result)));
         assertThat(again.metadata.created()).isTrue();
@@ -171,7 +171,7 @@ class RebuildTest {
     }
 
     @Test
-    void lists_before_the_current_one_still_count_until_a_term_is_active() {
+    void prior_replica_sets_still_count_until_a_term_is_active() {
         Disk here = new Disk("n1", "new");
         lost.register(Cluster.registration("n1", 11, "new").build(), false);
         lost.apply(lost.membership.up("n1"));
@@ -187,23 +187,23 @@ class RebuildTest {
 
         Cluster again = new Cluster();
         again.apply(List.of(MetadataRecord.ClusterRebuilt.of(
-                carried(lost.view(), "n1", "n2", "n3", "n4").result())));
+                rebuildFrom(lost.view(), "n1", "n2", "n3", "n4").result())));
         again.apply(again.membership.down(again.assignment(slot).primary()));
         assertThat(again.assignment(slot).priorLists()).containsAll(prior);
     }
 
     // ---- the whole coordinator
 
-    private static Reply registers(ScriptedCoordinator coordinator, int number) {
+    private static Reply register(ScriptedCoordinator coordinator, int number) {
         return coordinator.register(number, "n" + number, number);
     }
 
     @Test
-    void a_coordinator_asks_each_node_for_its_view_and_lets_all_in_once_it_has_seen_enough() {
+    void a_coordinator_collects_the_views_of_the_nodes_and_admits_them_once_it_has_enough() {
         ScriptedCoordinator coordinator = ScriptedCoordinator.rebuilding(Set.of(), lost.view());
         List<Reply> refused = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            refused.add(registers(coordinator, i));
+            refused.add(register(coordinator, i));
         }
         coordinator.seconds(5);
         assertThat(refused).allMatch(reply -> reply.isError(ErrorCode.STARTING));
@@ -212,12 +212,12 @@ class RebuildTest {
         assertThat(status.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(status.items().toString()).contains("waits for n4");
 
-        assertThat(registers(coordinator, 4).isError(ErrorCode.STARTING)).isTrue();
+        assertThat(register(coordinator, 4).isError(ErrorCode.STARTING)).isTrue();
         coordinator.seconds(1);
         assertThat(coordinator.view().clusterId()).isEqualTo(Cluster.ID);
         assertThat(coordinator.view().epoch()).isGreaterThan(lost.view().epoch());
         for (int i = 1; i <= 4; i++) {
-            assertThat(registers(coordinator, i).isOk()).isTrue();
+            assertThat(register(coordinator, i).isOk()).isTrue();
         }
         coordinator.seconds(10);
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
@@ -228,7 +228,7 @@ class RebuildTest {
     }
 
     @Test
-    void a_node_that_does_not_say_what_it_carries_is_asked_again() {
+    void a_node_that_does_not_return_its_view_is_queried_again() {
         ScriptedNetwork network = new ScriptedNetwork();
         RebuildInquiry inquiry = new RebuildInquiry(new Rebuild(Set.of()), network, "", what -> {});
         Request registration = Cluster.registration("n1", 1, "d1").build();

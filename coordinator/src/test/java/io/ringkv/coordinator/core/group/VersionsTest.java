@@ -23,7 +23,7 @@ import java.util.Optional;
 class VersionsTest {
     private final ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
 
-    private void upgrades(int node) {
+    private void upgradeNode(int node) {
         Request beat = ScriptedCoordinator.heartbeat("n" + node, node).toBuilder()
                 .option(Option.FORMAT, Formats.NEWEST)
                 .option(Option.CLUSTER_PORT, 15_000 + node)
@@ -37,24 +37,24 @@ class VersionsTest {
     }
 
     @Test
-    void the_format_rises_once_the_last_node_knows_it() {
+    void the_format_is_raised_once_the_last_node_supports_it() {
         assertThat(status()).contains("not yet known of: n1, n2, n3");
-        upgrades(1);
-        upgrades(3);
+        upgradeNode(1);
+        upgradeNode(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
         assertThat(status()).contains("not yet known of: n2");
-        upgrades(2);
+        upgradeNode(2);
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
         assertThat(status()).doesNotContain("not yet known of");
     }
 
     @Test
-    void a_node_that_is_away_is_waited_for() {
+    void a_down_node_blocks_the_upgrade() {
         coordinator.disconnect(2);
         coordinator.seconds(4);
         assertThat(coordinator.member("n2").state()).isEqualTo(MemberState.DOWN);
-        upgrades(1);
-        upgrades(3);
+        upgradeNode(1);
+        upgradeNode(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
     }
 
@@ -64,9 +64,9 @@ class VersionsTest {
                 new LogGroup("c1", "c1", ScriptedCoordinator.THREE.subList(0, 2), List.of());
         coordinator.setHelloReply("h2:5000", Optional.of(Reply.ok().with("role", "coordinator")));
         coordinator.seconds(3);
-        upgrades(1);
-        upgrades(2);
-        upgrades(3);
+        upgradeNode(1);
+        upgradeNode(2);
+        upgradeNode(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
         assertThat(status()).contains("not yet known of: c2");
         coordinator.setHelloReply("h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
@@ -76,9 +76,9 @@ class VersionsTest {
 
     @Test
     void an_older_node_does_not_join_any_more() {
-        upgrades(1);
-        upgrades(2);
-        upgrades(3);
+        upgradeNode(1);
+        upgradeNode(2);
+        upgradeNode(3);
         assertThat(coordinator.register(4, "n4", 4).isOk()).isTrue();
         coordinator.seconds(3);
         assertThat(coordinator.member("n4").state()).isEqualTo(MemberState.JOINING);
@@ -101,9 +101,9 @@ class VersionsTest {
 
     @Test
     void the_format_is_kept_in_a_snapshot_and_in_a_view() {
-        upgrades(1);
-        upgrades(2);
-        upgrades(3);
+        upgradeNode(1);
+        upgradeNode(2);
+        upgradeNode(3);
         byte[] snapshot = coordinator.core.snapshot();
         ScriptedCoordinator other = ScriptedCoordinator.ofThree();
         other.core.restored(other.now(), snapshot);
@@ -112,11 +112,11 @@ class VersionsTest {
 
     @Test
     void ports_for_cluster_clients_are_kept_once_every_member_can_read_them() {
-        upgrades(1);
-        upgrades(2);
+        upgradeNode(1);
+        upgradeNode(2);
         coordinator.seconds(1);
         assertThat(coordinator.member("n1").clusterPort()).isZero();
-        upgrades(3);
+        upgradeNode(3);
         coordinator.seconds(1);
         assertThat(coordinator.view().members())
                 .extracting(Member::clusterPort)
