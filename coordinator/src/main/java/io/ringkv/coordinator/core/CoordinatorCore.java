@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core;
 
-import io.ringkv.coordinator.core.group.RebuildInquiry;
+import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.port.LogEvents;
@@ -142,7 +142,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         if (!parts.proposals.leading()) {
             return;
         }
-        RebuildInquiry inquiry = parts.rebuilding();
+        RebuildViewCollector inquiry = parts.rebuilding();
         if (inquiry != null) {
             parts.proposals.propose(() -> parts.metadata.created() ? List.of() : inquiry.records());
             return;
@@ -153,8 +153,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.detector.tick(parts.now);
         parts.recoveries.tick(parts.now);
         parts.maintenance.tick(parts.now);
-        parts.versions.lead(parts.now);
-        parts.proposals.propose(parts.versions::raised);
+        parts.versions.tickAsLeader(parts.now);
+        parts.proposals.propose(parts.versions::upgradeRecords);
         parts.proposals.propose(parts.group::changed);
         parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
         if (parts.now - viewChangedAt >= MOVE_DELAY_NANOS) {
@@ -225,7 +225,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.nodeStates.forgetAll();
             parts.detector.began(parts.now);
             parts.maintenance.began();
-            parts.versions.began();
+            parts.versions.becameLeader();
             parts.ringMembership.began();
             if (parts.accessWarnings.isOpen()) {
                 parts.journal.accept(Users.NOTICE_OF_NONE);

@@ -6,10 +6,10 @@ import io.ringkv.coordinator.core.connection.OutboundConnections;
 import io.ringkv.coordinator.core.connection.Subscribers;
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
 import io.ringkv.coordinator.core.group.CoordinatorMembers;
-import io.ringkv.coordinator.core.group.Introduction;
+import io.ringkv.coordinator.core.group.CandidateCheck;
 import io.ringkv.coordinator.core.group.Rebuild;
-import io.ringkv.coordinator.core.group.RebuildInquiry;
-import io.ringkv.coordinator.core.group.Versions;
+import io.ringkv.coordinator.core.group.RebuildViewCollector;
+import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.liveness.FailureDetector;
 import io.ringkv.coordinator.core.liveness.NodeStates;
@@ -69,7 +69,7 @@ final class CoordinatorParts {
     final Queries queries;
     final Upkeep maintenance;
     final RingMembership ringMembership;
-    final Versions versions;
+    final FormatUpgrade versions;
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
@@ -80,7 +80,7 @@ final class CoordinatorParts {
     /** The time of the event that is being handled. */
     long now;
 
-    private @Nullable RebuildInquiry rebuild;
+    private @Nullable RebuildViewCollector rebuild;
 
     CoordinatorParts(
             CoordinatorConfig config,
@@ -103,7 +103,7 @@ final class CoordinatorParts {
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
         this.versions =
-                new Versions(network, metadata, nodeStates, () -> log.group().self());
+                new FormatUpgrade(network, metadata, nodeStates, () -> log.group().self());
         this.userChanges = new UserChanges(metadata, proposals, versions, userPropagation, accessWarnings);
         LossReport losses = new LossReport(metadata);
         LostMajorities lost = new LostMajorities(metadata);
@@ -113,7 +113,7 @@ final class CoordinatorParts {
                 losses,
                 lost,
                 recoveries,
-                group::away,
+                group::unreachableReasons,
                 () -> detector.hasJustBegun(now));
         this.queries = new Queries(
                 metadata,
@@ -126,7 +126,7 @@ final class CoordinatorParts {
         this.maintenance =
                 new Upkeep(config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, moves);
-        Introduction candidateCheck = new Introduction(network, log);
+        CandidateCheck candidateCheck = new CandidateCheck(network, log);
         this.members = new CoordinatorMembers(log, metadata, moves, candidateCheck, journal);
         this.operatorRequests = new OperatorRequests(
                 network,
@@ -167,8 +167,8 @@ final class CoordinatorParts {
 
     /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */
     void rebuild(Set<String> lostNodes) {
-        RebuildInquiry inquiry =
-                new RebuildInquiry(new Rebuild(lostNodes), network, config.secret(), journal);
+        RebuildViewCollector inquiry =
+                new RebuildViewCollector(new Rebuild(lostNodes), network, config.secret(), journal);
         rebuild = inquiry;
         outbound.add(inquiry);
     }
@@ -180,7 +180,7 @@ final class CoordinatorParts {
 
     /** The collector that gathers the nodes' views for a rebuild; null once there is metadata. */
     @Nullable
-    RebuildInquiry rebuilding() {
+    RebuildViewCollector rebuilding() {
         return metadata.created() ? null : rebuild;
     }
 

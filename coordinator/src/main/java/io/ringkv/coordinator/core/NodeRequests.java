@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
-import io.ringkv.coordinator.core.group.RebuildInquiry;
+import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.membership.Heartbeats;
 import io.ringkv.coordinator.core.membership.Registration;
 import io.ringkv.coordinator.core.metadata.Admission;
@@ -30,7 +30,7 @@ final class NodeRequests {
     private final CoordinatorGroup group;
     private final Registration registration;
     private final Heartbeats heartbeats;
-    private final Supplier<@Nullable RebuildInquiry> rebuilding;
+    private final Supplier<@Nullable RebuildViewCollector> rebuilding;
 
     NodeRequests(
             Network network,
@@ -40,7 +40,7 @@ final class NodeRequests {
             CoordinatorGroup group,
             Registration registration,
             Heartbeats heartbeats,
-            Supplier<@Nullable RebuildInquiry> rebuilding) {
+            Supplier<@Nullable RebuildViewCollector> rebuilding) {
         this.network = network;
         this.metadata = metadata;
         this.handshakes = handshakes;
@@ -79,7 +79,7 @@ final class NodeRequests {
     }
 
     private void register(long connection, long sequence, Request request) {
-        RebuildInquiry inquiry = rebuilding.get();
+        RebuildViewCollector inquiry = rebuilding.get();
         Reply refusal = Admission.refusal(request);
         if (refusal != null) {
             network.answer(connection, sequence, refusal);

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
-import io.ringkv.coordinator.core.group.Versions;
+import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.status.ClusterStatus;
@@ -22,7 +22,7 @@ final class Queries {
     private final ClusterStatus status;
     private final SafeToStop safeToStop;
     private final CoordinatorHandshakes handshakes;
-    private final Versions versions;
+    private final FormatUpgrade versions;
     private final WaitingCoordinators waiting;
     private final OpenDoor accessWarnings;
 
@@ -31,7 +31,7 @@ final class Queries {
             ClusterStatus status,
             SafeToStop safeToStop,
             CoordinatorHandshakes handshakes,
-            Versions versions,
+            FormatUpgrade versions,
             WaitingCoordinators waiting,
             OpenDoor accessWarnings) {
         this.waiting = waiting;

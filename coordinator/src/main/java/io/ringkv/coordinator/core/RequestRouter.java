@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
-import io.ringkv.coordinator.core.group.RebuildInquiry;
+import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -37,7 +37,7 @@ final class RequestRouter {
             case HELLO -> {
                 parts.handshakes.hello(connection, sequence, request);
                 if (parts.handshakes.isCoordinator(connection)) {
-                    parts.waiting.greeted(request);
+                    parts.waiting.onHello(request);
                 }
             }
             case PING, INFO ->
@@ -109,7 +109,7 @@ final class RequestRouter {
     }
 
     private Reply query(Request request) {
-        RebuildInquiry inquiry = parts.rebuilding();
+        RebuildViewCollector inquiry = parts.rebuilding();
         return inquiry != null && request.verb() == Verb.STATUS
                 ? inquiry.status()
                 : parts.queries.handle(request);

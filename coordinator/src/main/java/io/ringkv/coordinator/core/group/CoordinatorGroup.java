@@ -30,8 +30,8 @@ public final class CoordinatorGroup {
     private final Metadata metadata;
     private final Supplier<LogGroup> group;
     private final Supplier<String> cluster;
-    private long lastLed;
-    private boolean everLed;
+    private long leaderLastSeenAt;
+    private boolean hasSeenLeader;
 
     /** @param cluster returns the id of this coordinator's cluster; empty while it belongs to none */
     public CoordinatorGroup(Metadata metadata, Supplier<LogGroup> group, Supplier<String> cluster) {
@@ -41,19 +41,19 @@ public final class CoordinatorGroup {
     }
 
     public void start(long now) {
-        lastLed = now;
+        leaderLastSeenAt = now;
     }
 
     public void tick(long now) {
         if (group.get().hasLeader()) {
-            lastLed = now;
-            everLed = true;
+            leaderLastSeenAt = now;
+            hasSeenLeader = true;
         }
     }
 
     /** Whether the group has had no leader for longer than an election takes. */
     public boolean isLeaderless(long now) {
-        return !group.get().hasLeader() && now - lastLed > ELECTION_NANOS_MAX;
+        return !group.get().hasLeader() && now - leaderLastSeenAt > ELECTION_NANOS_MAX;
     }
 
     /**
@@ -61,7 +61,7 @@ public final class CoordinatorGroup {
      * coordinator never counts as starting.
      */
     public boolean isStarting() {
-        return !everLed && !group.get().hasLeader() && group.get().members().size() > 1;
+        return !hasSeenLeader && !group.get().hasLeader() && group.get().members().size() > 1;
     }
 
     public static Reply starting() {
@@ -96,7 +96,7 @@ public final class CoordinatorGroup {
     }
 
     /** Returns a reason for {@code STATUS} for each unreachable coordinator. Only the leader knows them. */
-    public List<Item> away() {
+    public List<Item> unreachableReasons() {
         LogGroup now = group.get();
         List<Item> reasons = new ArrayList<>();
         for (Coordinator member : now.members()) {
@@ -104,17 +104,17 @@ public final class CoordinatorGroup {
                 reasons.add(Item.of("REASON")
                         .with("coordinator", member.id())
                         .withText("coordinator " + member.id() + " at " + member.address()
-                                + " is away: " + left(now)));
+                                + " is away: " + quorumSummary(now)));
             }
         }
         return reasons;
     }
 
-    private static String left(LogGroup group) {
+    private static String quorumSummary(LogGroup group) {
         int members = group.members().size();
-        int here = members - group.away().size();
-        int spare = here - (members / 2 + 1);
-        return here + " of " + members + " coordinators are reachable, "
+        int reachable = members - group.away().size();
+        int spare = reachable - (members / 2 + 1);
+        return reachable + " of " + members + " coordinators are reachable, "
                 + (spare > 0
                         ? "and " + spare + " more may fail; start it again"
                         : "which is the minimum for a majority; start it again");

@@ -34,25 +34,25 @@ public final class CoordinatorMembers {
     private final MetadataLog log;
     private final Metadata metadata;
     private final Moves moves;
-    private final Introduction introduction;
+    private final CandidateCheck candidateCheck;
     private final Consumer<String> journal;
-    private final List<Consumer<Reply>> asked = new ArrayList<>();
+    private final List<Consumer<Reply>> callbacks = new ArrayList<>();
     /** The last known address of each id, also for former coordinators. */
-    private final Map<String, Coordinator> placeOf = new LinkedHashMap<>();
+    private final Map<String, Coordinator> lastAddresses = new LinkedHashMap<>();
 
-    private @Nullable Request underWay;
+    private @Nullable Request pendingChange;
     private long number;
 
     public CoordinatorMembers(
             MetadataLog log,
             Metadata metadata,
             Moves moves,
-            Introduction introduction,
+            CandidateCheck candidateCheck,
             Consumer<String> journal) {
         this.log = log;
         this.metadata = metadata;
         this.moves = moves;
-        this.introduction = introduction;
+        this.candidateCheck = candidateCheck;
         this.journal = journal;
     }
 
@@ -60,7 +60,7 @@ public final class CoordinatorMembers {
     public void tick() {
         LogGroup group = log.group();
         if (group.hasLeader()) {
-            group.members().forEach(one -> placeOf.put(one.id(), one));
+            group.members().forEach(one -> lastAddresses.put(one.id(), one));
         }
     }
 
@@ -92,41 +92,41 @@ public final class CoordinatorMembers {
      * Changes the members; only the leader can do this. A change that has already happened succeeds at once. A retry
      * waits for the pending change.
      */
-    public void change(long now, Request request, Consumer<Reply> answer) {
-        if (isUnderWay(request)) {
-            asked.add(answer);
+    public void change(long now, Request request, Consumer<Reply> onReply) {
+        if (isPending(request)) {
+            callbacks.add(onReply);
             return;
         }
-        Reply known = underWay == null ? checkChange(request) : busy();
+        Reply known = pendingChange == null ? checkChange(request) : busy();
         if (known != null) {
-            answer.accept(known);
+            onReply.accept(known);
             return;
         }
-        underWay = request;
-        asked.add(answer);
-        long mine = ++number;
+        pendingChange = request;
+        callbacks.add(onReply);
+        long changeNumber = ++number;
         if (request.verb() == Verb.ADD_COORDINATOR) {
             LogMember added = member(request);
-            introduction.ask(now, added, greeting -> {
-                if (greeting.isOk()) {
-                    String disk = greeting.field("disk");
-                    log.add(mine, added.withDisk(disk == null ? "" : disk));
+            candidateCheck.start(now, added, info -> {
+                if (info.isOk()) {
+                    String disk = info.field("disk");
+                    log.add(changeNumber, added.withDisk(disk == null ? "" : disk));
                 } else {
-                    end(greeting);
+                    complete(info);
                 }
             });
         } else {
-            log.remove(mine, request.argument(0));
+            log.remove(changeNumber, request.argument(0));
         }
     }
 
-    private boolean isUnderWay(Request request) {
-        return underWay != null
-                && underWay.verb() == request.verb()
-                && words(underWay).equals(words(request));
+    private boolean isPending(Request request) {
+        return pendingChange != null
+                && pendingChange.verb() == request.verb()
+                && argumentsOf(pendingChange).equals(argumentsOf(request));
     }
 
-    private static List<String> words(Request request) {
+    private static List<String> argumentsOf(Request request) {
         return IntStream.range(0, request.arguments().size())
                 .mapToObj(request::argument)
                 .toList();
@@ -145,9 +145,9 @@ public final class CoordinatorMembers {
     }
 
     private @Nullable Reply checkAddition(Request request) {
-        Reply wrong = Admission.wrongCoordinator(request);
-        if (wrong != null) {
-            return wrong;
+        Reply invalid = Admission.wrongCoordinator(request);
+        if (invalid != null) {
+            return invalid;
         }
         Coordinator added = member(request).coordinator();
         List<Coordinator> members = log.group().members();
@@ -160,7 +160,7 @@ public final class CoordinatorMembers {
                         + " one an id and an address of its own");
             }
         }
-        Coordinator before = placeOf.get(added.id());
+        Coordinator before = lastAddresses.get(added.id());
         return before == null || before.isAt(added)
                 ? null
                 : refused(added.id() + " was a coordinator at " + before.address()
@@ -176,23 +176,23 @@ public final class CoordinatorMembers {
                     ErrorCode.NOT_FOUND_NODE,
                     "there is no coordinator " + id + "; see: kv coordinators list");
         }
-        int left = group.members().size() - 1;
-        if (left == 0) {
+        int remaining = group.members().size() - 1;
+        if (remaining == 0) {
             return refused(id + " is the only coordinator, and a cluster needs one; add another one"
                     + " first");
         }
-        int here = left - group.away().size() + (group.away().contains(id) ? 1 : 0);
-        if (here <= left / 2) {
+        int reachable = remaining - group.away().size() + (group.away().contains(id) ? 1 : 0);
+        if (reachable <= remaining / 2) {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    "without " + id + " only " + here + " of " + left
+                    "without " + id + " only " + reachable + " of " + remaining
                             + " coordinators would be reachable, and none could lead; nothing was"
                             + " changed. Start those that are away first, or remove them");
         }
-        boolean takesItsNodeAlong = !group.away().contains(id)
+        boolean hostsNeededNode = !group.away().contains(id)
                 && group.members().stream()
                         .anyMatch(one -> one.id().equals(id) && hasNeededNode(one));
-        if (takesItsNodeAlong) {
+        if (hostsNeededNode) {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
                     id + " also runs a node with data, which would stop with it; nothing was"
@@ -217,8 +217,8 @@ public final class CoordinatorMembers {
                 && moves.isNeeded(node);
     }
 
-    private static Reply refused(String why) {
-        return Reply.error(ErrorCode.BAD_ARGUMENT, why);
+    private static Reply refused(String reason) {
+        return Reply.error(ErrorCode.BAD_ARGUMENT, reason);
     }
 
     private static LogMember member(Request request) {
@@ -231,20 +231,20 @@ public final class CoordinatorMembers {
     }
 
     /** @param problem the reason for a failure; empty if the change succeeded */
-    public void changed(long which, String problem) {
-        Request request = underWay;
-        if (request == null || which != number) {
+    public void changed(long finishedNumber, String problem) {
+        Request request = pendingChange;
+        if (request == null || finishedNumber != number) {
             return;
         }
         boolean adds = request.verb() == Verb.ADD_COORDINATOR;
         String id = request.argument(0);
         if (problem.isEmpty()) {
             journal.accept("the coordinators have " + (adds ? "added " : "removed ") + id);
-            end(Reply.ok().with("coordinators", log.group().members().size()));
+            complete(Reply.ok().with("coordinators", log.group().members().size()));
         } else {
             journal.accept("the coordinators have not " + (adds ? "added " : "removed ") + id + ": "
                     + problem);
-            end(Reply.error(
+            complete(Reply.error(
                     ErrorCode.UNAVAILABLE,
                     adds
                             ? id
@@ -256,10 +256,10 @@ public final class CoordinatorMembers {
         }
     }
 
-    private void end(Reply reply) {
-        underWay = null;
-        List<Consumer<Reply>> all = List.copyOf(asked);
-        asked.clear();
+    private void complete(Reply reply) {
+        pendingChange = null;
+        List<Consumer<Reply>> all = List.copyOf(callbacks);
+        callbacks.clear();
         all.forEach(one -> one.accept(reply));
     }
 }

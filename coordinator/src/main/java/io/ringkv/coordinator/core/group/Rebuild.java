@@ -29,27 +29,27 @@ public final class Rebuild {
      * Clients, or nodes that are left out, may have seen later views than the nodes that respond. Skipping these epochs
      * ensures that none is issued twice (rule E1).
      */
-    static final long EPOCHS_LEFT_FREE = 1_000_000;
+    static final long EPOCHS_SKIPPED = 1_000_000;
 
-    private final Set<String> without;
-    private final Set<String> heard = new TreeSet<>();
+    private final Set<String> lostNodes;
+    private final Set<String> responded = new TreeSet<>();
     private final Map<String, View> views = new TreeMap<>();
     private long highestEpoch;
 
-    /** @param without nodes that an operator has declared permanently lost; the rebuild does not wait for them */
-    public Rebuild(Set<String> without) {
-        this.without = new TreeSet<>(without);
+    /** @param lostNodes nodes that an operator has declared permanently lost; the rebuild does not wait for them */
+    public Rebuild(Set<String> lostNodes) {
+        this.lostNodes = new TreeSet<>(lostNodes);
     }
 
     /** Records an epoch that was issued. */
-    void seen(long epoch) {
+    void observeEpoch(long epoch) {
         highestEpoch = Math.max(highestEpoch, epoch);
     }
 
     /** Adds a node's view. A node with a new disk sends a view of epoch 0. */
-    void carries(String id, View view) {
-        seen(view.epoch());
-        heard.add(id);
+    void addView(String id, View view) {
+        observeEpoch(view.epoch());
+        responded.add(id);
         if (view.epoch() > 0) {
             views.put(id, view);
         }
@@ -57,14 +57,14 @@ public final class Rebuild {
 
     /** Returns the human-readable reason why the rebuild cannot start yet; null if it can. */
     @Nullable
-    String obstacle() {
+    String blockedReason() {
         View newest = newest();
         if (newest == null) {
             return "no node with a saved view has registered yet; start the nodes of the cluster";
         }
-        for (Map.Entry<String, View> one : views.entrySet()) {
-            if (!one.getValue().clusterId().equals(newest.clusterId())) {
-                return one.getKey() + " belongs to cluster " + one.getValue().clusterId()
+        for (Map.Entry<String, View> entry : views.entrySet()) {
+            if (!entry.getValue().clusterId().equals(newest.clusterId())) {
+                return entry.getKey() + " belongs to cluster " + entry.getValue().clusterId()
                         + ", and others to " + newest.clusterId()
                         + ": start this coordinator again with the nodes of one cluster";
             }
@@ -75,26 +75,26 @@ public final class Rebuild {
                     + ", which are members of the newest known view, epoch " + newest.epoch()
                     + "; start them, or name those that are lost for good with --rebuild-without";
         }
-        SlotSet outvoted = withoutMajority(newest);
-        return outvoted.isEmpty()
+        SlotSet lackingMajority = withoutMajority(newest);
+        return lackingMajority.isEmpty()
                 ? null
-                : "for the slots " + outvoted
+                : "for the slots " + lackingMajority
                         + " a majority of the replicas has not sent its view, so newer terms may be"
                         + " unknown; start more of the nodes";
     }
 
     /**
-     * Returns the newest view with an epoch above all that were seen. Allowed only when {@link #obstacle} returns null.
+     * Returns the newest view with an epoch above all that were seen. Allowed only when {@link #blockedReason} returns null.
      */
     View result() {
         View newest = newest();
-        if (newest == null || obstacle() != null) {
+        if (newest == null || blockedReason() != null) {
             throw new IllegalStateException("there are too few views for a rebuild");
         }
         return new View(
                         newest.clusterId(),
                         newest.clusterName(),
-                        highestEpoch + EPOCHS_LEFT_FREE,
+                        highestEpoch + EPOCHS_SKIPPED,
                         newest.replicas(),
                         newest.virtualNodes(),
                         newest.members(),
@@ -109,14 +109,14 @@ public final class Rebuild {
      */
     private @Nullable View newest() {
         View newest = null;
-        long most = 0;
+        long bestSupport = 0;
         for (View view : views.values()) {
-            long known = views.values().stream()
+            long support = views.values().stream()
                     .filter(other -> !view.lacks(other.epoch()))
                     .count();
             boolean newer = newest == null || view.epoch() > newest.epoch();
-            if (known > most || known == most && newer) {
-                most = known;
+            if (support > bestSupport || support == bestSupport && newer) {
+                bestSupport = support;
                 newest = view;
             }
         }
@@ -127,8 +127,8 @@ public final class Rebuild {
         List<String> missing = new ArrayList<>();
         for (Member member : newest.members()) {
             if (member.state() != MemberState.REMOVED
-                    && !heard.contains(member.id())
-                    && !without.contains(member.id())) {
+                    && !responded.contains(member.id())
+                    && !lostNodes.contains(member.id())) {
                 missing.add(member.id() + " (" + member.address() + ")");
             }
         }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * them too.
  */
 public final class WaitingCoordinators {
-    private static final long FORGET_NANOS = 10_000_000_000L;
+    private static final long EXPIRY_NANOS = 10_000_000_000L;
 
     private final Supplier<LogGroup> group;
     private final LongSupplier now;
@@ -30,7 +30,7 @@ public final class WaitingCoordinators {
     }
 
     /** Handles the {@code HELLO} of a coordinator that has passed the handshake. */
-    public void greeted(Request hello) {
+    public void onHello(Request hello) {
         String waiting = CoordinatorHello.waitingIn(hello);
         if (waiting != null) {
             forgetOld();
@@ -55,6 +55,6 @@ public final class WaitingCoordinators {
     }
 
     private void forgetOld() {
-        reported.values().removeIf(at -> now.getAsLong() - at > FORGET_NANOS);
+        reported.values().removeIf(at -> now.getAsLong() - at > EXPIRY_NANOS);
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.users;
 
-import io.ringkv.coordinator.core.group.Versions;
+import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -24,14 +24,14 @@ public final class UserChanges {
 
     private final Metadata metadata;
     private final Proposals proposals;
-    private final Versions versions;
+    private final FormatUpgrade versions;
     private final Spreading spreading;
     private final OpenDoor openDoor;
 
     public UserChanges(
             Metadata metadata,
             Proposals proposals,
-            Versions versions,
+            FormatUpgrade versions,
             Spreading spreading,
             OpenDoor openDoor) {
         this.openDoor = openDoor;
@@ -54,7 +54,7 @@ public final class UserChanges {
     }
 
     private Decision tooEarly(String what) {
-        List<String> older = versions.older();
+        List<String> older = versions.outdatedMembers();
         return Decision.answer(Reply.error(
                 ErrorCode.UNAVAILABLE,
                 "there can be " + what

@@ -38,7 +38,7 @@ class RebuildTest {
     private static Rebuild rebuildFrom(View view, String... ids) {
         Rebuild rebuild = new Rebuild(Set.of());
         for (String id : ids) {
-            rebuild.carries(id, view);
+            rebuild.addView(id, view);
         }
         return rebuild;
     }
@@ -47,31 +47,31 @@ class RebuildTest {
 
     @Test
     void without_any_view_it_waits_for_nodes() {
-        assertThat(rebuildFrom(View.none(), "n1").obstacle()).contains("no node with a saved view");
+        assertThat(rebuildFrom(View.none(), "n1").blockedReason()).contains("no node with a saved view");
     }
 
     @Test
     void it_waits_for_every_member_of_the_newest_view_and_names_the_missing_ones() {
         Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2");
-        assertThat(rebuild.obstacle())
+        assertThat(rebuild.blockedReason())
                 .contains(
                         "n3 (host-n3:5000), n4 (host-n4:5000)",
                         "epoch " + lost.view().epoch())
                 .contains("--rebuild-without");
         assertThatThrownBy(rebuild::result).isInstanceOf(IllegalStateException.class);
-        rebuild.carries("n3", lost.view());
-        rebuild.carries("n4", lost.view());
-        assertThat(rebuild.obstacle()).isNull();
+        rebuild.addView("n3", lost.view());
+        rebuild.addView("n4", lost.view());
+        assertThat(rebuild.blockedReason()).isNull();
     }
 
     @Test
     void the_newest_view_wins_and_the_epoch_lies_above_every_one_that_was_seen() {
         View before = advanceAndGetOlderView();
         Rebuild rebuild = rebuildFrom(before, "n1", "n2", "n4");
-        rebuild.carries("n3", lost.view());
-        rebuild.seen(4_711);
+        rebuild.addView("n3", lost.view());
+        rebuild.observeEpoch(4_711);
         View result = rebuild.result();
-        assertThat(result.epoch()).isEqualTo(4_711 + Rebuild.EPOCHS_LEFT_FREE);
+        assertThat(result.epoch()).isEqualTo(4_711 + Rebuild.EPOCHS_SKIPPED);
         assertThat(result.clusterId()).isEqualTo(Cluster.ID);
         assertThat(result.members()).isEqualTo(lost.view().members());
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
@@ -84,40 +84,40 @@ class RebuildTest {
         View before = lost.view();
         lost.join("n5");
         Rebuild rebuild = rebuildFrom(before, "n1", "n2", "n3");
-        rebuild.carries("n4", lost.view());
-        assertThat(rebuild.obstacle()).contains("waits for n5 (host-n5:5000)");
+        rebuild.addView("n4", lost.view());
+        assertThat(rebuild.blockedReason()).contains("waits for n5 (host-n5:5000)");
     }
 
     @Test
     void nodes_that_are_lost_for_good_are_not_waited_for_while_every_slot_keeps_a_majority() {
         Rebuild one = new Rebuild(Set.of("n4"));
-        List.of("n1", "n2", "n3").forEach(id -> one.carries(id, lost.view()));
-        assertThat(one.obstacle()).isNull();
+        List.of("n1", "n2", "n3").forEach(id -> one.addView(id, lost.view()));
+        assertThat(one.blockedReason()).isNull();
         Rebuild two = new Rebuild(Set.of("n3", "n4"));
-        List.of("n1", "n2").forEach(id -> two.carries(id, lost.view()));
+        List.of("n1", "n2").forEach(id -> two.addView(id, lost.view()));
         SlotSet both = lost.slotsWhere(a -> a.voter("n3") != null && a.voter("n4") != null);
-        assertThat(two.obstacle())
+        assertThat(two.blockedReason())
                 .contains("for the slots " + both + " a majority of the replicas");
     }
 
     @Test
     void an_empty_disk_has_no_view_and_counts_for_no_majority() {
         Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2", "n3");
-        rebuild.carries("n4", View.none());
-        assertThat(rebuild.obstacle()).isNull();
+        rebuild.addView("n4", View.none());
+        assertThat(rebuild.blockedReason()).isNull();
         Rebuild two = rebuildFrom(lost.view(), "n1", "n2");
-        two.carries("n3", View.none());
-        two.carries("n4", View.none());
-        assertThat(two.obstacle()).contains("a majority of the replicas");
+        two.addView("n3", View.none());
+        two.addView("n4", View.none());
+        assertThat(two.blockedReason()).contains("a majority of the replicas");
     }
 
     @Test
     void nodes_of_two_clusters_are_never_mixed() {
         Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2", "n3", "n4");
         View v = lost.view();
-        rebuild.carries(
+        rebuild.addView(
                 "x1", new View("other", "", 1, 3, 20, v.members(), List.of(), EpochGaps.NONE));
-        assertThat(rebuild.obstacle()).contains("x1 belongs to cluster other");
+        assertThat(rebuild.blockedReason()).contains("x1 belongs to cluster other");
     }
 
     private static View withEpoch(View view, String name, long epoch, EpochGaps gaps) {
@@ -139,10 +139,10 @@ class RebuildTest {
         for (long copyEpoch : new long[] {1_500, 9_000}) {
             View copy = withEpoch(lost.view(), "copy", copyEpoch, EpochGaps.NONE.with(last + 1, copyEpoch - 1));
             Rebuild rebuild = new Rebuild(Set.of());
-            rebuild.carries("n1", cluster);
-            rebuild.carries("n2", copy);
-            rebuild.carries("n3", cluster);
-            rebuild.carries("n4", cluster);
+            rebuild.addView("n1", cluster);
+            rebuild.addView("n2", copy);
+            rebuild.addView("n3", cluster);
+            rebuild.addView("n4", cluster);
             View result = rebuild.result();
             assertThat(result.epoch()).isGreaterThan(Math.max(copyEpoch, 2_000));
             assertThat(result.clusterName()).isEqualTo("whole");
@@ -230,7 +230,7 @@ class RebuildTest {
     @Test
     void a_node_that_does_not_return_its_view_is_queried_again() {
         ScriptedNetwork network = new ScriptedNetwork();
-        RebuildInquiry inquiry = new RebuildInquiry(new Rebuild(Set.of()), network, "", what -> {});
+        RebuildViewCollector inquiry = new RebuildViewCollector(new Rebuild(Set.of()), network, "", what -> {});
         Request registration = Cluster.registration("n1", 1, "d1").build();
         inquiry.tick(0);
         inquiry.register(1, 0, registration);

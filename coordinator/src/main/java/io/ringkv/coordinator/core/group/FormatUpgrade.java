@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * Raises the format version of the cluster once every member supports a newer one. Nodes report theirs with each
  * heartbeat. Other coordinators are queried one after the other, because they must be able to read the log as well.
  */
-public final class Versions implements ConnectionOwner {
+public final class FormatUpgrade implements ConnectionOwner {
     private static final long PAUSE_NANOS = 2_000_000_000L;
 
     private final Network network;
@@ -32,12 +32,12 @@ public final class Versions implements ConnectionOwner {
     private final NodeStates nodeStates;
     private final Supplier<String> self;
     private final Map<String, Integer> coordinators = new TreeMap<>();
-    private String asked = "";
-    private long link = -1;
-    private long askAt;
+    private String queriedId = "";
+    private long queryConnection = -1;
+    private long nextQueryAt;
 
     /** @param self returns the id of this coordinator */
-    public Versions(
+    public FormatUpgrade(
             Network network, Metadata metadata, NodeStates nodeStates, Supplier<String> self) {
         this.network = network;
         this.metadata = metadata;
@@ -45,72 +45,72 @@ public final class Versions implements ConnectionOwner {
         this.self = self;
     }
 
-    public void began() {
+    public void becameLeader() {
         coordinators.clear();
     }
 
     /** Queries the next coordinator, while the cluster could use a newer format. */
-    public void lead(long now) {
-        if (metadata.view().format() >= Formats.NEWEST || now < askAt || link >= 0) {
+    public void tickAsLeader(long now) {
+        if (metadata.view().format() >= Formats.NEWEST || now < nextQueryAt || queryConnection >= 0) {
             return;
         }
-        askAt = now + PAUSE_NANOS;
+        nextQueryAt = now + PAUSE_NANOS;
         for (Coordinator other : metadata.view().coordinators()) {
             if (!other.id().equals(self.get()) && !coordinators.containsKey(other.id())) {
-                asked = other.id();
-                link = network.connect(other.host(), other.port());
+                queriedId = other.id();
+                queryConnection = network.connect(other.host(), other.port());
                 return;
             }
         }
     }
 
     /** Returns the record that raises the format, or none. */
-    public List<MetadataRecord> raised() {
+    public List<MetadataRecord> upgradeRecords() {
         boolean mayRise =
                 metadata.view().format() < Formats.NEWEST && metadata.view().formed();
-        return mayRise && older().isEmpty()
+        return mayRise && outdatedMembers().isEmpty()
                 ? List.of(new MetadataRecord.FormatRaised(Formats.NEWEST))
                 : List.of();
     }
 
     /** Returns the members that are not known to support the newest format. */
-    public List<String> older() {
-        List<String> older = new ArrayList<>();
+    public List<String> outdatedMembers() {
+        List<String> outdatedMembers = new ArrayList<>();
         for (Member member : metadata.view().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
             boolean knows =
                     node.isRegistered(member.incarnation()) && node.format >= Formats.NEWEST;
             if (member.state() != MemberState.REMOVED && !knows) {
-                older.add(member.id());
+                outdatedMembers.add(member.id());
             }
         }
         for (Coordinator other : metadata.view().coordinators()) {
             boolean knows = other.id().equals(self.get())
                     || coordinators.getOrDefault(other.id(), 0) >= Formats.NEWEST;
             if (!knows) {
-                older.add(other.id());
+                outdatedMembers.add(other.id());
             }
         }
-        return older;
+        return outdatedMembers;
     }
 
     /** Adds a note to the status while members of several versions run. */
     public Reply addedTo(Reply status) {
         boolean waits =
                 metadata.view().format() < Formats.NEWEST && metadata.view().formed();
-        List<String> older = waits ? older() : List.of();
-        return older.isEmpty()
+        List<String> outdatedMembers = waits ? outdatedMembers() : List.of();
+        return outdatedMembers.isEmpty()
                 ? status
                 : status.withItem(Item.of("NOTE")
                         .withText(
                                 "keys that expire, counters and appends wait until every member runs"
                                         + " this version; not yet known of: "
-                                        + String.join(", ", older)));
+                                        + String.join(", ", outdatedMembers)));
     }
 
     @Override
     public boolean owns(long connection) {
-        return link >= 0 && connection == link;
+        return queryConnection >= 0 && connection == queryConnection;
     }
 
     @Override
@@ -124,23 +124,23 @@ public final class Versions implements ConnectionOwner {
         if (reply.isOk()) {
             int format = (int) reply.longField("format", Formats.FIRST);
             if (format >= Formats.NEWEST) {
-                coordinators.put(asked, format);
+                coordinators.put(queriedId, format);
             }
         }
         network.close(connection);
-        link = -1;
+        queryConnection = -1;
     }
 
     @Override
     public void disconnected(long connection) {
-        link = -1;
+        queryConnection = -1;
     }
 
     @Override
     public void tick(long now) {
-        if (link >= 0 && now >= askAt) {
-            network.close(link);
-            link = -1;
+        if (queryConnection >= 0 && now >= nextQueryAt) {
+            network.close(queryConnection);
+            queryConnection = -1;
         }
     }
 }

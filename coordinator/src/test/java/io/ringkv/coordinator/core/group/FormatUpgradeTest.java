@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A new format is enabled only once every member supports it. */
-class VersionsTest {
+class FormatUpgradeTest {
     private final ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
 
     private void upgradeNode(int node) {

@@ -22,25 +22,25 @@ import java.util.function.Consumer;
  * Collects the views of nodes for a rebuild. It queries every node that tries to register, at its advertised address.
  * No node is admitted before {@link Rebuild} has enough views, and nodes retry by themselves.
  */
-public final class RebuildInquiry implements ConnectionOwner {
+public final class RebuildViewCollector implements ConnectionOwner {
     private static final String VIEW_TAG = "v";
     private static final String USERS_TAG = "u";
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
-    private record Question(String id, long deadline) {}
+    private record ViewQuery(String id, long deadline) {}
 
     private final Rebuild rebuild;
     private final Network network;
     private final String secret;
     private final Consumer<String> journal;
-    private final Map<Long, Question> asked = new TreeMap<>();
+    private final Map<Long, ViewQuery> pending = new TreeMap<>();
     /** The newest users that a node has sent. */
     private Users users = Users.NONE;
 
-    private String lastObstacle = "";
+    private String lastMessage = "";
     private long now;
 
-    public RebuildInquiry(
+    public RebuildViewCollector(
             Rebuild rebuild, Network network, String secret, Consumer<String> journal) {
         this.rebuild = rebuild;
         this.network = network;
@@ -50,12 +50,12 @@ public final class RebuildInquiry implements ConnectionOwner {
 
     public void register(long connection, long sequence, Request request) {
         String id = request.argument(0);
-        rebuild.seen(request.longOption(Option.EPOCH, 0));
-        if (asked.values().stream().noneMatch(question -> question.id.equals(id))) {
+        rebuild.observeEpoch(request.longOption(Option.EPOCH, 0));
+        if (pending.values().stream().noneMatch(query -> query.id.equals(id))) {
             int port = Integer.parseInt(request.argument(2));
-            asked.put(
+            pending.put(
                     network.connect(request.argument(1), port),
-                    new Question(id, now + PATIENCE_NANOS));
+                    new ViewQuery(id, now + TIMEOUT_NANOS));
         }
         network.answer(
                 connection,
@@ -68,18 +68,18 @@ public final class RebuildInquiry implements ConnectionOwner {
 
     @Override
     public boolean owns(long connection) {
-        return asked.containsKey(connection);
+        return pending.containsKey(connection);
     }
 
     @Override
     public void connected(long connection) {
-        Question question = asked.get(connection);
-        if (question == null) {
+        ViewQuery query = pending.get(connection);
+        if (query == null) {
             return;
         }
         network.request(
                 connection,
-                CoordinatorHello.with(secret).option(Option.TO, question.id).build());
+                CoordinatorHello.with(secret).option(Option.TO, query.id).build());
         network.request(
                 connection, Request.builder(Verb.GET_USERS).tag(USERS_TAG).build());
         network.request(connection, Request.builder(Verb.GET_VIEW).tag(VIEW_TAG).build());
@@ -90,49 +90,49 @@ public final class RebuildInquiry implements ConnectionOwner {
         if (USERS_TAG.equals(reply.tag())) {
             // A node of version 0.1.0 has no users, and replies with an error.
             byte[] block = reply.block();
-            Users carried = block == null ? Users.NONE : Users.decode(block);
-            users = carried.version() > users.version() ? carried : users;
+            Users received = block == null ? Users.NONE : Users.decode(block);
+            users = received.version() > users.version() ? received : users;
             return;
         }
         boolean isView = VIEW_TAG.equals(reply.tag());
-        Question question = asked.get(connection);
-        if (question == null || !isView && reply.isOk()) {
+        ViewQuery query = pending.get(connection);
+        if (query == null || !isView && reply.isOk()) {
             return;
         }
-        asked.remove(connection);
+        pending.remove(connection);
         network.close(connection);
         byte[] block = reply.block();
         if (isView && reply.isOk() && block != null) {
-            rebuild.carries(question.id, ViewCodec.decode(block));
+            rebuild.addView(query.id, ViewCodec.decode(block));
         }
     }
 
     @Override
     public void disconnected(long connection) {
-        asked.remove(connection);
+        pending.remove(connection);
     }
 
     @Override
     public void tick(long at) {
         now = at;
-        List<Long> late = asked.entrySet().stream()
+        List<Long> late = pending.entrySet().stream()
                 .filter(one -> one.getValue().deadline <= at)
                 .map(Map.Entry::getKey)
                 .toList();
         late.forEach(connection -> {
-            asked.remove(connection);
+            pending.remove(connection);
             network.close(connection);
         });
     }
 
     /** Returns the record with the rebuilt metadata, once there are enough views. */
     public List<MetadataRecord> records() {
-        String obstacle = rebuild.obstacle();
-        if (obstacle != null) {
-            say("rebuilding: " + obstacle);
+        String blockedReason = rebuild.blockedReason();
+        if (blockedReason != null) {
+            logOnce("rebuilding: " + blockedReason);
             return List.of();
         }
-        say("rebuilt from the newest view that nodes have saved");
+        logOnce("rebuilt from the newest view that nodes have saved");
         MetadataRecord cluster = MetadataRecord.ClusterRebuilt.of(rebuild.result());
         return users.version() == 0
                 ? List.of(cluster)
@@ -140,17 +140,17 @@ public final class RebuildInquiry implements ConnectionOwner {
     }
 
     /** Logs a message unless it repeats the last one. */
-    private void say(String what) {
-        if (!what.equals(lastObstacle)) {
-            lastObstacle = what;
-            journal.accept(what);
+    private void logOnce(String message) {
+        if (!message.equals(lastMessage)) {
+            lastMessage = message;
+            journal.accept(message);
         }
     }
 
     public Reply status() {
-        String obstacle = rebuild.obstacle();
-        String why = "the coordinator is being rebuilt from the views of nodes"
-                + (obstacle == null ? "" : ": " + obstacle);
-        return Reply.ok().withItem(Item.of("REASON").withText(why)).with("health", "UNAVAILABLE");
+        String blockedReason = rebuild.blockedReason();
+        String reason = "the coordinator is being rebuilt from the views of nodes"
+                + (blockedReason == null ? "" : ": " + blockedReason);
+        return Reply.ok().withItem(Item.of("REASON").withText(reason)).with("health", "UNAVAILABLE");
     }
 }

@@ -1,0 +1,130 @@
+package io.ringkv.coordinator.core.group;
+
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.port.LogMember;
+import io.ringkv.coordinator.port.MetadataLog;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Network;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+
+/**
+ * Checks a coordinator before it is added: whether it responds at its address, has the expected id, and waits for this
+ * log. The log itself would retry for a long time and could not name the problem. One check runs at a time.
+ */
+public final class CandidateCheck implements ConnectionOwner {
+    private static final long TIMEOUT_NANOS = 2_000_000_000L;
+
+    /** The log id reported by a coordinator that has not found its log yet. */
+    private static final String NO_LOG = "-";
+
+    private record PendingCheck(LogMember candidate, Consumer<Reply> onResult, long deadline) {}
+
+    private final Network network;
+    private final MetadataLog log;
+    private @Nullable PendingCheck pending;
+    private long candidateConnection = -1;
+
+    public CandidateCheck(Network network, MetadataLog log) {
+        this.network = network;
+        this.log = log;
+    }
+
+    /** @param onResult receives the candidate's {@code INFO} reply, or an error */
+    void start(long now, LogMember candidate, Consumer<Reply> onResult) {
+        pending = new PendingCheck(candidate, onResult, now + TIMEOUT_NANOS);
+        candidateConnection = network.connect(
+                candidate.coordinator().host(), candidate.coordinator().port());
+    }
+
+    @Override
+    public boolean owns(long connection) {
+        return pending != null && connection == candidateConnection;
+    }
+
+    @Override
+    public void connected(long connection) {
+        // Any client may name a candidate, so the candidate gets no secret. Its reply proves
+        // nothing; the log itself admits only members with the secret.
+        network.request(connection, Request.of(Verb.INFO));
+    }
+
+    @Override
+    public void reply(long connection, Reply reply) {
+        PendingCheck check = pending;
+        if (check != null) {
+            network.close(connection);
+            finish(check, validate(check.candidate, reply));
+        }
+    }
+
+    @Override
+    public void disconnected(long connection) {
+        PendingCheck check = pending;
+        if (check != null) {
+            finish(check, unavailable(check.candidate));
+        }
+    }
+
+    @Override
+    public void tick(long now) {
+        PendingCheck check = pending;
+        if (check != null && check.deadline <= now) {
+            network.close(candidateConnection);
+            finish(check, unavailable(check.candidate));
+        }
+    }
+
+    private void finish(PendingCheck check, Reply reply) {
+        pending = null;
+        candidateConnection = -1;
+        check.onResult.accept(reply);
+    }
+
+    private Reply validate(LogMember candidate, Reply info) {
+        String where = candidate.coordinator().address();
+        String id = candidate.id();
+        if (info.isError()) {
+            return invalid("the process at " + where + " does not belong to this cluster: "
+                    + info.text());
+        }
+        if (!"coordinator".equals(info.field("role"))) {
+            return invalid("a node answers at " + where + ", not a coordinator; nothing was changed."
+                    + " Give the address that " + id + " was started with");
+        }
+        if (!id.equals(info.field("id"))) {
+            return invalid("at " + where + " answers coordinator " + info.field("id") + ", not "
+                    + id + "; nothing was changed. Give its own id, or its own address");
+        }
+        String candidateLog = info.field("log");
+        if (candidateLog == null || candidateLog.equals(NO_LOG)) {
+            return unavailable("coordinator " + id + " at " + where + " is still looking for its"
+                    + " cluster; nothing was changed. Try again soon; its --peers must name the"
+                    + " present coordinators");
+        }
+        return candidateLog.equals(log.id())
+                ? info
+                : invalid("coordinator " + id + " at " + where + " keeps another log; nothing was"
+                        + " changed. Start it with an empty --data-dir, and --peers that name"
+                        + " the present coordinators");
+    }
+
+    private static Reply unavailable(LogMember candidate) {
+        return unavailable("no coordinator answers at " + candidate.coordinator().address()
+                + "; nothing was changed. Start " + candidate.id()
+                + " there first, with an empty --data-dir and --peers that name all of them");
+    }
+
+    private static Reply unavailable(String message) {
+        return Reply.error(ErrorCode.UNAVAILABLE, message);
+    }
+
+    private static Reply invalid(String message) {
+        return Reply.error(ErrorCode.BAD_ARGUMENT, message);
+    }
+}
