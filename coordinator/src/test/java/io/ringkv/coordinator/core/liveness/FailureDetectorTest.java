@@ -51,7 +51,7 @@ class FailureDetectorTest {
         }
     }
 
-    private void heard(long now, String... ids) {
+    private void heartbeatAt(long now, String... ids) {
         for (String id : ids) {
             cluster.nodeStates.of(id).lastHeard = now;
         }
@@ -60,20 +60,20 @@ class FailureDetectorTest {
     // ---- silence
 
     @Test
-    void nobody_is_judged_for_the_node_timeout_and_two_seconds_after_a_start() {
+    void no_node_is_marked_down_for_the_node_timeout_plus_two_seconds_after_a_start() {
         detector.tick(GRACE - 1);
         assertThat(down).isEmpty();
     }
 
     @Test
-    void who_was_never_heard_since_the_start_is_down_once_the_grace_is_over() {
-        heard(GRACE, "n1", "n2");
+    void a_node_without_any_heartbeat_is_down_after_the_grace_period() {
+        heartbeatAt(GRACE, "n1", "n2");
         detector.tick(GRACE + 1);
         assertThat(down).containsExactly("n3");
     }
 
     @Test
-    void a_new_leader_begins_the_grace_again() {
+    void a_new_leader_restarts_the_grace_period() {
         detector.began(10 * SECOND);
         detector.tick(10 * SECOND + GRACE - 1);
         assertThat(down).isEmpty();
@@ -81,8 +81,8 @@ class FailureDetectorTest {
 
     @Test
     void a_node_is_down_after_the_node_timeout_and_not_before() {
-        heard(10 * SECOND, "n1");
-        heard(12 * SECOND, "n2", "n3");
+        heartbeatAt(10 * SECOND, "n1");
+        heartbeatAt(12 * SECOND, "n2", "n3");
         detector.tick(10 * SECOND + TIMEOUT);
         assertThat(down).isEmpty();
         detector.tick(10 * SECOND + TIMEOUT + 1);
@@ -90,28 +90,28 @@ class FailureDetectorTest {
     }
 
     @Test
-    void a_judgement_that_is_lost_is_repeated_with_the_next_tick() {
-        heard(GRACE, "n1", "n2");
+    void a_lost_down_decision_is_repeated_at_the_next_tick() {
+        heartbeatAt(GRACE, "n1", "n2");
         detector.tick(GRACE + 1);
         detector.tick(GRACE + 2);
         assertThat(down).containsExactly("n3", "n3");
     }
 
     @Test
-    void who_is_down_already_is_not_judged() {
+    void a_down_node_is_not_marked_down_again() {
         cluster.apply(cluster.membership.down("n3"));
-        heard(GRACE, "n1", "n2");
+        heartbeatAt(GRACE, "n1", "n2");
         detector.tick(GRACE + 1);
         assertThat(down).isEmpty();
     }
 
     /** It may be the primary of its slots, and no other node gets them while it is JOINING. */
     @Test
-    void a_node_that_falls_silent_before_it_was_welcomed_is_judged_as_well() {
+    void a_joining_node_that_falls_silent_is_marked_down_too() {
         cluster.register(Cluster.registrationAt("elsewhere", "n3", 13, "d3").build(), false);
         assertThat(cluster.state("n3")).isEqualTo(MemberState.JOINING);
         assertThat(cluster.primariesOf("n3").isEmpty()).isFalse();
-        heard(GRACE, "n1", "n2");
+        heartbeatAt(GRACE, "n1", "n2");
         detector.tick(GRACE + 1);
         assertThat(down).containsExactly("n3");
     }
@@ -123,28 +123,28 @@ class FailureDetectorTest {
     }
 
     @Test
-    void who_hears_nobody_is_cut_off_itself_and_judges_nobody() {
-        heard(10 * SECOND, "n1", "n2", "n3");
-        heard(9 * SECOND, "n1");
+    void a_coordinator_without_any_heartbeats_is_isolated_and_marks_no_node_down() {
+        heartbeatAt(10 * SECOND, "n1", "n2", "n3");
+        heartbeatAt(9 * SECOND, "n1");
         ticksUntil(10 * SECOND, 60 * SECOND);
         assertThat(down).isEmpty();
         assertThat(cluster.nodeStates.cutOff()).isTrue();
         assertThat(detector.hasJustBegun(60 * SECOND)).isFalse();
 
-        heard(60 * SECOND, "n1");
+        heartbeatAt(60 * SECOND, "n1");
         ticksUntil(60 * SECOND, 61 * SECOND);
         assertThat(down).as("the others are given the time to come as well").isEmpty();
         assertThat(cluster.nodeStates.cutOff()).isFalse();
         for (long now = 62 * SECOND; now <= 70 * SECOND; now += SECOND) {
-            heard(now, "n1", "n2");
+            heartbeatAt(now, "n1", "n2");
             detector.tick(now);
         }
         assertThat(down).contains("n3").doesNotContain("n1", "n2");
     }
 
     @Test
-    void nodes_whose_connections_all_broke_are_down_as_they_always_were() {
-        heard(10 * SECOND, "n1", "n2", "n3");
+    void nodes_are_marked_down_even_if_all_connections_broke() {
+        heartbeatAt(10 * SECOND, "n1", "n2", "n3");
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.nodeStates.of(id).connection = -1;
         }
@@ -161,10 +161,10 @@ class FailureDetectorTest {
     }
 
     @Test
-    void who_is_silent_and_suspected_by_a_majority_is_down_before_the_node_timeout() {
-        heard(10 * SECOND, "n1", "n2", "n3");
+    void a_silent_node_that_a_majority_suspects_is_down_before_the_node_timeout() {
+        heartbeatAt(10 * SECOND, "n1", "n2", "n3");
         suspect("n1", "n2", "n3");
-        heard(11 * SECOND, "n2", "n3");
+        heartbeatAt(11 * SECOND, "n2", "n3");
         detector.tick(10 * SECOND + TIMEOUT / 2);
         assertThat(down).isEmpty();
         detector.tick(10 * SECOND + TIMEOUT / 2 + 1);
@@ -172,34 +172,34 @@ class FailureDetectorTest {
     }
 
     @Test
-    void the_word_of_one_node_takes_nobody_down() {
-        heard(10 * SECOND, "n1", "n2", "n3");
+    void the_suspicion_of_one_node_marks_no_node_down() {
+        heartbeatAt(10 * SECOND, "n1", "n2", "n3");
         suspect("n1", "n2");
-        heard(12 * SECOND, "n2", "n3");
+        heartbeatAt(12 * SECOND, "n2", "n3");
         detector.tick(10 * SECOND + TIMEOUT);
         assertThat(down).isEmpty();
     }
 
     @Test
-    void who_is_heard_is_up_whatever_others_say() {
-        heard(10 * SECOND, "n1", "n2", "n3");
+    void a_node_with_heartbeats_stays_up_despite_suspicions() {
+        heartbeatAt(10 * SECOND, "n1", "n2", "n3");
         suspect("n1", "n2", "n3");
         detector.tick(11 * SECOND);
         assertThat(down).isEmpty();
     }
 
     @Test
-    void the_word_of_who_is_silent_itself_does_not_count() {
-        heard(10 * SECOND, "n1", "n2");
+    void the_suspicion_of_a_silent_node_does_not_count() {
+        heartbeatAt(10 * SECOND, "n1", "n2");
         suspect("n1", "n2", "n3");
-        heard(11 * SECOND, "n3");
+        heartbeatAt(11 * SECOND, "n3");
         detector.tick(10 * SECOND + TIMEOUT / 2 + 1);
         assertThat(down).isEmpty();
     }
 
     // ---- a broken connection
 
-    private void breaks(String id) {
+    private void disconnect(String id) {
         cluster.nodeStates.of(id).connection = -1;
         detector.suspect(SECOND, id);
     }
@@ -209,7 +209,7 @@ class FailureDetectorTest {
     }
 
     /** Sends this reply to every pending probe at this address. */
-    private void says(String address, Reply reply) {
+    private void replyFrom(String address, Reply reply) {
         for (long connection : List.copyOf(network.connects().keySet())) {
             if (address.equals(network.connects().get(connection)) && probing.owns(connection)) {
                 probing.connected(connection);
@@ -220,11 +220,11 @@ class FailureDetectorTest {
         }
     }
 
-    private void probeSays(String asked, String reachable) {
-        says(host(asked), Reply.ok().with("reachable", reachable));
+    private void probeReply(String prober, String reachable) {
+        replyFrom(host(prober), Reply.ok().with("reachable", reachable));
     }
 
-    private void doesNotAnswer(String id) {
+    private void failProbesTo(String id) {
         for (long connection : List.copyOf(network.connects().keySet())) {
             if (host(id).equals(network.connects().get(connection))) {
                 probing.disconnected(connection);
@@ -233,71 +233,71 @@ class FailureDetectorTest {
     }
 
     private void nobodyReachesN1() {
-        doesNotAnswer("n1");
-        probeSays("n2", "0");
-        probeSays("n3", "0");
+        failProbesTo("n1");
+        probeReply("n2", "0");
+        probeReply("n3", "0");
     }
 
     @Test
-    void when_a_connection_breaks_every_other_connected_node_is_asked_and_it_itself() {
+    void a_broken_connection_probes_the_node_directly_and_through_every_connected_node() {
         cluster.nodeStates.of("n2").connection = -1;
-        breaks("n1");
+        disconnect("n1");
         assertThat(network.connects().values()).containsExactly(host("n1"), host("n3"));
         assertThat(down).isEmpty();
     }
 
     @Test
-    void who_is_out_of_reach_for_everybody_is_down_at_once() {
-        breaks("n1");
+    void a_node_that_no_one_reaches_is_down_at_once() {
+        disconnect("n1");
         nobodyReachesN1();
         assertThat(down).containsExactly("n1");
     }
 
     @Test
-    void one_node_whose_link_to_it_is_broken_takes_nobody_down() {
-        breaks("n1");
-        doesNotAnswer("n1");
-        probeSays("n2", "0");
+    void one_failed_indirect_probe_marks_no_node_down() {
+        disconnect("n1");
+        failProbesTo("n1");
+        probeReply("n2", "0");
         assertThat(down).as("another one is asked still").isEmpty();
-        probeSays("n3", "1");
+        probeReply("n3", "1");
         assertThat(down).isEmpty();
     }
 
     @Test
-    void who_answers_the_coordinator_is_up_whatever_others_say() {
-        breaks("n1");
-        probeSays("n2", "0");
-        probeSays("n3", "0");
-        says(host("n1"), Reply.pong());
+    void a_node_that_replies_to_the_coordinator_stays_up_despite_failed_indirect_probes() {
+        disconnect("n1");
+        probeReply("n2", "0");
+        probeReply("n3", "0");
+        replyFrom(host("n1"), Reply.pong());
         assertThat(down).isEmpty();
     }
 
     @Test
-    void where_one_of_two_does_not_answer_either_the_other_ones_word_counts() {
-        breaks("n1");
-        doesNotAnswer("n1");
-        doesNotAnswer("n2");
+    void if_one_of_two_probers_is_unreachable_the_other_decides() {
+        disconnect("n1");
+        failProbesTo("n1");
+        failProbesTo("n2");
         assertThat(down).isEmpty();
-        probeSays("n3", "0");
+        probeReply("n3", "0");
         assertThat(down).containsExactly("n1");
     }
 
     @Test
-    void who_cannot_be_asked_says_nothing() {
-        breaks("n1");
-        doesNotAnswer("n1");
-        doesNotAnswer("n2");
-        doesNotAnswer("n3");
+    void unreachable_probers_give_no_result() {
+        disconnect("n1");
+        failProbesTo("n1");
+        failProbesTo("n2");
+        failProbesTo("n3");
         assertThat(down).isEmpty();
     }
 
     @Test
-    void what_was_said_of_an_earlier_break_does_not_count() {
-        breaks("n1");
-        doesNotAnswer("n1");
-        probeSays("n2", "0");
+    void probe_results_for_an_earlier_disconnect_do_not_count() {
+        disconnect("n1");
+        failProbesTo("n1");
+        probeReply("n2", "0");
         List<Long> earlier = List.copyOf(network.connects().keySet());
-        breaks("n1");
+        disconnect("n1");
         long third = earlier.get(2);
         probing.connected(third);
         List<Request> sent = network.requestsOn(third);
@@ -310,34 +310,34 @@ class FailureDetectorTest {
     }
 
     @Test
-    void when_nobody_else_can_be_asked_silence_decides() {
+    void without_probers_the_timeout_decides() {
         cluster.nodeStates.of("n2").connection = -1;
         cluster.nodeStates.of("n3").connection = -1;
-        breaks("n1");
+        disconnect("n1");
         assertThat(network.connects()).isEmpty();
         assertThat(down).isEmpty();
     }
 
     @Test
-    void a_probe_that_comes_back_after_the_node_did_says_nothing() {
-        breaks("n1");
+    void a_probe_result_after_the_node_reconnected_is_ignored() {
+        disconnect("n1");
         cluster.nodeStates.of("n1").connection = 9;
         nobodyReachesN1();
         assertThat(down).isEmpty();
     }
 
     @Test
-    void a_probe_of_an_incarnation_says_nothing_of_the_next() {
-        breaks("n1");
+    void a_probe_result_does_not_apply_to_the_next_incarnation() {
+        disconnect("n1");
         cluster.register(Cluster.registration("n1", 11, "d1").build(), false);
         nobodyReachesN1();
         assertThat(down).isEmpty();
     }
 
     @Test
-    void a_connection_of_a_node_that_is_not_up_breaks_without_a_question() {
+    void a_disconnect_of_a_node_that_is_not_up_starts_no_probe() {
         cluster.apply(cluster.membership.down("n1"));
-        breaks("n1");
+        disconnect("n1");
         assertThat(network.connects()).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ class NodeStatesTest {
     private final NodeStates nodeStates = new NodeStates();
 
     @Test
-    void a_node_that_was_never_heard_has_no_connection_and_no_slots_behind() {
+    void an_unknown_node_has_no_connection_and_no_lagging_slots() {
         assertThat(nodeStates.of("n1").connection).isNegative();
         assertThat(nodeStates.of("n1").behind.isEmpty()).isTrue();
         assertThat(nodeStates.byConnection(4)).isNull();
@@ -26,7 +26,7 @@ class NodeStatesTest {
     }
 
     @Test
-    void a_new_leader_knows_nothing() {
+    void a_new_leader_starts_with_empty_state() {
         nodeStates.of("n1").connection = 4;
         nodeStates.of("n1").writes = 1;
         assertThat(nodeStates.anyWrites()).isTrue();

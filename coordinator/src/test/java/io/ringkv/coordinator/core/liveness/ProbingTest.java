@@ -24,15 +24,15 @@ class ProbingTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final Member n1 = cluster.member("n1");
     private final Member n2 = cluster.member("n2");
-    private final List<String> answers = new ArrayList<>();
+    private final List<String> results = new ArrayList<>();
 
     private long ping() {
-        probing.ping(0, n1, (id, word) -> answers.add(id + " " + word));
+        probing.ping(0, n1, (id, result) -> results.add(id + " " + result));
         return network.opened();
     }
 
     private long probe() {
-        probing.probe(0, n2, n1, (id, word) -> answers.add(id + " " + word));
+        probing.probe(0, n2, n1, (id, result) -> results.add(id + " " + result));
         return network.opened();
     }
 
@@ -40,13 +40,13 @@ class ProbingTest {
         return reply.withTag(request.tag());
     }
 
-    private Request question(long connection) {
+    private Request lastRequest(long connection) {
         List<Request> requests = network.requestsOn(connection);
         return requests.get(requests.size() - 1);
     }
 
     @Test
-    void a_ping_goes_to_the_advertised_address_and_says_whom_it_means_and_who_asks() {
+    void a_ping_goes_to_the_advertised_address_with_the_target_id_and_the_secret() {
         long connection = ping();
         assertThat(network.connects().get(connection)).isEqualTo("host-n1:5000");
         assertThat(network.requestsOn(connection)).isEmpty();
@@ -55,81 +55,81 @@ class ProbingTest {
         assertThat(hello.verb()).isEqualTo(Verb.HELLO);
         assertThat(hello.option(Option.TO)).isEqualTo("n1");
         assertThat(hello.option(Option.TOKEN)).isEqualTo("secret");
-        assertThat(question(connection).verb()).isEqualTo(Verb.PING);
+        assertThat(lastRequest(connection).verb()).isEqualTo(Verb.PING);
     }
 
     @Test
-    void a_node_that_answers_is_there_and_the_connection_is_closed() {
+    void a_node_that_replies_is_reached_and_the_connection_is_closed() {
         long connection = ping();
         probing.connected(connection);
         probing.reply(connection, Reply.ok());
-        assertThat(answers).isEmpty();
-        probing.reply(connection, tagged(Reply.pong(), question(connection)));
-        assertThat(answers).containsExactly("n1 REACHED");
+        assertThat(results).isEmpty();
+        probing.reply(connection, tagged(Reply.pong(), lastRequest(connection)));
+        assertThat(results).containsExactly("n1 REACHED");
         assertThat(network.closed()).containsExactly(connection);
         assertThat(probing.owns(connection)).isFalse();
     }
 
     @Test
-    void somebody_else_at_that_address_is_not_the_node() {
+    void another_node_at_that_address_counts_as_not_reached() {
         long connection = ping();
         probing.connected(connection);
         probing.reply(connection, Reply.error(ErrorCode.WRONG_CLUSTER, "this is node n7"));
-        assertThat(answers).containsExactly("n1 NOT_REACHED");
+        assertThat(results).containsExactly("n1 NOT_REACHED");
     }
 
     @Test
-    void a_connection_that_breaks_is_a_no() {
+    void a_broken_connection_counts_as_not_reached() {
         probing.disconnected(ping());
-        assertThat(answers).containsExactly("n1 NOT_REACHED");
+        assertThat(results).containsExactly("n1 NOT_REACHED");
     }
 
     @Test
-    void silence_is_a_no_after_a_second_and_a_half_and_what_comes_later_is_ignored() {
+    void a_ping_times_out_after_a_second_and_a_half_and_a_late_reply_is_ignored() {
         long connection = ping();
         probing.connected(connection);
         probing.tick(SECOND);
-        assertThat(answers).isEmpty();
+        assertThat(results).isEmpty();
         probing.tick(3 * SECOND / 2);
-        assertThat(answers).containsExactly("n1 NOT_REACHED");
+        assertThat(results).containsExactly("n1 NOT_REACHED");
         assertThat(network.closed()).containsExactly(connection);
-        probing.reply(connection, tagged(Reply.pong(), question(connection)));
+        probing.reply(connection, tagged(Reply.pong(), lastRequest(connection)));
         probing.disconnected(connection);
-        assertThat(answers).hasSize(1);
+        assertThat(results).hasSize(1);
     }
 
     @Test
-    void another_node_is_asked_whether_it_reaches_one() {
+    void an_indirect_probe_is_sent_to_another_node() {
         long connection = probe();
         assertThat(network.connects().get(connection)).isEqualTo("host-n2:5000");
         probing.connected(connection);
         assertThat(network.requestsOn(connection).get(0).option(Option.TO)).isEqualTo("n2");
-        Request question = question(connection);
-        assertThat(question.verb()).isEqualTo(Verb.PROBE);
-        assertThat(question.argument(0)).isEqualTo("host-n1");
-        assertThat(question.argument(1)).isEqualTo("5000");
+        Request lastRequest = lastRequest(connection);
+        assertThat(lastRequest.verb()).isEqualTo(Verb.PROBE);
+        assertThat(lastRequest.argument(0)).isEqualTo("host-n1");
+        assertThat(lastRequest.argument(1)).isEqualTo("5000");
     }
 
     @Test
-    void its_word_is_passed_on_either_way() {
-        for (String word : List.of("0", "1")) {
+    void both_results_of_an_indirect_probe_are_reported() {
+        for (String result : List.of("0", "1")) {
             long connection = probe();
             probing.connected(connection);
             probing.reply(
-                    connection, tagged(Reply.ok().with("reachable", word), question(connection)));
+                    connection, tagged(Reply.ok().with("reachable", result), lastRequest(connection)));
         }
-        assertThat(answers).containsExactly("n1 NOT_REACHED", "n1 REACHED");
+        assertThat(results).containsExactly("n1 NOT_REACHED", "n1 REACHED");
     }
 
     @Test
-    void a_node_that_does_not_say_says_nothing_of_another() {
+    void a_prober_that_fails_gives_no_result() {
         probing.disconnected(probe());
         long refused = probe();
         probing.connected(refused);
         probing.reply(refused, Reply.error(ErrorCode.NOT_AUTHORIZED, "no"));
         probe();
         probing.tick(10 * SECOND);
-        assertThat(answers).containsExactly("n1 NONE", "n1 NONE", "n1 NONE");
+        assertThat(results).containsExactly("n1 NONE", "n1 NONE", "n1 NONE");
         assertThat(network.closed()).hasSize(2);
     }
 }

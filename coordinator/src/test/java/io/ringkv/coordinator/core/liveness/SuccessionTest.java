@@ -16,7 +16,7 @@ import java.util.List;
 /** The choice of a new primary for a slot whose voters are n1, n2 and n3, in this order. */
 class SuccessionTest {
     private final Cluster cluster = Cluster.formed(3, 4);
-    private final Succession succession = new Succession(cluster.nodeStates);
+    private final Succession selector = new Succession(cluster.nodeStates);
     private int slot;
 
     @BeforeEach
@@ -25,8 +25,8 @@ class SuccessionTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
     }
 
-    private String heirOf(String gone) {
-        List<MetadataRecord> records = succession.heirsOf(cluster.view(), gone);
+    private String successorOf(String gone) {
+        List<MetadataRecord> records = selector.heirsOf(cluster.view(), gone);
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
@@ -34,81 +34,81 @@ class SuccessionTest {
     }
 
     @Test
-    void the_next_voter_in_ring_order_inherits() {
-        assertThat(heirOf("n1")).isEqualTo("n2");
+    void the_next_voter_in_ring_order_becomes_primary() {
+        assertThat(successorOf("n1")).isEqualTo("n2");
     }
 
     @Test
-    void a_voter_that_is_behind_in_the_slot_is_passed_over() {
+    void a_voter_that_lags_in_the_slot_is_skipped() {
         cluster.nodeStates.of("n2").behind = SlotSet.parse(Integer.toString(slot));
-        assertThat(heirOf("n1")).isEqualTo("n3");
+        assertThat(successorOf("n1")).isEqualTo("n3");
     }
 
     @Test
-    void a_voter_that_is_behind_elsewhere_is_not_passed_over() {
+    void a_voter_that_lags_in_other_slots_is_not_skipped() {
         cluster.nodeStates.of("n2").behind =
                 SlotSet.parse(Integer.toString((slot + 1) % SlotSet.SLOTS));
-        assertThat(heirOf("n1")).isEqualTo("n2");
+        assertThat(successorOf("n1")).isEqualTo("n2");
     }
 
     @Test
-    void when_all_are_behind_the_first_of_them_inherits() {
+    void when_all_voters_lag_the_first_becomes_primary() {
         cluster.nodeStates.of("n2").behind = SlotSet.parse("0-16383");
         cluster.nodeStates.of("n3").behind = SlotSet.parse("0-16383");
-        assertThat(heirOf("n1")).isEqualTo("n2");
+        assertThat(successorOf("n1")).isEqualTo("n2");
     }
 
     @Test
-    void a_voter_that_is_down_does_not_inherit() {
+    void a_down_voter_does_not_become_primary() {
         cluster.apply(cluster.membership.down("n2"));
-        assertThat(heirOf("n1")).isEqualTo("n3");
+        assertThat(successorOf("n1")).isEqualTo("n3");
     }
 
     @Test
-    void a_voter_whose_disk_was_replaced_does_not_inherit() {
+    void a_voter_whose_disk_was_replaced_does_not_become_primary() {
         cluster.register(Cluster.registration("n2", 12, "new").build(), false);
-        assertThat(heirOf("n1")).isEqualTo("n3");
+        assertThat(successorOf("n1")).isEqualTo("n3");
     }
 
     @Test
-    void a_doubtful_store_inherits_only_where_doubt_is_accepted() {
+    void a_suspect_store_becomes_primary_only_where_suspect_stores_are_accepted() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n2", true)));
         View view = cluster.view();
         List<MetadataRecord> accepted =
-                succession.heirs(view, this::ifOurs, (assignment, id) -> id.equals("n2"), true);
-        assertThat(heirOf("n1")).isEqualTo("n3");
+                selector.heirs(view, this::slotsIfContainingTestSlot, (assignment, id) -> id.equals("n2"), true);
+        assertThat(successorOf("n1")).isEqualTo("n3");
         cluster.apply(accepted);
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
     }
 
-    private SlotSet ifOurs(View.Share share) {
+    private SlotSet slotsIfContainingTestSlot(View.Share share) {
         return share.slots().contains(slot) ? share.slots() : SlotSet.NONE;
     }
 
     @Test
-    void a_slot_that_nobody_can_take_keeps_its_primary_and_its_term() {
+    void a_slot_without_a_successor_keeps_its_primary_and_its_term() {
         long term = cluster.assignment(slot).term();
         cluster.apply(List.of(
                 new MetadataRecord.MemberDoubt("n2", true),
                 new MetadataRecord.MemberDoubt("n3", true)));
         cluster.nodeStates.of("n2").behind = SlotSet.ALL;
         cluster.nodeStates.of("n3").epoch = term - 1;
-        assertThat(heirOf("n1")).isEqualTo("n1");
+        assertThat(successorOf("n1")).isEqualTo("n1");
         assertThat(cluster.assignment(slot).term()).isEqualTo(term);
     }
 
     @Test
-    void a_store_that_is_doubtful_elsewhere_inherits_what_it_holds_in_sync() {
+    void a_suspect_store_becomes_primary_of_slots_that_it_has_in_sync() {
         cluster.apply(List.of(
                 new MetadataRecord.MemberDoubt("n2", true),
                 new MetadataRecord.MemberDoubt("n3", true)));
         cluster.nodeStates.of("n2").behind = SlotSet.parse(Integer.toString(slot));
-        assertThat(heirOf("n1")).isEqualTo("n3");
+        assertThat(successorOf("n1")).isEqualTo("n3");
     }
 
     @Test
-    void all_slots_of_a_node_change_hands_in_one_record_that_names_each_heir_once() {
-        List<MetadataRecord> records = succession.heirsOf(cluster.view(), "n1");
+    void all_slots_of_a_node_fail_over_in_one_record_that_names_each_successor_once() {
+        List<MetadataRecord> records = selector.heirsOf(cluster.view(), "n1");
         assertThat(records).hasSize(1);
         MetadataRecord.PrimariesChanged changed = (MetadataRecord.PrimariesChanged) records.get(0);
         assertThat(changed.heirs())
@@ -116,53 +116,53 @@ class SuccessionTest {
                 .doesNotHaveDuplicates()
                 .isSubsetOf("n2", "n3", "n4");
         int slots =
-                changed.heirs().stream().mapToInt(heir -> heir.slots().size()).sum();
+                changed.heirs().stream().mapToInt(successor -> successor.slots().size()).sum();
         assertThat(slots).isEqualTo(cluster.primariesOf("n1").size());
     }
 
     // ---- handoff by the primary
 
-    private void gives(String from, long incarnation, String heir, SlotSet slots) {
-        List<MetadataRecord> records = succession.given(
+    private void handOff(String from, long incarnation, String successor, SlotSet slots) {
+        List<MetadataRecord> records = selector.given(
                 cluster.view(),
                 from,
                 incarnation,
-                SlotGifts.parse((heir + " " + slots).getBytes(StandardCharsets.US_ASCII)));
+                SlotGifts.parse((successor + " " + slots).getBytes(StandardCharsets.US_ASCII)));
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
     }
 
-    private SlotSet here() {
+    private SlotSet testSlot() {
         return SlotSet.parse(Integer.toString(slot));
     }
 
     @Test
-    void a_primary_gives_a_slot_to_a_voter_that_it_names() {
-        gives("n1", 1, "n3", here());
+    void a_primary_hands_a_slot_off_to_the_voter_that_it_names() {
+        handOff("n1", 1, "n3", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
     }
 
     @Test
-    void only_its_primary_gives_a_slot_away_and_only_this_incarnation() {
-        gives("n2", 2, "n3", here());
-        gives("n1", 9, "n3", here());
+    void only_the_current_incarnation_of_the_primary_can_hand_a_slot_off() {
+        handOff("n2", 2, "n3", testSlot());
+        handOff("n1", 9, "n3", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
     }
 
     @Test
-    void nothing_is_given_to_who_is_no_voter_or_down_or_unwell() {
-        gives("n1", 1, "n4", here());
+    void no_slot_is_handed_off_to_a_non_voter_or_a_down_or_unhealthy_node() {
+        handOff("n1", 1, "n4", testSlot());
         cluster.nodeStates.of("n2").sick = "leaving";
-        gives("n1", 1, "n2", here());
+        handOff("n1", 1, "n2", testSlot());
         cluster.nodeStates.of("n3").turnAge = 2_000_000_000L;
-        gives("n1", 1, "n3", here());
+        handOff("n1", 1, "n3", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
     }
 
     @Test
-    void of_what_is_given_the_part_that_fits_changes_hands() {
-        gives("n1", 1, "n2", SlotSet.parse("0-16383"));
+    void a_handoff_applies_only_to_slots_where_the_target_is_a_voter() {
+        handOff("n1", 1, "n2", SlotSet.parse("0-16383"));
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
         assertThat(cluster.slotsWhere(a -> a.primary().equals("n2") && a.voter("n2") == null)
                         .isEmpty())
@@ -172,20 +172,20 @@ class SuccessionTest {
     // ---- unhealthy nodes
 
     @Test
-    void who_is_unwell_inherits_only_when_nobody_else_can() {
+    void an_unhealthy_node_becomes_primary_only_as_a_last_resort() {
         cluster.nodeStates.of("n2").sick = "disk-full";
-        assertThat(heirOf("n1")).isEqualTo("n3");
+        assertThat(successorOf("n1")).isEqualTo("n3");
         cluster.nodeStates.of("n1").sick = "disk-full";
-        assertThat(heirOf("n3")).isIn("n1", "n2");
+        assertThat(successorOf("n3")).isIn("n1", "n2");
     }
 
     @Test
-    void the_slots_of_a_node_that_stands_still_go_only_to_who_is_well() {
+    void the_slots_of_a_stalled_node_go_only_to_healthy_nodes() {
         cluster.nodeStates.of("n2").turnAge = 2_000_000_000L;
-        cluster.apply(succession.relieved(cluster.view(), "n1"));
+        cluster.apply(selector.relieved(cluster.view(), "n1"));
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
         cluster.nodeStates.of("n1").turnAge = 2_000_000_000L;
-        assertThat(succession.relieved(cluster.view(), "n3"))
+        assertThat(selector.relieved(cluster.view(), "n3"))
                 .allSatisfy(record -> assertThat(((MetadataRecord.PrimariesChanged) record).heirs())
                         .extracting(MetadataRecord.PrimariesChanged.Heir::node)
                         .containsOnly("n4"));
@@ -200,35 +200,35 @@ class SuccessionTest {
     }
 
     private String afterReconnecting() {
-        cluster.apply(succession.heirsOfUnconnected(cluster.view()));
+        cluster.apply(selector.heirsOfUnconnected(cluster.view()));
         return cluster.assignment(slot).primary();
     }
 
     @Test
-    void a_primary_without_a_majority_gives_way_to_the_first_that_has_one() {
+    void a_primary_without_a_majority_is_replaced_by_the_first_voter_that_has_one() {
         connectedToAllBut("n1", "n2", "n3");
         connectedToAllBut("n2", "n1", "n3");
         connectedToAllBut("n3");
         assertThat(afterReconnecting()).isEqualTo("n3");
-        gives("n3", 3, "n1", here());
+        handOff("n3", 3, "n1", testSlot());
         assertThat(cluster.assignment(slot).primary()).as("while it is apart").isEqualTo("n3");
         connectedToAllBut("n1");
-        gives("n3", 3, "n1", here());
+        handOff("n3", 3, "n1", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
     }
 
     @Test
-    void a_node_that_has_just_registered_again_is_given_nothing_before_it_says_whom_it_reaches() {
+    void a_reregistered_node_gets_no_slot_before_it_reports_its_connectivity() {
         cluster.nodeStates.of("n2").unconnectedPeers.forget();
-        gives("n1", 1, "n2", here());
+        handOff("n1", 1, "n2", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
         connectedToAllBut("n2");
-        gives("n1", 1, "n2", here());
+        handOff("n1", 1, "n2", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
     }
 
     @Test
-    void a_primary_keeps_what_it_has_a_majority_for() {
+    void a_primary_keeps_the_slots_for_which_it_reaches_a_majority() {
         connectedToAllBut("n1", "n2", "n4");
         connectedToAllBut("n2");
         connectedToAllBut("n3");
@@ -241,7 +241,7 @@ class SuccessionTest {
     }
 
     @Test
-    void nobody_gives_way_to_who_is_no_better_or_has_not_said() {
+    void a_primary_is_not_replaced_by_a_node_with_equal_or_unknown_connectivity() {
         connectedToAllBut("n1", "n2", "n3");
         cluster.nodeStates.of("n2").unconnectedPeers.forget();
         cluster.nodeStates.of("n3").unconnectedPeers.forget();
@@ -252,11 +252,11 @@ class SuccessionTest {
     }
 
     @Test
-    void who_is_apart_from_the_others_inherits_only_when_nobody_else_can() {
+    void a_partitioned_node_becomes_primary_only_as_a_last_resort() {
         connectedToAllBut("n2", "n3");
-        assertThat(heirOf("n1")).isEqualTo("n3");
+        assertThat(successorOf("n1")).isEqualTo("n3");
         cluster.apply(cluster.membership.down("n1"));
         connectedToAllBut("n3", "n2");
-        assertThat(heirOf("n3")).isEqualTo("n2");
+        assertThat(successorOf("n3")).isEqualTo("n2");
     }
 }
