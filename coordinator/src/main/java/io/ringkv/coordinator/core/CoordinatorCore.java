@@ -148,7 +148,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             return;
         }
         if (parts.pauseDetector.wasRecentlyPaused(parts.now)) {
-            parts.detector.giveTimeToReturn(parts.now);
+            parts.detector.extendGracePeriod(parts.now);
         }
         parts.detector.tick(parts.now);
         parts.recoveries.tick(parts.now);
@@ -203,7 +203,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         enforceUsers();
         if (!created && parts.metadata.created()) {
             // Members of a rebuilt cluster need time to register again.
-            parts.detector.began(parts.now);
+            parts.detector.becameLeader(parts.now);
         }
         publishChange(before);
         if (parts.metadata.view().epoch() != before.epoch()) {
@@ -222,8 +222,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         if (nowLeading && !parts.proposals.leading()) {
             leaderTerms++;
-            parts.nodeStates.forgetAll();
-            parts.detector.began(parts.now);
+            parts.nodeStates.clear();
+            parts.detector.becameLeader(parts.now);
             parts.maintenance.began();
             parts.versions.becameLeader();
             parts.ringMembership.began();

@@ -114,7 +114,7 @@ final class CoordinatorParts {
                 lost,
                 recoveries,
                 group::unreachableReasons,
-                () -> detector.hasJustBegun(now));
+                () -> detector.isInGracePeriod(now));
         this.queries = new Queries(
                 metadata,
                 status,

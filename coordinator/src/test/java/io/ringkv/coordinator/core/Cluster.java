@@ -70,8 +70,8 @@ public final class Cluster {
         node.connection = Long.parseLong(id.substring(1));
         node.incarnation = member(id).incarnation();
         node.epoch = Long.MAX_VALUE;
-        node.unconnectedPeers.said(List.of());
-        node.unconnectedPeers.said(List.of());
+        node.unconnectedPeers.report(List.of());
+        node.unconnectedPeers.report(List.of());
     }
 
     public static Request.Builder registration(String id, long incarnation, String dataId) {

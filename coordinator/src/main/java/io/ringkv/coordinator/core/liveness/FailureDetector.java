@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * decision costs time, never safety (rule M2).
  */
 public final class FailureDetector {
-    private static final int WORDS_ENOUGH = 3;
+    private static final int FAILED_PROBES_MIN = 3;
 
     private final CoordinatorConfig config;
     private final NodeStates nodeStates;
@@ -24,9 +24,9 @@ public final class FailureDetector {
     private final Supplier<View> view;
     private final BiConsumer<String, String> down;
     private final Suspicions suspicions;
-    private final Map<String, Inquiry> inquiries = new TreeMap<>();
-    private long begunUntil = Long.MAX_VALUE;
-    private long judgeFrom = Long.MAX_VALUE;
+    private final Map<String, ReachabilityCheck> checks = new TreeMap<>();
+    private long graceUntil = Long.MAX_VALUE;
+    private long detectFrom = Long.MAX_VALUE;
 
     /** @param down receives the node's id and the reason */
     public FailureDetector(
@@ -44,20 +44,20 @@ public final class FailureDetector {
     }
 
     /** Starts a grace period in which no node is declared DOWN, because a new leader has received no heartbeats yet. */
-    public void began(long now) {
-        begunUntil = now + config.nodeTimeoutNanos() + CoordinatorConfig.GRACE_NANOS;
-        judgeFrom = begunUntil;
+    public void becameLeader(long now) {
+        graceUntil = now + config.nodeTimeoutNanos() + CoordinatorConfig.GRACE_NANOS;
+        detectFrom = graceUntil;
     }
 
     /** Whether this coordinator leads but has not yet had the time to hear from all live nodes. */
-    public boolean hasJustBegun(long now) {
-        return now < begunUntil;
+    public boolean isInGracePeriod(long now) {
+        return now < graceUntil;
     }
 
     /** Gives all nodes time to report again, because this process may have missed their messages. */
-    public void giveTimeToReturn(long now) {
-        judgeFrom = Math.max(
-                judgeFrom, now + config.nodeTimeoutNanos() + CoordinatorConfig.GRACE_NANOS);
+    public void extendGracePeriod(long now) {
+        detectFrom = Math.max(
+                detectFrom, now + config.nodeTimeoutNanos() + CoordinatorConfig.GRACE_NANOS);
     }
 
     /** Handles the broken connection of a registered node. This process and other nodes try to reach it. */
@@ -66,22 +66,22 @@ public final class FailureDetector {
         if (target == null || !target.isUp()) {
             return;
         }
-        List<Member> asked = view.get().members().stream()
+        List<Member> probers = view.get().members().stream()
                 .filter(member -> !member.id().equals(id)
                         && member.isUp()
                         && nodeStates.of(member.id()).connection >= 0)
                 .toList();
-        if (asked.isEmpty()) {
+        if (probers.isEmpty()) {
             return;
         }
-        Inquiry inquiry = new Inquiry(target, asked.size());
-        Inquiry before = inquiries.put(id, inquiry);
+        ReachabilityCheck check = new ReachabilityCheck(target, probers.size());
+        ReachabilityCheck before = checks.put(id, check);
         if (before != null) {
-            before.over = true;
+            before.finished = true;
         }
-        probing.ping(now, target, (about, word) -> inquiry.triedHere(word));
-        asked.forEach(
-                member -> probing.probe(now, member, target, (about, word) -> inquiry.told(word)));
+        probing.ping(now, target, (about, result) -> check.onPingResult(result));
+        probers.forEach(
+                member -> probing.probe(now, member, target, (about, result) -> check.onProbeResult(result)));
     }
 
     /**
@@ -89,35 +89,35 @@ public final class FailureDetector {
      * probing node. The node is therefore DOWN only if neither this process nor several other nodes can reach it. If
      * only a few others reply, their replies suffice. A single success ends the check.
      */
-    private final class Inquiry {
+    private final class ReachabilityCheck {
         private final Member target;
-        private int awaited;
-        private int missing;
-        private boolean goneFromHere;
-        private boolean over;
+        private int pendingProbes;
+        private int failedProbes;
+        private boolean pingFailed;
+        private boolean finished;
 
-        Inquiry(Member target, int asked) {
+        ReachabilityCheck(Member target, int probers) {
             this.target = target;
-            this.awaited = asked;
+            this.pendingProbes = probers;
         }
 
-        void triedHere(Probing.Word word) {
-            goneFromHere = word == Probing.Word.NOT_REACHED;
-            over |= !goneFromHere;
+        void onPingResult(Probing.ProbeResult result) {
+            pingFailed = result == Probing.ProbeResult.NOT_REACHED;
+            finished |= !pingFailed;
             decide();
         }
 
-        void told(Probing.Word word) {
-            awaited--;
-            missing += word == Probing.Word.NOT_REACHED ? 1 : 0;
-            over |= word == Probing.Word.REACHED;
+        void onProbeResult(Probing.ProbeResult result) {
+            pendingProbes--;
+            failedProbes += result == Probing.ProbeResult.NOT_REACHED ? 1 : 0;
+            finished |= result == Probing.ProbeResult.REACHED;
             decide();
         }
 
         private void decide() {
-            boolean enough = missing >= WORDS_ENOUGH || awaited == 0 && missing > 0;
-            if (!over && goneFromHere && enough) {
-                over = true;
+            boolean enough = failedProbes >= FAILED_PROBES_MIN || pendingProbes == 0 && failedProbes > 0;
+            if (!finished && pingFailed && enough) {
+                finished = true;
                 Member member = view.get().member(target.id());
                 boolean same = member != null && member.incarnation() == target.incarnation();
                 if (same && nodeStates.of(target.id()).connection < 0) {
@@ -128,31 +128,31 @@ public final class FailureDetector {
     }
 
     public void tick(long now) {
-        List<Member> judged =
-                view.get().members().stream().filter(FailureDetector::isJudged).toList();
-        long silence = now - lastHeard(judged);
-        boolean wasCutOff = nodeStates.cutOff();
-        if (now >= judgeFrom || wasCutOff) {
-            nodeStates.cutOff(silence > config.nodeTimeoutNanos() / 2 && isAlone(judged));
+        List<Member> monitored =
+                view.get().members().stream().filter(FailureDetector::isMonitored).toList();
+        long silence = now - lastHeard(monitored);
+        boolean wasIsolated = nodeStates.isolated();
+        if (now >= detectFrom || wasIsolated) {
+            nodeStates.isolated(silence > config.nodeTimeoutNanos() / 2 && seemsIsolated(monitored));
         }
-        if (nodeStates.cutOff() && silence > config.nodeTimeoutNanos() * 2 / 3) {
+        if (nodeStates.isolated() && silence > config.nodeTimeoutNanos() * 2 / 3) {
             // After a shorter silence, all nodes report again before the node timeout.
-            giveTimeToReturn(now);
+            extendGracePeriod(now);
             nodeStates.disconnectSilent(now - config.nodeTimeoutNanos());
         }
-        if (nodeStates.cutOff()) {
+        if (nodeStates.isolated()) {
             return;
         }
-        if (wasCutOff) {
+        if (wasIsolated) {
             // The other nodes need time to return too, some of them over new connections.
-            judgeFrom = Math.max(judgeFrom, now + config.nodeTimeoutNanos() / 3);
+            detectFrom = Math.max(detectFrom, now + config.nodeTimeoutNanos() / 3);
         }
-        if (now < judgeFrom) {
+        if (now < detectFrom) {
             return;
         }
-        for (Member member : judged) {
+        for (Member member : monitored) {
             NodeStates.Node node = nodeStates.of(member.id());
-            long silentSince = Math.max(node.lastHeard, judgeFrom - config.nodeTimeoutNanos());
+            long silentSince = Math.max(node.lastHeartbeatAt, detectFrom - config.nodeTimeoutNanos());
             if (now - silentSince > config.nodeTimeoutNanos()) {
                 down.accept(member.id(), "it was silent for longer than the node timeout");
             } else if (suspicions.confirm(now, member, silentSince)) {
@@ -166,16 +166,16 @@ public final class FailureDetector {
      * silent while their connections stay open. They still serve, so declaring them DOWN would end their terms
      * needlessly.
      */
-    private boolean isAlone(List<Member> judged) {
+    private boolean seemsIsolated(List<Member> monitored) {
         boolean anyConnected =
-                judged.stream().anyMatch(member -> nodeStates.of(member.id()).connection >= 0);
-        return nodeStates.cutOff() || anyConnected && judged.size() > 1;
+                monitored.stream().anyMatch(member -> nodeStates.of(member.id()).connection >= 0);
+        return nodeStates.isolated() || anyConnected && monitored.size() > 1;
     }
 
     private long lastHeard(List<Member> members) {
         long newest = 0;
         for (Member member : members) {
-            newest = Math.max(newest, nodeStates.of(member.id()).lastHeard);
+            newest = Math.max(newest, nodeStates.of(member.id()).lastHeartbeatAt);
         }
         return newest;
     }
@@ -184,7 +184,7 @@ public final class FailureDetector {
      * Whether the node can be declared DOWN. A joining node can, because it may be the primary of slots, which wait
      * until it is DOWN.
      */
-    private static boolean isJudged(Member member) {
+    private static boolean isMonitored(Member member) {
         return switch (member.state()) {
             case JOINING, UP, DRAINING -> true;
             case DOWN, REMOVED -> false;

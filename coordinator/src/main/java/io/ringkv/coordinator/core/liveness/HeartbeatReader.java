@@ -17,16 +17,16 @@ public final class HeartbeatReader {
     public static void read(Request heartbeat, NodeStates.Node node) {
         node.epoch = heartbeat.longOption(Option.EPOCH, 0);
         node.writes = heartbeat.longOption(Option.WRITES, 0);
-        node.doubt = StoreDoubt.of(heartbeat.option(Option.STORE));
-        node.sick = heartbeat.option(Option.SICK);
+        node.storeState = StoreDoubt.of(heartbeat.option(Option.STORE));
+        node.unhealthyReason = heartbeat.option(Option.SICK);
         node.format = (int) heartbeat.longOption(Option.FORMAT, Formats.FIRST);
         node.clusterPort = (int) heartbeat.longOption(Option.CLUSTER_PORT, 0);
         node.users = heartbeat.longOption(Option.USERS, 0);
         node.suspects = ids(heartbeat, Option.SUSPECTS);
-        node.unconnectedPeers.said(ids(heartbeat, Option.UNCONNECTED));
-        byte[] behind = heartbeat.value();
-        node.behind =
-                SlotSet.parse(behind == null ? "-" : new String(behind, StandardCharsets.US_ASCII));
+        node.unconnectedPeers.report(ids(heartbeat, Option.UNCONNECTED));
+        byte[] lagging = heartbeat.value();
+        node.laggingSlots =
+                SlotSet.parse(lagging == null ? "-" : new String(lagging, StandardCharsets.US_ASCII));
     }
 
     private static List<String> ids(Request heartbeat, Option option) {

@@ -22,13 +22,13 @@ import java.util.TreeMap;
  */
 public final class NodeStates {
     private static final long STALLED_NANOS = 1_000_000_000L;
-    private static final int FAILED_PINGS_ENOUGH = 3;
+    private static final int FAILED_PINGS_LIMIT = 3;
 
     /** One node's soft state. */
     public static final class Node {
         public long connection = -1;
         public long incarnation;
-        public long lastHeard;
+        public long lastHeartbeatAt;
         public long epoch;
         public long writes;
         /** The newest format version that the node supports. */
@@ -43,21 +43,21 @@ public final class NodeStates {
         /** The sizes of the slots of which the node is the primary. */
         public SlotSizes sizes = SlotSizes.NONE;
 
-        public StoreDoubt doubt = StoreDoubt.NONE;
+        public StoreDoubt storeState = StoreDoubt.NONE;
         /** The reason that the node itself reported why it should not be a primary; null for none. */
-        public @Nullable String sick;
+        public @Nullable String unhealthyReason;
 
         /** The time since the node last finished an event loop turn, according to its last pulse; in nanoseconds. */
         public long turnAge;
 
-        public boolean pinged;
-        public boolean answersAtAddress;
+        public boolean pingInFlight;
+        public boolean reachableAtAddress;
         /** The nodes that this one could not reach, according to its last heartbeat. */
         List<String> suspects = List.of();
 
         public final UnconnectedPeers unconnectedPeers = new UnconnectedPeers();
 
-        public SlotSet behind = SlotSet.parse("-");
+        public SlotSet laggingSlots = SlotSet.parse("-");
 
         /** Whether this incarnation is connected, so that the state of its store is known. */
         public boolean isRegistered(long memberIncarnation) {
@@ -76,34 +76,34 @@ public final class NodeStates {
         public int failedPings;
 
         /** Whether clients and other nodes probably cannot reach the node either. */
-        public boolean outOfReach() {
-            return failedPings >= FAILED_PINGS_ENOUGH;
+        public boolean failsPings() {
+            return failedPings >= FAILED_PINGS_LIMIT;
         }
 
         /** Whether the node should not be a primary if another node can. */
-        public boolean unwell() {
-            return sick != null || stalled() || outOfReach();
+        public boolean isUnhealthy() {
+            return unhealthyReason != null || stalled() || failsPings();
         }
 
-        public @Nullable String unreachable;
+        public @Nullable String notAdmittedReason;
     }
 
     private final Map<String, Node> nodes = new TreeMap<>();
-    private boolean cutOff;
+    private boolean isolated;
 
     /** Whether this coordinator hears from no node at all and assumes that it is the one that is partitioned. */
-    public boolean cutOff() {
-        return cutOff;
+    public boolean isolated() {
+        return isolated;
     }
 
-    void cutOff(boolean now) {
-        cutOff = now;
+    void isolated(boolean now) {
+        isolated = now;
     }
 
     /** Treats the connections of silent nodes as broken. A node that is alive registers again. */
     void disconnectSilent(long since) {
         for (Node node : nodes.values()) {
-            node.connection = node.lastHeard < since ? -1 : node.connection;
+            node.connection = node.lastHeartbeatAt < since ? -1 : node.connection;
         }
     }
 
@@ -115,7 +115,7 @@ public final class NodeStates {
      * Whether a disk's node is UP and has registered with this coordinator. The log may still say UP of a node that has
      * stopped since. A node that has not registered yet may return with all its data.
      */
-    public boolean isHere(View view, Disk voter) {
+    public boolean isPresent(View view, Disk voter) {
         Member holder = view.holder(voter);
         return holder != null
                 && view.isUp(voter)
@@ -123,23 +123,23 @@ public final class NodeStates {
     }
 
     /** Whether the disk is present and its store is not suspect (it has lost no recent writes). */
-    public boolean isSound(View view, Disk voter) {
+    public boolean isPresentAndIntact(View view, Disk voter) {
         Member holder = view.holder(voter);
-        return holder != null && !holder.doubtful() && isHere(view, voter);
+        return holder != null && !holder.doubtful() && isPresent(view, voter);
     }
 
     /**
      * Returns the slots of a share in which this member's store may lack its newest writes. In a suspect store these
      * are all slots that it has not reported as in sync since it registered.
      */
-    public SlotSet doubted(Member holder, View.Share share) {
+    public SlotSet suspectSlots(Member holder, View.Share share) {
         if (!holder.doubtful()) {
             return SlotSet.NONE;
         }
         Node node = of(holder.id());
-        boolean hasSaid = node.isRegistered(holder.incarnation())
+        boolean hasReported = node.isRegistered(holder.incarnation())
                 && node.epoch >= share.assignment().term();
-        return hasSaid ? share.slots().intersection(node.behind) : share.slots();
+        return hasReported ? share.slots().intersection(node.laggingSlots) : share.slots();
     }
 
     /**
@@ -148,18 +148,18 @@ public final class NodeStates {
      * writes.
      */
     public boolean reachesMajority(View view, List<Disk> voters, String node) {
-        return reached(view, voters, node) >= Majority.of(voters.size());
+        return connectedVoters(view, voters, node) >= Majority.of(voters.size());
     }
 
     /** The node must be healthy, must have reported its connections, and must reach a majority. */
-    public boolean isFit(View view, List<Disk> voters, String node) {
-        return !of(node).unwell()
+    public boolean canBePrimary(View view, List<Disk> voters, String node) {
+        return !of(node).isUnhealthy()
                 && of(node).unconnectedPeers.isKnown()
                 && reachesMajority(view, voters, node);
     }
 
     /** Returns how many of these voters are UP and connected to a node, itself included. */
-    public long reached(View view, List<Disk> voters, String node) {
+    public long connectedVoters(View view, List<Disk> voters, String node) {
         UnconnectedPeers unconnectedPeers = of(node).unconnectedPeers;
         return voters.stream()
                 .filter(voter -> voter.node().equals(node)
@@ -189,8 +189,8 @@ public final class NodeStates {
         return bytes;
     }
 
-    public void forgetAll() {
-        cutOff = false;
+    public void clear() {
+        isolated = false;
         nodes.clear();
     }
 

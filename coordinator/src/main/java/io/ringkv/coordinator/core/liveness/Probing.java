@@ -24,23 +24,23 @@ public final class Probing implements ConnectionOwner {
     private static final String PROBE_TAG = "p";
 
     /** The result of a probe. */
-    public enum Word {
+    public enum ProbeResult {
         REACHED,
         NOT_REACHED,
         /** The node that should have probed the target did not reply. */
         NONE
     }
 
-    private record Question(
-            String about,
-            @Nullable Member asks,
+    private record PendingProbe(
+            String targetId,
+            @Nullable Member prober,
             Member target,
-            BiConsumer<String, Word> answer,
+            BiConsumer<String, ProbeResult> onResult,
             long deadline) {}
 
     private final Network network;
     private final String secret;
-    private final Map<Long, Question> open = new LinkedHashMap<>();
+    private final Map<Long, PendingProbe> inFlight = new LinkedHashMap<>();
 
     public Probing(Network network, String secret) {
         this.network = network;
@@ -49,83 +49,83 @@ public final class Probing implements ConnectionOwner {
 
     @Override
     public boolean owns(long connection) {
-        return open.containsKey(connection);
+        return inFlight.containsKey(connection);
     }
 
     /** Checks whether a node responds to this process at its advertised address. */
-    public void ping(long now, Member node, BiConsumer<String, Word> answer) {
-        open.put(
+    public void ping(long now, Member node, BiConsumer<String, ProbeResult> onResult) {
+        inFlight.put(
                 network.connect(node.host(), node.port()),
-                new Question(node.id(), null, node, answer, now + TIMEOUT_NANOS));
+                new PendingProbe(node.id(), null, node, onResult, now + TIMEOUT_NANOS));
     }
 
     /** Checks whether one node reaches another. */
-    void probe(long now, Member asked, Member target, BiConsumer<String, Word> answer) {
-        open.put(
-                network.connect(asked.host(), asked.port()),
-                new Question(target.id(), asked, target, answer, now + TIMEOUT_NANOS));
+    void probe(long now, Member via, Member target, BiConsumer<String, ProbeResult> onResult) {
+        inFlight.put(
+                network.connect(via.host(), via.port()),
+                new PendingProbe(target.id(), via, target, onResult, now + TIMEOUT_NANOS));
     }
 
     @Override
     public void connected(long connection) {
-        Question question = open.get(connection);
-        if (question == null) {
+        PendingProbe pending = inFlight.get(connection);
+        if (pending == null) {
             return;
         }
-        Member asks = question.asks;
+        Member prober = pending.prober;
         network.request(
                 connection,
                 CoordinatorHello.with(secret)
-                        .option(Option.TO, asks == null ? question.target.id() : asks.id())
+                        .option(Option.TO, prober == null ? pending.target.id() : prober.id())
                         .build());
         network.request(
                 connection,
-                asks == null
+                prober == null
                         ? Request.builder(Verb.PING).tag(PROBE_TAG).build()
                         : Request.builder(Verb.PROBE)
                                 .tag(PROBE_TAG)
-                                .argument(question.target.host())
-                                .argument(Integer.toString(question.target.port()))
+                                .argument(pending.target.host())
+                                .argument(Integer.toString(pending.target.port()))
                                 .build());
     }
 
     @Override
     public void reply(long connection, Reply reply) {
-        Question question = open.get(connection);
-        if (question == null) {
+        PendingProbe pending = inFlight.get(connection);
+        if (pending == null) {
             return;
         }
-        boolean answered = PROBE_TAG.equals(reply.tag());
-        if (!answered && reply.isOk()) {
+        boolean isProbeReply = PROBE_TAG.equals(reply.tag());
+        if (!isProbeReply && reply.isOk()) {
             return;
         }
-        open.remove(connection);
+        inFlight.remove(connection);
         network.close(connection);
-        question.answer.accept(
-                question.about,
-                question.asks == null
-                        ? reached(answered)
-                        : answered && reply.isOk()
+        pending.onResult.accept(
+                pending.targetId,
+                pending.prober == null
+                        ? reached(isProbeReply)
+                        : isProbeReply && reply.isOk()
                                 ? reached("1".equals(reply.field("reachable")))
-                                : Word.NONE);
+                                : ProbeResult.NONE);
     }
 
-    private static Word reached(boolean is) {
-        return is ? Word.REACHED : Word.NOT_REACHED;
+    private static ProbeResult reached(boolean reachable) {
+        return reachable ? ProbeResult.REACHED : ProbeResult.NOT_REACHED;
     }
 
     @Override
     public void disconnected(long connection) {
-        Question question = open.remove(connection);
-        if (question != null) {
-            question.answer.accept(
-                    question.about, question.asks == null ? Word.NOT_REACHED : Word.NONE);
+        PendingProbe pending = inFlight.remove(connection);
+        if (pending != null) {
+            pending.onResult.accept(
+                    pending.targetId, pending.prober == null ? ProbeResult.NOT_REACHED : ProbeResult.NONE);
         }
     }
 
     @Override
     public void tick(long now) {
-        for (Map.Entry<Long, Question> entry : new LinkedHashMap<>(open).entrySet()) {
+        for (Map.Entry<Long, PendingProbe> entry : new LinkedHashMap<>(inFlight).entrySet()) {
             if (entry.getValue().deadline <= now) {
                 network.close(entry.getKey());
                 disconnected(entry.getKey());

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * may be broken. Three are enough in a large cluster, where not every node probes every other.
  */
 final class Suspicions {
-    private static final int ENOUGH = 3;
+    private static final int SUSPECTORS_ENOUGH = 3;
 
     private final NodeStates nodeStates;
     private final Supplier<View> view;
@@ -27,8 +27,8 @@ final class Suspicions {
     }
 
     /** Whether a node whose last heartbeat arrived at this time counts as DOWN. */
-    boolean confirm(long now, Member suspect, long lastHeard) {
-        if (now - lastHeard <= silenceNanos) {
+    boolean confirm(long now, Member suspect, long lastHeartbeatAt) {
+        if (now - lastHeartbeatAt <= silenceNanos) {
             return false;
         }
         int up = 0;
@@ -36,9 +36,9 @@ final class Suspicions {
         for (Member member : view.get().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
             up += member.isUp() ? 1 : 0;
-            boolean counts = member.isUp() && now - node.lastHeard <= silenceNanos;
+            boolean counts = member.isUp() && now - node.lastHeartbeatAt <= silenceNanos;
             suspecting += counts && node.suspects.contains(suspect.id()) ? 1 : 0;
         }
-        return suspecting >= Math.max(2, Math.min(ENOUGH, up / 2 + 1));
+        return suspecting >= Math.max(2, Math.min(SUSPECTORS_ENOUGH, up / 2 + 1));
     }
 }

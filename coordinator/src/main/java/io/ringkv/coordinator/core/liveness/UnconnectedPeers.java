@@ -15,21 +15,21 @@ public final class UnconnectedPeers {
     private static final String TOO_MANY = "*";
 
     private @Nullable Set<String> last;
-    private Set<String> lasting = new TreeSet<>();
+    private Set<String> confirmed = new TreeSet<>();
     private boolean known;
 
-    public void said(List<String> ids) {
+    public void report(List<String> ids) {
         Set<String> before = last;
         known = before != null;
         last = new TreeSet<>(ids);
-        lasting = new TreeSet<>(ids);
-        lasting.retainAll(before == null ? List.of() : before);
+        confirmed = new TreeSet<>(ids);
+        confirmed.retainAll(before == null ? List.of() : before);
     }
 
     /** Forgets the reports after a new connection or a restart of the node. */
     public void forget() {
         last = null;
-        lasting = new TreeSet<>();
+        confirmed = new TreeSet<>();
         known = false;
     }
 
@@ -39,16 +39,16 @@ public final class UnconnectedPeers {
     }
 
     boolean has(String id) {
-        return lasting.contains(id) || lasting.contains(TOO_MANY);
+        return confirmed.contains(id) || confirmed.contains(TOO_MANY);
     }
 
     public boolean hasAny() {
-        return !lasting.isEmpty();
+        return !confirmed.isEmpty();
     }
 
     /** Returns the names for display. */
     @Override
     public String toString() {
-        return lasting.contains(TOO_MANY) ? "most other nodes" : String.join(", ", lasting);
+        return confirmed.contains(TOO_MANY) ? "most other nodes" : String.join(", ", confirmed);
     }
 }

@@ -98,7 +98,7 @@ public final class ForcedRemoval {
         BitSet ready = new BitSet(SlotSet.SLOTS);
         lost.slotsWithout(gone).intersection(askedFor(gone)).forEach(slot -> {
             if (without(gone, slot).stream()
-                    .allMatch(voter -> nodeStates.isHere(metadata.view(), voter))) {
+                    .allMatch(voter -> nodeStates.isPresent(metadata.view(), voter))) {
                 ready.set(slot);
             }
         });
@@ -119,7 +119,7 @@ public final class ForcedRemoval {
         View view = metadata.view();
         SlotSet waiting = metadata.where(state -> state.lists().stream()
                 .anyMatch(list -> !Majority.of(
-                        list, voter -> !voter.equals(gone) && nodeStates.isHere(view, voter))));
+                        list, voter -> !voter.equals(gone) && nodeStates.isPresent(view, voter))));
         for (LossAccepted.FreshSlots list : begun) {
             waiting = waiting.without(list.slots());
         }

@@ -73,7 +73,7 @@ final class FreshLists {
         }
         String primary = voters.stream()
                 .filter(voter -> stores.isEmpty() || stores.contains(voter))
-                .filter(voter -> nodeStates.isHere(view, voter))
+                .filter(voter -> nodeStates.isPresent(view, voter))
                 .map(Disk::node)
                 .findFirst()
                 .orElse(null);

@@ -71,7 +71,7 @@ public final class LossAcceptance {
         Set<String> away = new TreeSet<>();
         lost.slots()
                 .forEach(slot -> lost.left(slot).stream()
-                        .filter(voter -> !nodeStates.isHere(view, voter))
+                        .filter(voter -> !nodeStates.isPresent(view, voter))
                         .forEach(voter -> away.add(voter.node())));
         return away;
     }

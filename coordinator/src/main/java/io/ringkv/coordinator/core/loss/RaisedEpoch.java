@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.loss;
 
-import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged.Heir;
@@ -28,7 +28,7 @@ public final class RaisedEpoch {
         }
         if (!view.formed()
                 || view.shares().stream()
-                        .anyMatch(share -> Succession.isOrphan(view, share.assignment()))) {
+                        .anyMatch(share -> PrimarySelector.lacksPrimary(view, share.assignment()))) {
             return Decision.answer(
                     Reply.error(
                             ErrorCode.UNAVAILABLE,

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.membership;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.view.Disk;
@@ -21,9 +21,9 @@ import java.util.List;
 public final class DoubtfulStores {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final Succession succession;
+    private final PrimarySelector succession;
 
-    DoubtfulStores(Metadata metadata, NodeStates nodeStates, Succession succession) {
+    DoubtfulStores(Metadata metadata, NodeStates nodeStates, PrimarySelector succession) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.succession = succession;
@@ -37,7 +37,7 @@ public final class DoubtfulStores {
     SlotSet slots() {
         View view = metadata.view();
         return metadata.where(state -> !state.assignment().forced()
-                && (state.isTakenOver() || Succession.isOrphan(view, state.assignment()))
+                && (state.isTakenOver() || PrimarySelector.lacksPrimary(view, state.assignment()))
                 && state.lists().stream()
                         .anyMatch(list -> !Majority.of(list, voter -> isBeyondDoubt(view, voter))));
     }
@@ -52,7 +52,7 @@ public final class DoubtfulStores {
 
     private boolean isBeyondDoubt(View view, Disk voter) {
         Member holder = view.holder(voter);
-        return holder != null && !holder.doubtful() && nodeStates.isHere(view, voter);
+        return holder != null && !holder.doubtful() && nodeStates.isPresent(view, voter);
     }
 
     /**
@@ -64,7 +64,7 @@ public final class DoubtfulStores {
     public List<MetadataRecord> accept(SlotSet waited) {
         SlotSet ready = slots().without(missing(true)).without(missing(false).without(waited));
         View view = metadata.view();
-        return succession.heirs(
+        return succession.successors(
                 view,
                 share -> share.slots().intersection(ready),
                 (assignment, id) -> nodeStates.of(id).connection >= 0,
@@ -80,7 +80,7 @@ public final class DoubtfulStores {
 
     private boolean isThere(View view, List<Disk> list, boolean majorityIsEnough) {
         long there =
-                list.stream().filter(voter -> nodeStates.isHere(view, voter)).count();
+                list.stream().filter(voter -> nodeStates.isPresent(view, voter)).count();
         return there >= (majorityIsEnough ? Majority.of(list.size()) : list.size());
     }
 
@@ -89,7 +89,7 @@ public final class DoubtfulStores {
      * earlier replica sets still count, but this coordinator does.
      */
     boolean isDoubtful(Member member) {
-        return switch (nodeStates.of(member.id()).doubt) {
+        return switch (nodeStates.of(member.id()).storeState) {
             case NONE -> false;
             case IN_EARLIER_LISTS -> countsInEarlierLists(member.disk());
             case IN_PRESENT_LISTS -> true;

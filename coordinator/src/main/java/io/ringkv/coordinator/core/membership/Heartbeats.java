@@ -59,7 +59,7 @@ public final class Heartbeats {
                             "this incarnation is not registered on this connection; register again"));
             return;
         }
-        node.lastHeard = now;
+        node.lastHeartbeatAt = now;
         if (isPulse) {
             node.turnAge = request.nanosOption(Option.TURN_AGE, 0);
             network.answer(connection, sequence, Reply.ok());
@@ -86,13 +86,13 @@ public final class Heartbeats {
     /** This runs with every heartbeat until the node is UP, because a proposal or a reply may be lost. */
     private void welcome(long now, Member member, NodeStates.Node node) {
         if (node.format < metadata.view().format()) {
-            node.unreachable = "it runs an older version, which does not know the formats of this"
+            node.notAdmittedReason = "it runs an older version, which does not know the formats of this"
                     + " cluster; upgrade it";
-        } else if (node.answersAtAddress) {
+        } else if (node.reachableAtAddress) {
             proposals.propose(() -> membership.up(member.id()));
-        } else if (!node.pinged) {
-            node.pinged = true;
-            probing.ping(now, member, (id, word) -> pinged(member, word == Probing.Word.REACHED));
+        } else if (!node.pingInFlight) {
+            node.pingInFlight = true;
+            probing.ping(now, member, (id, word) -> pinged(member, word == Probing.ProbeResult.REACHED));
         }
     }
 
@@ -101,7 +101,7 @@ public final class Heartbeats {
         if (node.incarnation != asked.incarnation()) {
             return;
         }
-        node.pinged = false;
+        node.pingInFlight = false;
         if (node.format < metadata.view().format()) {
             return;
         }
@@ -110,10 +110,10 @@ public final class Heartbeats {
             return;
         }
         node.failedPings = answers ? 0 : node.failedPings + 1;
-        node.answersAtAddress = answers && node.connection >= 0;
-        node.unreachable =
+        node.reachableAtAddress = answers && node.connection >= 0;
+        node.notAdmittedReason =
                 answers ? null : "it does not answer at its advertised address; check --advertise";
-        if (node.answersAtAddress) {
+        if (node.reachableAtAddress) {
             proposals.propose(() -> membership.up(asked.id()));
         }
     }

@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.membership;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.liveness.SlotGifts;
-import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.liveness.HandoffRequest;
+import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -33,13 +33,13 @@ import java.util.List;
 public final class Membership {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final Succession succession;
+    private final PrimarySelector succession;
     private final DoubtfulStores doubtful;
 
     public Membership(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.succession = new Succession(nodeStates);
+        this.succession = new PrimarySelector(nodeStates);
         this.doubtful = new DoubtfulStores(metadata, nodeStates, succession);
     }
 
@@ -76,8 +76,8 @@ public final class Membership {
         if (known != null) {
             records.addAll(
                     sameDisk && !member.doubtful()
-                            ? succession.renewed(view, id)
-                            : succession.heirsOf(view, id));
+                            ? succession.renewTerms(view, id)
+                            : succession.failOver(view, id));
         }
         return new Decision(records, withWorth(reply, member));
     }
@@ -185,9 +185,9 @@ public final class Membership {
     /** Returns new primaries for slots without a working one, as far as a replica can take over. */
     List<MetadataRecord> adoptOrphans() {
         View view = metadata.view();
-        return succession.heirs(
+        return succession.successors(
                 view,
-                share -> Succession.isOrphan(view, share.assignment())
+                share -> PrimarySelector.lacksPrimary(view, share.assignment())
                         ? share.slots()
                         : SlotSet.NONE,
                 (assignment, id) -> true,
@@ -205,7 +205,7 @@ public final class Membership {
         }
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.MemberStateChanged(id, MemberState.DOWN));
-        records.addAll(succession.heirsOf(view, id));
+        records.addAll(succession.failOver(view, id));
         return records;
     }
 
@@ -215,22 +215,22 @@ public final class Membership {
      */
     List<MetadataRecord> relieve(String id) {
         NodeStates.Node node = nodeStates.of(id);
-        return node.stalled() || node.outOfReach()
-                ? succession.relieved(metadata.view(), id)
+        return node.stalled() || node.failsPings()
+                ? succession.failOverToHealthy(metadata.view(), id)
                 : List.of();
     }
 
     /** Fails over the slots of live primaries that reach no majority to nodes that do. */
     List<MetadataRecord> heirsOfUnconnected() {
-        return succession.heirsOfUnconnected(metadata.view());
+        return succession.failOverPartitioned(metadata.view());
     }
 
     /**
      * Handles a primary that hands off slots to other voters. This takes one epoch and one record, however many slots
      * there are.
      */
-    Decision handOver(Request request, SlotGifts gifts) {
-        List<MetadataRecord> records = succession.given(
+    Decision handOver(Request request, HandoffRequest gifts) {
+        List<MetadataRecord> records = succession.handOff(
                 metadata.view(),
                 request.argument(0),
                 request.longOption(Option.INCARNATION, 0),

@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core.membership;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.liveness.SlotGifts;
+import io.ringkv.coordinator.core.liveness.HandoffRequest;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -94,7 +94,7 @@ public final class Registration {
         NodeStates.Node known = nodeStates.of(request.argument(0));
         return known.connection >= 0
                 && known.incarnation != request.longOption(Option.INCARNATION, 0)
-                && now.getAsLong() - known.lastHeard < config.nodeTimeoutNanos();
+                && now.getAsLong() - known.lastHeartbeatAt < config.nodeTimeoutNanos();
     }
 
     private void registered(long connection, Request request) {
@@ -102,16 +102,16 @@ public final class Registration {
         NodeStates.Node node = nodeStates.of(id);
         node.connection = connection;
         node.incarnation = request.longOption(Option.INCARNATION, 0);
-        node.lastHeard = now.getAsLong();
+        node.lastHeartbeatAt = now.getAsLong();
         node.epoch = 0;
-        node.pinged = false;
-        node.answersAtAddress = false;
-        node.sick = null;
-        node.unreachable = null;
+        node.pingInFlight = false;
+        node.reachableAtAddress = false;
+        node.unhealthyReason = null;
+        node.notAdmittedReason = null;
         node.failedPings = 0;
         node.turnAge = 0;
         node.unconnectedPeers.forget();
-        node.doubt = StoreDoubt.of(request.option(Option.STORE));
+        node.storeState = StoreDoubt.of(request.option(Option.STORE));
         upkeep.registered(now.getAsLong());
         journal.accept(id + " registered from " + request.argument(1) + ":" + request.argument(2));
     }
@@ -129,7 +129,7 @@ public final class Registration {
      * such as {@code n2 0-100,205}.
      */
     public void handOver(long connection, long sequence, Request request) {
-        SlotGifts gifts = SlotGifts.parse(request.requiredValue());
+        HandoffRequest gifts = HandoffRequest.parse(request.requiredValue());
         proposals.submit(
                 () -> membership.handOver(request, gifts),
                 reply -> network.answer(connection, sequence, reply));

@@ -117,7 +117,7 @@ public final class Upkeep {
         for (Member member : metadata.view().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
             boolean isJoining = member.state() == MemberState.JOINING;
-            if ((member.isUp() || isJoining) && node.stalled() || isJoining && node.outOfReach()) {
+            if ((member.isUp() || isJoining) && node.stalled() || isJoining && node.failsPings()) {
                 propose.accept(() -> relieve(member.id()));
             }
         }

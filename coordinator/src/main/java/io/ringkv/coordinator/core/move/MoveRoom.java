@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -112,7 +112,7 @@ public final class MoveRoom {
         view.shares().stream()
                 .filter(share -> !share.assignment().next().isEmpty()
                         && share.assignment().learners().isEmpty() != copied
-                        && !Succession.isOrphan(view, share.assignment())
+                        && !PrimarySelector.lacksPrimary(view, share.assignment())
                         && share.assignment().next().stream()
                                 .allMatch(voter -> view.isUp(voter) && isWell.test(voter.node())))
                 .forEach(share -> byPrimary.merge(

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.move;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -80,7 +80,7 @@ public final class Moves {
                     ? null
                     : withPrimary(now.voters(), now.primary());
             lists.forEach((list, slots) -> {
-                if (now.next().isEmpty() && !Succession.isOrphan(metadata.view(), now)) {
+                if (now.next().isEmpty() && !PrimarySelector.lacksPrimary(metadata.view(), now)) {
                     slots.forEach(slot -> {
                         if (metadata.history(slot).active() == now.term()) {
                             begun.computeIfAbsent(list, l -> new BitSet(SlotSet.SLOTS))
@@ -102,8 +102,8 @@ public final class Moves {
                 SlotSet.of(others),
                 metadata.view(),
                 placed(),
-                node -> nodeStates.of(node).sick == null,
-                node -> !nodeStates.of(node).unwell());
+                node -> nodeStates.of(node).unhealthyReason == null,
+                node -> !nodeStates.of(node).isUnhealthy());
         begun.forEach((list, slots) -> {
             SlotSet theirs = SlotSet.of(slots).intersection(now);
             if (!theirs.isEmpty()) {
@@ -223,7 +223,7 @@ public final class Moves {
                 .limit(1)
                 .filter(preferred -> !now.voters().contains(preferred))
                 .map(Disk::node)
-                .filter(node -> nodeStates.isFit(metadata.view(), now.next(), node))
+                .filter(node -> nodeStates.canBePrimary(metadata.view(), now.next(), node))
                 .findFirst()
                 .orElse(now.primary());
     }
@@ -247,7 +247,7 @@ public final class Moves {
             return null;
         }
         String well = able.stream()
-                .filter(node -> !nodeStates.of(node).unwell())
+                .filter(node -> !nodeStates.of(node).isUnhealthy())
                 .findFirst()
                 .orElse(able.get(0));
         return new ListKey(list, able.contains(primary) ? primary : well);

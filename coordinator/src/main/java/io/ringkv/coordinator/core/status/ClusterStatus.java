@@ -91,7 +91,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
 
     @Override
     public SlotSet doubted(Member member, View.Share share) {
-        return nodeStates.doubted(member, share);
+        return nodeStates.suspectSlots(member, share);
     }
 
     @Override
@@ -107,8 +107,8 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     @Override
     public @Nullable String about(Member member) {
         NodeStates.Node node = nodeStates.of(member.id());
-        if (node.unreachable != null) {
-            return node.unreachable;
+        if (node.notAdmittedReason != null) {
+            return node.notAdmittedReason;
         }
         if (member.state() == MemberState.DOWN) {
             // Its last report is outdated.
@@ -120,8 +120,8 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         if (node.stalled()) {
             return STALLED;
         }
-        if (node.sick != null) {
-            return ailment(node.sick);
+        if (node.unhealthyReason != null) {
+            return ailment(node.unhealthyReason);
         }
         return node.unconnectedPeers.hasAny()
                 ? "has no connection to " + node.unconnectedPeers
@@ -130,7 +130,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     private String unheard() {
-        if (nodeStates.cutOff()) {
+        if (nodeStates.isolated()) {
             return "has sent no heartbeat for a while, nor has any other node: this coordinator may be cut"
                     + " off from them, and they may serve";
         }

@@ -51,7 +51,7 @@ public final class SafeToStop {
         SlotSet late = SlotSet.NONE;
         for (Member other : metadata.view().members()) {
             if (!other.id().equals(id)) {
-                SlotSet behind = nodeStates.of(other.id()).behind;
+                SlotSet behind = nodeStates.of(other.id()).laggingSlots;
                 late = late.union(behind.intersection(
                         metadata.where(state -> names(state, id) && names(state, other.id()))));
             }
@@ -62,13 +62,13 @@ public final class SafeToStop {
     private boolean hasMajority(List<Disk> list, String without) {
         List<Disk> left = list.stream()
                 .filter(voter ->
-                        !voter.node().equals(without) && nodeStates.isSound(metadata.view(), voter))
+                        !voter.node().equals(without) && nodeStates.isPresentAndIntact(metadata.view(), voter))
                 .toList();
         int enough = Majority.of(list.size());
         return left.size() >= enough
                 && left.stream()
                         .anyMatch(voter ->
-                                nodeStates.reached(metadata.view(), left, voter.node()) >= enough);
+                                nodeStates.connectedVoters(metadata.view(), left, voter.node()) >= enough);
     }
 
     private static boolean names(SlotState state, String id) {

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.status;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.liveness.Succession;
+import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.Item;
@@ -23,12 +23,12 @@ import java.util.Set;
 final class Survival {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final Succession succession;
+    private final PrimarySelector succession;
 
     Survival(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.succession = new Succession(nodeStates);
+        this.succession = new PrimarySelector(nodeStates);
     }
 
     /** Returns an item for each node in any replica set of the slot. */
@@ -59,8 +59,8 @@ final class Survival {
     }
 
     private boolean counts(int slot, Disk voter) {
-        return nodeStates.isSound(metadata.view(), voter)
-                && !nodeStates.of(voter.node()).behind.contains(slot);
+        return nodeStates.isPresentAndIntact(metadata.view(), voter)
+                && !nodeStates.of(voter.node()).laggingSlots.contains(slot);
     }
 
     /** Returns the next primary as a failover would choose it. A primary that is not affected stays. */
@@ -68,7 +68,7 @@ final class Survival {
         View view = metadata.view();
         SlotSet only = SlotSet.parse(Integer.toString(slot));
         return succession
-                .heirs(
+                .successors(
                         view,
                         share -> share.assignment().primary().equals(node)
                                 ? share.slots().intersection(only)

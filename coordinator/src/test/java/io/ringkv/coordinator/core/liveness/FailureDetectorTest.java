@@ -45,7 +45,7 @@ class FailureDetectorTest {
             (id, why) -> down.add(id));
 
     FailureDetectorTest() {
-        detector.began(0);
+        detector.becameLeader(0);
         for (int i = 1; i <= 3; i++) {
             cluster.nodeStates.of("n" + i).connection = i;
         }
@@ -53,7 +53,7 @@ class FailureDetectorTest {
 
     private void heartbeatAt(long now, String... ids) {
         for (String id : ids) {
-            cluster.nodeStates.of(id).lastHeard = now;
+            cluster.nodeStates.of(id).lastHeartbeatAt = now;
         }
     }
 
@@ -74,7 +74,7 @@ class FailureDetectorTest {
 
     @Test
     void a_new_leader_restarts_the_grace_period() {
-        detector.began(10 * SECOND);
+        detector.becameLeader(10 * SECOND);
         detector.tick(10 * SECOND + GRACE - 1);
         assertThat(down).isEmpty();
     }
@@ -128,13 +128,13 @@ class FailureDetectorTest {
         heartbeatAt(9 * SECOND, "n1");
         ticksUntil(10 * SECOND, 60 * SECOND);
         assertThat(down).isEmpty();
-        assertThat(cluster.nodeStates.cutOff()).isTrue();
-        assertThat(detector.hasJustBegun(60 * SECOND)).isFalse();
+        assertThat(cluster.nodeStates.isolated()).isTrue();
+        assertThat(detector.isInGracePeriod(60 * SECOND)).isFalse();
 
         heartbeatAt(60 * SECOND, "n1");
         ticksUntil(60 * SECOND, 61 * SECOND);
         assertThat(down).as("the others are given the time to come as well").isEmpty();
-        assertThat(cluster.nodeStates.cutOff()).isFalse();
+        assertThat(cluster.nodeStates.isolated()).isFalse();
         for (long now = 62 * SECOND; now <= 70 * SECOND; now += SECOND) {
             heartbeatAt(now, "n1", "n2");
             detector.tick(now);

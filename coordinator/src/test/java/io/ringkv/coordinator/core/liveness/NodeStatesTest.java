@@ -10,7 +10,7 @@ class NodeStatesTest {
     @Test
     void an_unknown_node_has_no_connection_and_no_lagging_slots() {
         assertThat(nodeStates.of("n1").connection).isNegative();
-        assertThat(nodeStates.of("n1").behind.isEmpty()).isTrue();
+        assertThat(nodeStates.of("n1").laggingSlots.isEmpty()).isTrue();
         assertThat(nodeStates.byConnection(4)).isNull();
         assertThat(nodeStates.anyWrites()).isFalse();
     }
@@ -30,7 +30,7 @@ class NodeStatesTest {
         nodeStates.of("n1").connection = 4;
         nodeStates.of("n1").writes = 1;
         assertThat(nodeStates.anyWrites()).isTrue();
-        nodeStates.forgetAll();
+        nodeStates.clear();
         assertThat(nodeStates.byConnection(4)).isNull();
         assertThat(nodeStates.anyWrites()).isFalse();
     }

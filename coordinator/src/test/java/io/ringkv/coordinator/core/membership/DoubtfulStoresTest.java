@@ -144,7 +144,7 @@ class DoubtfulStoresTest {
     void a_store_that_is_doubtful_in_earlier_lists_alone_is_so_until_a_term_is_active() {
         int slot = slotThatMoves();
         doubt("n2");
-        cluster.nodeStates.of("n2").doubt = StoreDoubt.IN_EARLIER_LISTS;
+        cluster.nodeStates.of("n2").storeState = StoreDoubt.IN_EARLIER_LISTS;
         assertThat(doubtful.isDoubtful(cluster.member("n2"))).isTrue();
         active(slot);
         assertThat(doubtful.isDoubtful(cluster.member("n2"))).isFalse();

@@ -50,8 +50,8 @@ class HeartbeatsTest {
         NodeStates.Node node = cluster.nodeStates.of("n9");
         node.connection = 9;
         node.incarnation = incarnation;
-        node.pinged = false;
-        node.answersAtAddress = false;
+        node.pingInFlight = false;
+        node.reachableAtAddress = false;
     }
 
     private static Request.Builder heartbeat(long incarnation) {
@@ -85,10 +85,10 @@ class HeartbeatsTest {
         assertThat(reply.longField("epoch", 0)).isEqualTo(cluster.view().epoch());
         assertThat(reply.longField("clock", 0)).isEqualTo(1_700_000_000_000L);
         NodeStates.Node node = cluster.nodeStates.of("n9");
-        assertThat(node.lastHeard).isEqualTo(77);
+        assertThat(node.lastHeartbeatAt).isEqualTo(77);
         assertThat(node.epoch).isEqualTo(3);
-        assertThat(node.sick).isEqualTo("disk-full");
-        assertThat(node.behind).isEqualTo(SlotSet.parse("4-7"));
+        assertThat(node.unhealthyReason).isEqualTo("disk-full");
+        assertThat(node.laggingSlots).isEqualTo(SlotSet.parse("4-7"));
     }
 
     @Test
@@ -112,9 +112,9 @@ class HeartbeatsTest {
         Reply reply = network.answerOn(10);
         assertThat(reply.isOk()).isTrue();
         NodeStates.Node node = cluster.nodeStates.of("n9");
-        assertThat(node.lastHeard).isEqualTo(99);
+        assertThat(node.lastHeartbeatAt).isEqualTo(99);
         assertThat(node.stalled()).isTrue();
-        assertThat(node.sick).isEqualTo("disk-full");
+        assertThat(node.unhealthyReason).isEqualTo("disk-full");
     }
 
     @Test
@@ -122,13 +122,13 @@ class HeartbeatsTest {
         cluster.nodeStates.of("n9").connection = -1;
         Reply reply = beats(99, heartbeat(9).option(Option.TURN_AGE, "5ms"));
         assertThat(reply.isError()).isTrue();
-        assertThat(cluster.nodeStates.of("n9").lastHeard).isZero();
+        assertThat(cluster.nodeStates.of("n9").lastHeartbeatAt).isZero();
     }
 
     @Test
     void a_heartbeat_of_another_incarnation_is_not_remembered() {
         assertThat(beats(77, heartbeat(8)).isError()).isTrue();
-        assertThat(cluster.nodeStates.of("n9").lastHeard).isZero();
+        assertThat(cluster.nodeStates.of("n9").lastHeartbeatAt).isZero();
     }
 
     @Test
@@ -147,11 +147,11 @@ class HeartbeatsTest {
     void a_node_that_does_not_answer_there_is_asked_again_and_the_reason_is_known() {
         beats(1, heartbeat(9));
         pinged(network.opened(), false);
-        assertThat(cluster.nodeStates.of("n9").unreachable).contains("--advertise");
+        assertThat(cluster.nodeStates.of("n9").notAdmittedReason).contains("--advertise");
         beats(2, heartbeat(9));
         assertThat(network.connects()).hasSize(2);
         pinged(network.opened(), true);
-        assertThat(cluster.nodeStates.of("n9").unreachable).isNull();
+        assertThat(cluster.nodeStates.of("n9").notAdmittedReason).isNull();
         assertThat(log.appended).hasSize(1);
     }
 

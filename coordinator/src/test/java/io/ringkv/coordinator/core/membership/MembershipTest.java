@@ -225,9 +225,9 @@ class MembershipTest {
     @Test
     void a_store_that_was_brought_in_sync_is_beyond_doubt() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
-        cluster.nodeStates.of("n1").doubt = StoreDoubt.IN_PRESENT_LISTS;
+        cluster.nodeStates.of("n1").storeState = StoreDoubt.IN_PRESENT_LISTS;
         assertThat(membership.heard("n1")).isEmpty();
-        cluster.nodeStates.of("n1").doubt = StoreDoubt.NONE;
+        cluster.nodeStates.of("n1").storeState = StoreDoubt.NONE;
         cluster.apply(membership.heard("n1"));
         assertThat(cluster.member("n1").doubtful()).isFalse();
     }

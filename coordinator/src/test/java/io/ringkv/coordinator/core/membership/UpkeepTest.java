@@ -188,7 +188,7 @@ class UpkeepTest {
         SlotSet slots = cluster.primariesOf("n2");
         for (String id : List.of("n1", "n3")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
-            cluster.nodeStates.of(id).behind = SlotSet.ALL;
+            cluster.nodeStates.of(id).laggingSlots = SlotSet.ALL;
         }
         cluster.register(
                 Cluster.registration("n2", 12, "d2")
@@ -236,7 +236,7 @@ class UpkeepTest {
     @Test
     void whoever_has_not_registered_again_with_this_coordinator_is_waited_for() {
         doubted();
-        cluster.nodeStates.forgetAll();
+        cluster.nodeStates.clear();
         cluster.connect("n1");
         cluster.connect("n2");
         assertThat(tick(10)).as("n3 is UP on record alone").isEmpty();

@@ -114,7 +114,7 @@ class MoveRoomTest {
     void what_waits_for_a_node_whose_disk_is_full_takes_nobodys_room() {
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
         cluster.apply(few.next());
-        cluster.nodeStates.of("n4").sick = "disk-full";
+        cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
         cluster.join("n5");
         cluster.addMembersToTarget();
         cluster.apply(few.next());

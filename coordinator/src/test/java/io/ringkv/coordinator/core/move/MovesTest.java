@@ -112,11 +112,11 @@ class MovesTest {
     void a_new_node_leads_at_once_what_belongs_to_it_and_nothing_else() {
         begin();
         SlotSet preferred = cluster.slotsWhere(a -> a.next().indexOf(N4) == 0);
-        cluster.nodeStates.of("n4").sick = "disk-full";
+        cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
         int notNow = preferred.first();
         cluster.apply(cluster.promote(notNow).records());
         assertThat(cluster.assignment(notNow).primary()).isNotEqualTo("n4");
-        cluster.nodeStates.of("n4").sick = null;
+        cluster.nodeStates.of("n4").unhealthyReason = null;
         int belongs = preferred.without(SlotSet.parse("" + notNow)).first();
         cluster.apply(cluster.promote(belongs).records());
         assertThat(cluster.assignment(belongs).primary()).isEqualTo("n4");
@@ -134,7 +134,7 @@ class MovesTest {
         int slot = cluster.slotsWhere(a -> !a.next().isEmpty()
                         && a.next().stream().noneMatch(voter -> voter.node().equals(a.primary())))
                 .first();
-        cluster.nodeStates.of(cluster.assignment(slot).next().get(0).node()).sick = "disk-full";
+        cluster.nodeStates.of(cluster.assignment(slot).next().get(0).node()).unhealthyReason = "disk-full";
         cluster.apply(cluster.promote(slot).records());
         assertThat(cluster.assignment(slot).primary())
                 .isEqualTo(cluster.assignment(slot).voters().get(1).node());

@@ -133,7 +133,7 @@ class ClusterStatusTest {
         assertThat(of(cluster).status().field("health")).isEqualTo("HEALTHY");
         assertThat(of(cluster).status().items().toString()).contains("NOTE", "n4", "is joining");
 
-        cluster.nodeStates.of("n4").unreachable = "cannot be reached";
+        cluster.nodeStates.of("n4").notAdmittedReason = "cannot be reached";
         assertThat(of(cluster).status().field("health")).isEqualTo("DEGRADED");
     }
 
@@ -192,7 +192,7 @@ class ClusterStatusTest {
 
     @Test
     void a_node_with_a_full_disk_is_named() {
-        cluster.nodeStates.of("n2").sick = "disk-full";
+        cluster.nodeStates.of("n2").unhealthyReason = "disk-full";
         Reply status = of(cluster).status();
         assertThat(status.field("health")).isEqualTo("DEGRADED");
         assertThat(status.toString()).contains("n2", "store is full");
@@ -200,8 +200,8 @@ class ClusterStatusTest {
 
     @Test
     void slots_whose_primary_reaches_no_majority_are_unavailable_and_it_says_to_whom() {
-        cluster.nodeStates.of("n2").unconnectedPeers.said(List.of("n1", "n3"));
-        cluster.nodeStates.of("n2").unconnectedPeers.said(List.of("n1", "n3"));
+        cluster.nodeStates.of("n2").unconnectedPeers.report(List.of("n1", "n3"));
+        cluster.nodeStates.of("n2").unconnectedPeers.report(List.of("n1", "n3"));
         Reply status = of(cluster).status();
         assertThat(status.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(status.longField("unavailable", 0))
@@ -211,7 +211,7 @@ class ClusterStatusTest {
 
     @Test
     void what_a_node_said_of_itself_ends_with_it() {
-        cluster.nodeStates.of("n2").sick = "leaving";
+        cluster.nodeStates.of("n2").unhealthyReason = "leaving";
         assertThat(of(cluster).status().toString()).contains("n2", "it is stopping");
         cluster.apply(cluster.membership.down("n2"));
         assertThat(of(cluster).status().toString()).contains("is DOWN").doesNotContain("stopping");
@@ -219,7 +219,7 @@ class ClusterStatusTest {
 
     @Test
     void a_node_that_does_not_answer_at_its_address_is_named_with_the_reason() {
-        cluster.nodeStates.of("n2").unreachable = "check --advertise";
+        cluster.nodeStates.of("n2").notAdmittedReason = "check --advertise";
         assertThat(of(cluster).status().toString()).contains("n2", "check --advertise");
     }
 

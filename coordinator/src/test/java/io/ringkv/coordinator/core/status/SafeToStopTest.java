@@ -50,15 +50,15 @@ class SafeToStopTest {
         assertThat(atRisk("n1")).isEqualTo(slotsOf("n1", "n3"));
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", false)));
         int slot = slotsOf("n1", "n4").first();
-        cluster.nodeStates.of("n4").behind = SlotSet.parse("" + slot);
+        cluster.nodeStates.of("n4").laggingSlots = SlotSet.parse("" + slot);
         assertThat(atRisk("n1")).isEqualTo(SlotSet.parse("" + slot));
     }
 
     @Test
     void a_node_that_alone_holds_two_others_together_may_not_be_stopped() {
         for (int i = 0; i < 2; i++) {
-            cluster.nodeStates.of("n2").unconnectedPeers.said(List.of("n3"));
-            cluster.nodeStates.of("n3").unconnectedPeers.said(List.of("n2"));
+            cluster.nodeStates.of("n2").unconnectedPeers.report(List.of("n3"));
+            cluster.nodeStates.of("n3").unconnectedPeers.report(List.of("n2"));
         }
         assertThat(atRisk("n1"))
                 .isEqualTo(cluster.slotsWhere(a ->

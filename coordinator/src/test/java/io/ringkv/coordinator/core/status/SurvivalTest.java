@@ -47,7 +47,7 @@ class SurvivalTest {
     @Test
     void the_heir_is_whom_the_succession_would_choose() {
         String behind = String.valueOf(ifDies(primary).field("primary"));
-        cluster.nodeStates.of(behind).behind = SlotSet.parse("0");
+        cluster.nodeStates.of(behind).laggingSlots = SlotSet.parse("0");
         assertThat(ifDies(primary).field("primary")).isNull();
         assertThat(ifDies(behind).field("primary")).isEqualTo(primary);
     }

@@ -25,10 +25,10 @@ import java.util.function.Function;
  * T9). Safety does not depend on the choice, because every new primary recovers the same state. A good choice only
  * avoids slot transfers.
  */
-public final class Succession {
+public final class PrimarySelector {
     private final NodeStates nodeStates;
 
-    public Succession(NodeStates nodeStates) {
+    public PrimarySelector(NodeStates nodeStates) {
         this.nodeStates = nodeStates;
     }
 
@@ -37,16 +37,16 @@ public final class Succession {
      *
      * @param from the node that loses its slots
      */
-    public List<MetadataRecord> heirsOf(View view, String from) {
-        return heirs(view, servedBy(from), (assignment, id) -> !id.equals(from), false);
+    public List<MetadataRecord> failOver(View view, String from) {
+        return successors(view, servedBy(from), (assignment, id) -> !id.equals(from), false);
     }
 
     /** Returns new primaries for the slots of a node whose event loop is stuck, as far as other nodes are healthy. */
-    public List<MetadataRecord> relieved(View view, String from) {
-        return heirs(
+    public List<MetadataRecord> failOverToHealthy(View view, String from) {
+        return successors(
                 view,
                 servedBy(from),
-                (assignment, id) -> !id.equals(from) && !nodeStates.of(id).unwell(),
+                (assignment, id) -> !id.equals(from) && !nodeStates.of(id).isUnhealthy(),
                 false);
     }
 
@@ -54,20 +54,20 @@ public final class Succession {
      * Returns new primaries for slots whose live primary is not connected to a majority of the voters. The new one must
      * be healthy and have such connections.
      */
-    public List<MetadataRecord> heirsOfUnconnected(View view) {
-        return heirs(
+    public List<MetadataRecord> failOverPartitioned(View view) {
+        return successors(
                 view,
                 share -> nodeStates.lacksMajority(view, share.assignment())
                         ? share.slots()
                         : SlotSet.NONE,
                 (assignment, id) -> !id.equals(assignment.primary())
-                        && nodeStates.isFit(view, assignment.voters(), id),
+                        && nodeStates.canBePrimary(view, assignment.voters(), id),
                 false);
     }
 
     /** Returns a new term for a restarted node's own slots (rule E2). */
-    public List<MetadataRecord> renewed(View view, String node) {
-        return heirs(view, servedBy(node), (assignment, id) -> id.equals(node), false);
+    public List<MetadataRecord> renewTerms(View view, String node) {
+        return successors(view, servedBy(node), (assignment, id) -> id.equals(node), false);
     }
 
     private static Function<View.Share, SlotSet> servedBy(String node) {
@@ -75,81 +75,81 @@ public final class Succession {
     }
 
     /**
-     * @param which returns the affected slots of a share
+     * @param affectedSlots returns the affected slots of a share
      * @param forced suspect stores, which may have lost recent writes, count in the new terms
      */
-    public List<MetadataRecord> heirs(
+    public List<MetadataRecord> successors(
             View view,
-            Function<View.Share, SlotSet> which,
+            Function<View.Share, SlotSet> affectedSlots,
             BiPredicate<Assignment, String> eligible,
             boolean forced) {
-        Map<String, BitSet> byHeir = new TreeMap<>();
+        Map<String, BitSet> bySuccessor = new TreeMap<>();
         for (View.Share share : view.shares()) {
-            SlotSet theirs = which.apply(share);
-            if (!theirs.isEmpty()) {
+            SlotSet affected = affectedSlots.apply(share);
+            if (!affected.isEmpty()) {
                 Assignment assignment = share.assignment();
                 // Stores that are not suspect come first, because the primary's own rows are used
                 // if all replicas are at the same position.
                 List<Member> alive = assignment.voters().stream()
                         .map(view::holder)
-                        .filter(Succession::lives)
+                        .filter(PrimarySelector::isLive)
                         .filter(member -> eligible.test(assignment, member.id()))
                         .sorted(Comparator.comparing(Member::doubtful))
                         .toList();
-                List<String> whole = alive.stream()
+                List<String> intact = alive.stream()
                         .filter(member -> forced || !member.doubtful())
                         .map(Member::id)
                         .toList();
-                distribute(theirs, whole, best(view, assignment, whole), byHeir);
-                if (whole.isEmpty()) {
-                    distributeInSync(new View.Share(assignment, theirs), alive, byHeir);
+                distribute(affected, intact, best(view, assignment, intact), bySuccessor);
+                if (intact.isEmpty()) {
+                    distributeInSync(new View.Share(assignment, affected), alive, bySuccessor);
                 }
             }
         }
-        if (byHeir.isEmpty()) {
+        if (bySuccessor.isEmpty()) {
             return List.of();
         }
-        List<MetadataRecord.PrimariesChanged.Heir> heirs = new ArrayList<>();
-        byHeir.forEach((id, slots) ->
-                heirs.add(new MetadataRecord.PrimariesChanged.Heir(id, SlotSet.of(slots))));
-        return List.of(new MetadataRecord.PrimariesChanged(heirs, forced));
+        List<MetadataRecord.PrimariesChanged.Heir> successors = new ArrayList<>();
+        bySuccessor.forEach((id, slots) ->
+                successors.add(new MetadataRecord.PrimariesChanged.Heir(id, SlotSet.of(slots))));
+        return List.of(new MetadataRecord.PrimariesChanged(successors, forced));
     }
 
     /**
      * Returns the record for a handoff that the primary itself requested. It knows which replicas are in sync, and the
      * slots' requests have finished. Slots for which the request no longer matches the view keep their primary.
      */
-    public List<MetadataRecord> given(View view, String from, long incarnation, SlotGifts gifts) {
-        List<MetadataRecord.PrimariesChanged.Heir> heirs = new ArrayList<>();
-        gifts.slotsByHeir().forEach((heir, slots) -> {
-            BitSet fitting = new BitSet(SlotSet.SLOTS);
+    public List<MetadataRecord> handOff(View view, String from, long incarnation, HandoffRequest handoff) {
+        List<MetadataRecord.PrimariesChanged.Heir> successors = new ArrayList<>();
+        handoff.slotsBySuccessor().forEach((successor, slots) -> {
+            BitSet accepted = new BitSet(SlotSet.SLOTS);
             slots.forEach(slot -> {
                 Assignment assignment = view.assignment(slot);
-                boolean theirs = assignment != null
+                boolean affected = assignment != null
                         && assignment.primary().equals(from)
                         && assignment.primaryIncarnation() == incarnation;
-                fitting.set(slot, theirs && !heir.equals(from) && isWell(view, assignment, heir));
+                accepted.set(slot, affected && !successor.equals(from) && canTakeOver(view, assignment, successor));
             });
-            if (!fitting.isEmpty()) {
-                heirs.add(new MetadataRecord.PrimariesChanged.Heir(heir, SlotSet.of(fitting)));
+            if (!accepted.isEmpty()) {
+                successors.add(new MetadataRecord.PrimariesChanged.Heir(successor, SlotSet.of(accepted)));
             }
         });
-        return heirs.isEmpty()
+        return successors.isEmpty()
                 ? List.of()
-                : List.of(new MetadataRecord.PrimariesChanged(heirs, false));
+                : List.of(new MetadataRecord.PrimariesChanged(successors, false));
     }
 
-    private boolean isWell(View view, @Nullable Assignment assignment, String node) {
+    private boolean canTakeOver(View view, @Nullable Assignment assignment, String node) {
         Disk voter = assignment == null ? null : assignment.voter(node);
         Member holder = voter == null ? null : view.holder(voter);
         return assignment != null
                 && holder != null
                 && holder.isUp()
                 && !holder.doubtful()
-                && nodeStates.isFit(view, assignment.voters(), node);
+                && nodeStates.canBePrimary(view, assignment.voters(), node);
     }
 
-    private static boolean lives(@Nullable Member holder) {
+    private static boolean isLive(@Nullable Member holder) {
         return holder != null && (holder.isUp() || holder.state() == MemberState.JOINING);
     }
 
@@ -158,16 +158,16 @@ public final class Succession {
      * returns those that are healthy.
      */
     private List<String> best(View view, Assignment assignment, List<String> alive) {
-        List<String> well =
-                alive.stream().filter(node -> !nodeStates.of(node).unwell()).toList();
+        List<String> healthy =
+                alive.stream().filter(node -> !nodeStates.of(node).isUnhealthy()).toList();
         List<Disk> others = assignment.voters().stream()
                 .filter(voter -> !voter.node().equals(assignment.primary()))
                 .toList();
         int enough = Majority.of(assignment.voters().size());
-        List<String> connected = well.stream()
-                .filter(node -> nodeStates.reached(view, others, node) >= enough)
+        List<String> connected = healthy.stream()
+                .filter(node -> nodeStates.connectedVoters(view, others, node) >= enough)
                 .toList();
-        return connected.isEmpty() ? well : connected;
+        return connected.isEmpty() ? healthy : connected;
     }
 
     /**
@@ -175,15 +175,15 @@ public final class Succession {
      * first of them; if there are none, it goes to the first live voter.
      */
     private void distribute(
-            SlotSet slots, List<String> alive, List<String> best, Map<String, BitSet> byHeir) {
+            SlotSet slots, List<String> alive, List<String> best, Map<String, BitSet> bySuccessor) {
         SlotSet rest = slots;
         for (String node : best) {
-            SlotSet behind = nodeStates.of(node).behind;
-            give(node, rest.without(behind), byHeir);
-            rest = rest.intersection(behind);
+            SlotSet lagging = nodeStates.of(node).laggingSlots;
+            assign(node, rest.without(lagging), bySuccessor);
+            rest = rest.intersection(lagging);
         }
         if (!alive.isEmpty()) {
-            give(best.isEmpty() ? alive.get(0) : best.get(0), rest, byHeir);
+            assign(best.isEmpty() ? alive.get(0) : best.get(0), rest, bySuccessor);
         }
     }
 
@@ -192,18 +192,18 @@ public final class Succession {
      * suspect in other slots may be complete here.
      */
     private void distributeInSync(
-            View.Share share, List<Member> doubtful, Map<String, BitSet> byHeir) {
+            View.Share share, List<Member> suspectMembers, Map<String, BitSet> bySuccessor) {
         SlotSet rest = share.slots();
-        for (Member member : doubtful) {
-            SlotSet doubted = nodeStates.doubted(member, share);
-            give(member.id(), rest.without(doubted), byHeir);
-            rest = rest.intersection(doubted);
+        for (Member member : suspectMembers) {
+            SlotSet suspectSlots = nodeStates.suspectSlots(member, share);
+            assign(member.id(), rest.without(suspectSlots), bySuccessor);
+            rest = rest.intersection(suspectSlots);
         }
     }
 
-    private static void give(String node, SlotSet slots, Map<String, BitSet> byHeir) {
+    private static void assign(String node, SlotSet slots, Map<String, BitSet> bySuccessor) {
         if (!slots.isEmpty()) {
-            slots.addTo(byHeir.computeIfAbsent(node, id -> new BitSet(SlotSet.SLOTS)));
+            slots.addTo(bySuccessor.computeIfAbsent(node, id -> new BitSet(SlotSet.SLOTS)));
         }
     }
 
@@ -211,7 +211,7 @@ public final class Succession {
      * Whether the slot has no working primary, because that node is down, removed or restarted. No node then serves the
      * slot or brings its replicas in sync.
      */
-    public static boolean isOrphan(View view, Assignment assignment) {
+    public static boolean lacksPrimary(View view, Assignment assignment) {
         Member primary = view.member(assignment.primary());
         return primary == null
                 || primary.state() == MemberState.DOWN

@@ -14,9 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The choice of a new primary for a slot whose voters are n1, n2 and n3, in this order. */
-class SuccessionTest {
+class PrimarySelectorTest {
     private final Cluster cluster = Cluster.formed(3, 4);
-    private final Succession selector = new Succession(cluster.nodeStates);
+    private final PrimarySelector selector = new PrimarySelector(cluster.nodeStates);
     private int slot;
 
     @BeforeEach
@@ -26,7 +26,7 @@ class SuccessionTest {
     }
 
     private String successorOf(String gone) {
-        List<MetadataRecord> records = selector.heirsOf(cluster.view(), gone);
+        List<MetadataRecord> records = selector.failOver(cluster.view(), gone);
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
@@ -40,21 +40,21 @@ class SuccessionTest {
 
     @Test
     void a_voter_that_lags_in_the_slot_is_skipped() {
-        cluster.nodeStates.of("n2").behind = SlotSet.parse(Integer.toString(slot));
+        cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse(Integer.toString(slot));
         assertThat(successorOf("n1")).isEqualTo("n3");
     }
 
     @Test
     void a_voter_that_lags_in_other_slots_is_not_skipped() {
-        cluster.nodeStates.of("n2").behind =
+        cluster.nodeStates.of("n2").laggingSlots =
                 SlotSet.parse(Integer.toString((slot + 1) % SlotSet.SLOTS));
         assertThat(successorOf("n1")).isEqualTo("n2");
     }
 
     @Test
     void when_all_voters_lag_the_first_becomes_primary() {
-        cluster.nodeStates.of("n2").behind = SlotSet.parse("0-16383");
-        cluster.nodeStates.of("n3").behind = SlotSet.parse("0-16383");
+        cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse("0-16383");
+        cluster.nodeStates.of("n3").laggingSlots = SlotSet.parse("0-16383");
         assertThat(successorOf("n1")).isEqualTo("n2");
     }
 
@@ -75,7 +75,7 @@ class SuccessionTest {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n2", true)));
         View view = cluster.view();
         List<MetadataRecord> accepted =
-                selector.heirs(view, this::slotsIfContainingTestSlot, (assignment, id) -> id.equals("n2"), true);
+                selector.successors(view, this::slotsIfContainingTestSlot, (assignment, id) -> id.equals("n2"), true);
         assertThat(successorOf("n1")).isEqualTo("n3");
         cluster.apply(accepted);
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
@@ -91,7 +91,7 @@ class SuccessionTest {
         cluster.apply(List.of(
                 new MetadataRecord.MemberDoubt("n2", true),
                 new MetadataRecord.MemberDoubt("n3", true)));
-        cluster.nodeStates.of("n2").behind = SlotSet.ALL;
+        cluster.nodeStates.of("n2").laggingSlots = SlotSet.ALL;
         cluster.nodeStates.of("n3").epoch = term - 1;
         assertThat(successorOf("n1")).isEqualTo("n1");
         assertThat(cluster.assignment(slot).term()).isEqualTo(term);
@@ -102,13 +102,13 @@ class SuccessionTest {
         cluster.apply(List.of(
                 new MetadataRecord.MemberDoubt("n2", true),
                 new MetadataRecord.MemberDoubt("n3", true)));
-        cluster.nodeStates.of("n2").behind = SlotSet.parse(Integer.toString(slot));
+        cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse(Integer.toString(slot));
         assertThat(successorOf("n1")).isEqualTo("n3");
     }
 
     @Test
     void all_slots_of_a_node_fail_over_in_one_record_that_names_each_successor_once() {
-        List<MetadataRecord> records = selector.heirsOf(cluster.view(), "n1");
+        List<MetadataRecord> records = selector.failOver(cluster.view(), "n1");
         assertThat(records).hasSize(1);
         MetadataRecord.PrimariesChanged changed = (MetadataRecord.PrimariesChanged) records.get(0);
         assertThat(changed.heirs())
@@ -123,11 +123,11 @@ class SuccessionTest {
     // ---- handoff by the primary
 
     private void handOff(String from, long incarnation, String successor, SlotSet slots) {
-        List<MetadataRecord> records = selector.given(
+        List<MetadataRecord> records = selector.handOff(
                 cluster.view(),
                 from,
                 incarnation,
-                SlotGifts.parse((successor + " " + slots).getBytes(StandardCharsets.US_ASCII)));
+                HandoffRequest.parse((successor + " " + slots).getBytes(StandardCharsets.US_ASCII)));
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
@@ -153,7 +153,7 @@ class SuccessionTest {
     @Test
     void no_slot_is_handed_off_to_a_non_voter_or_a_down_or_unhealthy_node() {
         handOff("n1", 1, "n4", testSlot());
-        cluster.nodeStates.of("n2").sick = "leaving";
+        cluster.nodeStates.of("n2").unhealthyReason = "leaving";
         handOff("n1", 1, "n2", testSlot());
         cluster.nodeStates.of("n3").turnAge = 2_000_000_000L;
         handOff("n1", 1, "n3", testSlot());
@@ -173,19 +173,19 @@ class SuccessionTest {
 
     @Test
     void an_unhealthy_node_becomes_primary_only_as_a_last_resort() {
-        cluster.nodeStates.of("n2").sick = "disk-full";
+        cluster.nodeStates.of("n2").unhealthyReason = "disk-full";
         assertThat(successorOf("n1")).isEqualTo("n3");
-        cluster.nodeStates.of("n1").sick = "disk-full";
+        cluster.nodeStates.of("n1").unhealthyReason = "disk-full";
         assertThat(successorOf("n3")).isIn("n1", "n2");
     }
 
     @Test
     void the_slots_of_a_stalled_node_go_only_to_healthy_nodes() {
         cluster.nodeStates.of("n2").turnAge = 2_000_000_000L;
-        cluster.apply(selector.relieved(cluster.view(), "n1"));
+        cluster.apply(selector.failOverToHealthy(cluster.view(), "n1"));
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
         cluster.nodeStates.of("n1").turnAge = 2_000_000_000L;
-        assertThat(selector.relieved(cluster.view(), "n3"))
+        assertThat(selector.failOverToHealthy(cluster.view(), "n3"))
                 .allSatisfy(record -> assertThat(((MetadataRecord.PrimariesChanged) record).heirs())
                         .extracting(MetadataRecord.PrimariesChanged.Heir::node)
                         .containsOnly("n4"));
@@ -195,12 +195,12 @@ class SuccessionTest {
 
     /** Reported twice, since a single report may be transient. */
     private void connectedToAllBut(String node, String... others) {
-        cluster.nodeStates.of(node).unconnectedPeers.said(List.of(others));
-        cluster.nodeStates.of(node).unconnectedPeers.said(List.of(others));
+        cluster.nodeStates.of(node).unconnectedPeers.report(List.of(others));
+        cluster.nodeStates.of(node).unconnectedPeers.report(List.of(others));
     }
 
     private String afterReconnecting() {
-        cluster.apply(selector.heirsOfUnconnected(cluster.view()));
+        cluster.apply(selector.failOverPartitioned(cluster.view()));
         return cluster.assignment(slot).primary();
     }
 
