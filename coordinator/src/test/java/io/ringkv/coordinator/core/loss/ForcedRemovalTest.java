@@ -34,12 +34,12 @@ class ForcedRemovalTest {
                 new LostMajorities(cluster.metadata));
     }
 
-    private void use(int replicas, int nodes) {
+    private void useCluster(int replicas, int nodes) {
         cluster = Cluster.formed(replicas, nodes);
         removal = removal();
     }
 
-    private void dies(String id) {
+    private void kill(String id) {
         cluster.apply(cluster.membership.down(id));
         cluster.nodeStates.of(id).connection = -1;
     }
@@ -77,8 +77,8 @@ class ForcedRemovalTest {
     }
 
     @Test
-    void one_of_three_copies_is_missed_by_nobody() {
-        dies("n5");
+    void removing_one_of_three_replicas_loses_nothing() {
+        kill("n5");
         assertThat(plan("n5").longField("at-risk", -1)).isZero();
         assertThat(remove("n5").isOk()).isTrue();
         assertThat(cluster.metadata.loss().isNone()).isTrue();
@@ -87,9 +87,9 @@ class ForcedRemovalTest {
     }
 
     @Test
-    void slots_that_lose_their_majority_go_on_with_what_is_left_and_that_is_reported() {
-        dies("n4");
-        dies("n5");
+    void slots_that_lose_their_majority_continue_with_the_remaining_replicas_and_report_it() {
+        kill("n4");
+        kill("n5");
         SlotSet both = slotsOf(List.of("n4", "n5"), List.of());
         remove("n4");
         Reply plan = plan("n5");
@@ -113,10 +113,10 @@ class ForcedRemovalTest {
     }
 
     @Test
-    void a_slot_with_a_store_that_is_only_away_waits_for_it() {
-        use(2, 4);
-        dies("n3");
-        dies("n4");
+    void a_slot_with_a_store_that_is_only_down_waits_for_it() {
+        useCluster(2, 4);
+        kill("n3");
+        kill("n4");
         SlotSet withBoth = slotsOf(List.of("n3", "n4"), List.of());
         SlotSet withOne = slotsOf(List.of("n3"), List.of("n4"));
         assertThat(remove("n3").longField("at-risk", 0)).isEqualTo(withOne.size());
@@ -130,20 +130,20 @@ class ForcedRemovalTest {
     }
 
     @Test
-    void who_is_up_or_unknown_is_not_removed_by_force_nor_is_what_was_not_read() {
+    void forced_removal_refuses_up_or_unknown_nodes_and_a_stale_plan() {
         assertThat(plan("n5").text()).contains("n5 is UP", "Without --force");
         assertThat(plan("n9").text()).contains("no node n9");
-        dies("n5");
+        kill("n5");
         assertThat(remove("n5", cluster.view().epoch() - 1).text()).contains("something changed");
-        dies("n4");
-        dies("n3");
+        kill("n4");
+        kill("n3");
         assertThat(remove("n5").text()).contains("2 nodes for 3 copies");
         assertThat(cluster.metadata.target().counts("n5")).isTrue();
     }
 
     @Test
-    void a_disk_that_was_given_up_is_not_let_in_again_and_another_one_is() {
-        dies("n5");
+    void a_force_removed_disk_cannot_rejoin_but_a_new_disk_can() {
+        kill("n5");
         remove("n5");
         Reply old = cluster.register(Cluster.registration("n5", 15, "d5").build(), false);
         assertThat(old.isError(ErrorCode.WRONG_CLUSTER)).isTrue();
@@ -155,8 +155,8 @@ class ForcedRemovalTest {
 
     @Test
     void slots_that_wait_for_another_dead_node_are_counted() {
-        dies("n4");
-        dies("n5");
+        kill("n4");
+        kill("n5");
         Reply plan = plan("n4");
         assertThat(plan.longField("at-risk", -1)).isZero();
         assertThat(plan.longField("waiting", 0))
@@ -167,14 +167,14 @@ class ForcedRemovalTest {
 
     /** Their disks may just be unmounted; removing one node does not declare the others lost. */
     @Test
-    void slots_that_others_have_lost_are_a_decision_of_its_own() {
-        use(3, 6);
+    void slots_lost_on_other_nodes_need_a_separate_decision() {
+        useCluster(3, 6);
         for (String id : List.of("n1", "n2")) {
             cluster.register(Cluster.registration(id, 20, "new-" + id).build(), false);
             cluster.connect(id);
             cluster.apply(cluster.membership.up(id));
         }
-        dies("n6");
+        kill("n6");
         SlotSet lost = slotsOf(List.of("n1", "n2"), List.of("n6"));
         assertThat(lost.isEmpty()).isFalse();
         assertThat(remove("n6").isOk()).isTrue();
@@ -184,8 +184,8 @@ class ForcedRemovalTest {
     }
 
     @Test
-    void a_disk_that_is_given_up_twice_is_not_let_in_either() {
-        dies("n5");
+    void a_disk_that_is_force_removed_twice_cannot_rejoin_either() {
+        kill("n5");
         remove("n5");
         remove("n5");
         Reply old = cluster.register(Cluster.registration("n5", 15, "d5").build(), false);

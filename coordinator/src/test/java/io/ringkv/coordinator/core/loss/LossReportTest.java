@@ -20,7 +20,7 @@ class LossReportTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final LossReport report = new LossReport(cluster.metadata);
 
-    private void powerOfAllIsCut() {
+    private void cutPowerOfAllNodes() {
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
         }
@@ -45,7 +45,7 @@ class LossReportTest {
 
     @Test
     void a_cluster_that_was_never_written_to_has_lost_nothing() {
-        powerOfAllIsCut();
+        cutPowerOfAllNodes();
         assertThat(notes()).isEmpty();
         assertThat(acknowledge(1).isError()).isTrue();
     }
@@ -53,7 +53,7 @@ class LossReportTest {
     @Test
     void a_possible_loss_is_reported_until_it_is_acknowledged() {
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
-        powerOfAllIsCut();
+        cutPowerOfAllNodes();
         assertThat(notes()).singleElement().satisfies(note -> {
             assertThat(note.longField("slots", 0)).isEqualTo(SlotSet.SLOTS);
             assertThat(acknowledge(note.longField("epoch", 0) + 1).isError()).isTrue();
@@ -64,25 +64,25 @@ class LossReportTest {
     }
 
     @Test
-    void one_that_was_read_before_the_next_happened_does_not_acknowledge_that() {
+    void acknowledging_an_earlier_loss_does_not_acknowledge_a_later_one() {
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
-        powerOfAllIsCut();
+        cutPowerOfAllNodes();
         long read = notes().get(0).longField("epoch", 0);
         cluster.activateAllTerms();
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.apply(cluster.membership.down(id));
             cluster.apply(cluster.membership.up(id));
         }
-        powerOfAllIsCut();
+        cutPowerOfAllNodes();
         assertThat(notes().get(0).longField("epoch", 0)).isGreaterThan(read);
         assertThat(acknowledge(read).isError()).isTrue();
         assertThat(notes()).hasSize(1);
     }
 
     @Test
-    void it_is_part_of_a_snapshot() {
+    void the_loss_report_is_part_of_a_snapshot() {
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
-        powerOfAllIsCut();
+        cutPowerOfAllNodes();
         Metadata restored = new Metadata();
         restored.restore(cluster.metadata.snapshot());
         assertThat(restored.loss()).isEqualTo(cluster.metadata.loss());

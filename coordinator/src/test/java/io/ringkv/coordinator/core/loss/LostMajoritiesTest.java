@@ -29,13 +29,13 @@ class LostMajoritiesTest {
     private LossAcceptance acceptance =
             new LossAcceptance(cluster.metadata, cluster.nodeStates, lost);
 
-    private void use(Cluster other) {
+    private void useCluster(Cluster other) {
         cluster = other;
         lost = new LostMajorities(cluster.metadata);
         acceptance = new LossAcceptance(cluster.metadata, cluster.nodeStates, lost);
     }
 
-    private void comesBack(String id, long incarnation, String dataId) {
+    private void rejoin(String id, long incarnation, String dataId) {
         cluster.apply(cluster.membership.down(id));
         cluster.register(Cluster.registration(id, incarnation, dataId).build(), false);
         cluster.connect(id);
@@ -56,8 +56,8 @@ class LostMajoritiesTest {
     }
 
     @Test
-    void a_store_that_is_gone_or_two_that_are_away_are_no_lost_majority() {
-        comesBack("n1", 11, "e1");
+    void one_lost_store_or_two_down_stores_are_not_a_lost_majority() {
+        rejoin("n1", 11, "e1");
         cluster.apply(cluster.membership.down("n2"));
         assertThat(lost.slots().isEmpty()).isTrue();
         assertThat(lost.addedTo(Reply.ok()).items()).isEmpty();
@@ -65,9 +65,9 @@ class LostMajoritiesTest {
     }
 
     @Test
-    void every_store_that_is_left_is_asked_until_a_term_is_active() {
-        comesBack("n1", 11, "e1");
-        comesBack("n2", 12, "e2");
+    void every_surviving_store_is_queried_until_a_term_is_active() {
+        rejoin("n1", 11, "e1");
+        rejoin("n2", 12, "e2");
         assertThat(lost.addedTo(Reply.ok()).items())
                 .singleElement()
                 .satisfies(reason ->
@@ -92,9 +92,9 @@ class LostMajoritiesTest {
     }
 
     @Test
-    void a_store_that_is_left_and_away_is_not_passed_over() {
-        comesBack("n2", 12, "e2");
-        comesBack("n3", 13, "e3");
+    void a_surviving_store_that_is_down_is_not_skipped() {
+        rejoin("n2", 12, "e2");
+        rejoin("n3", 13, "e3");
         cluster.apply(cluster.membership.down("n1"));
         assertThat(accept().text()).contains("n1 may still have", "start it first");
         cluster.register(Cluster.registration("n1", 21, "d1").build(), false);
@@ -107,8 +107,8 @@ class LostMajoritiesTest {
     }
 
     @Test
-    void lists_before_the_active_term_do_not_count() {
-        comesBack("n1", 11, "e1");
+    void replica_sets_before_the_active_term_do_not_count() {
+        rejoin("n1", 11, "e1");
         SlotSet all = cluster.slotsWhere(a -> true);
         List<Disk> replaced = cluster.assignment(7).voters().stream()
                 .map(voter -> voter.node().equals("n1") ? new Disk("n1", "e1") : voter)
@@ -117,19 +117,19 @@ class LostMajoritiesTest {
                 List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(replaced, "n3", all)))));
         cluster.apply(List.of(new MetadataRecord.TermsActive(
                 List.of(new SlotTerms.Entry(cluster.assignment(7).term(), all)))));
-        comesBack("n2", 12, "e2");
+        rejoin("n2", 12, "e2");
         assertThat(lost.slots().isEmpty()).isTrue();
     }
 
     @Test
-    void a_store_of_an_earlier_list_alone_leads_again_where_the_next_one_was_lost_too_early() {
-        use(Cluster.formed(1, 2));
+    void a_store_of_a_prior_replica_set_leads_again_if_the_next_set_was_lost_before_its_activation() {
+        useCluster(Cluster.formed(1, 2));
         cluster.activateAllTerms();
         SlotSet moved = cluster.primariesOf("n1");
         cluster.apply(List.of(new MetadataRecord.SlotsAssigned(
                 List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(
                         List.of(new Disk("n2", "d2")), "n2", moved)))));
-        comesBack("n2", 12, "e2");
+        rejoin("n2", 12, "e2");
         assertThat(lost.slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(accept().isOk()).isTrue();
         moved.forEach(slot -> {
@@ -140,11 +140,11 @@ class LostMajoritiesTest {
     }
 
     @Test
-    void where_the_last_one_goes_too_a_person_may_decide_again() {
-        comesBack("n1", 11, "e1");
-        comesBack("n2", 12, "e2");
+    void an_operator_can_accept_the_loss_again_when_the_last_store_is_lost_too() {
+        rejoin("n1", 11, "e1");
+        rejoin("n2", 12, "e2");
         accept();
-        comesBack("n3", 13, "e3");
+        rejoin("n3", 13, "e3");
         assertThat(BlockedTakeOvers.of(cluster.metadata))
                 .as("it is here, and nothing that could be started has what is missing")
                 .isEqualTo(new BlockedTakeOvers(SlotSet.SLOTS, Set.of()));
