@@ -53,10 +53,10 @@ public final class ForcedRemoval {
      */
     public Decision remove(long now, Request request) {
         String id = request.argument(0);
-        Decision leaves = ringMembership.remove(now, id, request.option(Option.DATA_ID));
+        Decision removal = ringMembership.remove(now, id, request.option(Option.DATA_ID));
         Member member = metadata.view().member(id);
-        if (member == null || leaves.records().isEmpty()) {
-            return leaves;
+        if (member == null || removal.records().isEmpty()) {
+            return removal;
         }
         if (member.state() != MemberState.DOWN) {
             return Decision.refused(
@@ -70,34 +70,34 @@ public final class ForcedRemoval {
                     "the epoch is " + epoch + ", not " + request.option(Option.FORCE)
                             + ": something changed; read again what would be lost, then decide about that");
         }
-        return decided(member, leaves);
+        return decided(member, removal);
     }
 
-    private Decision decided(Member member, Decision leaves) {
+    private Decision decided(Member member, Decision removal) {
         View view = metadata.view();
-        Disk gone = member.disk();
-        Target target = leaves.target(metadata.target());
-        List<LossAccepted.FreshSlots> begun = new FreshLists(
-                        view, nodeStates, target, slot -> without(gone, slot))
-                .of(ready(gone));
+        Disk lostDisk = member.disk();
+        Target target = removal.target(metadata.target());
+        List<LossAccepted.FreshSlots> newSets = new ReplacementReplicaSets(
+                        view, nodeStates, target, slot -> survivorsWithout(lostDisk, slot))
+                .of(ready(lostDisk));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.MemberRegistered(member.withDiskGivenUp()));
-        records.addAll(leaves.records());
-        if (!begun.isEmpty()) {
-            records.add(new LossAccepted(begun));
+        records.addAll(removal.records());
+        if (!newSets.isEmpty()) {
+            records.add(new LossAccepted(newSets));
         }
-        return new Decision(records, named(begun, waiting(gone, begun)));
+        return new Decision(records, buildReply(newSets, waiting(lostDisk, newSets)));
     }
 
-    private List<Disk> without(Disk gone, int slot) {
-        return lost.left(slot).stream().filter(voter -> !voter.equals(gone)).toList();
+    private List<Disk> survivorsWithout(Disk lostDisk, int slot) {
+        return lost.survivors(slot).stream().filter(voter -> !voter.equals(lostDisk)).toList();
     }
 
     /** Returns the slots that lose their majority with this store and whose other stores are all present. */
-    private SlotSet ready(Disk gone) {
+    private SlotSet ready(Disk lostDisk) {
         BitSet ready = new BitSet(SlotSet.SLOTS);
-        lost.slotsWithout(gone).intersection(askedFor(gone)).forEach(slot -> {
-            if (without(gone, slot).stream()
+        lost.slotsWithout(lostDisk).intersection(slotsCountingOn(lostDisk)).forEach(slot -> {
+            if (survivorsWithout(lostDisk, slot).stream()
                     .allMatch(voter -> nodeStates.isPresent(metadata.view(), voter))) {
                 ready.set(slot);
             }
@@ -109,19 +109,19 @@ public final class ForcedRemoval {
      * Returns the slots in whose replica sets this store has counted. Losses of other slots need a decision of their
      * own.
      */
-    private SlotSet askedFor(Disk gone) {
+    private SlotSet slotsCountingOn(Disk lostDisk) {
         return metadata.where(
-                state -> state.lists().stream().anyMatch(list -> list.contains(gone)));
+                state -> state.lists().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
     }
 
     /** Returns the slots that have no majority present and wait for stores that are down. */
-    private SlotSet waiting(Disk gone, List<LossAccepted.FreshSlots> begun) {
+    private SlotSet waiting(Disk lostDisk, List<LossAccepted.FreshSlots> newSets) {
         View view = metadata.view();
         SlotSet waiting = metadata.where(state -> state.lists().stream()
-                .anyMatch(list -> !Majority.of(
-                        list, voter -> !voter.equals(gone) && nodeStates.isPresent(view, voter))));
-        for (LossAccepted.FreshSlots list : begun) {
-            waiting = waiting.without(list.slots());
+                .anyMatch(newSet -> !Majority.of(
+                        newSet, voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));
+        for (LossAccepted.FreshSlots newSet : newSets) {
+            waiting = waiting.without(newSet.slots());
         }
         return waiting;
     }
@@ -130,21 +130,21 @@ public final class ForcedRemoval {
      * The block has a line for each group of slots: the nodes with the surviving stores, {@code -} for none, and the
      * slots. The lost writes themselves are unknown, but the primaries have reported the sizes of the slots.
      */
-    private Reply named(List<LossAccepted.FreshSlots> begun, SlotSet waiting) {
-        Map<String, SlotSet> byLeft = new TreeMap<>();
+    private Reply buildReply(List<LossAccepted.FreshSlots> newSets, SlotSet waiting) {
+        Map<String, SlotSet> bySurvivors = new TreeMap<>();
         long[] slotBytes = nodeStates.slotBytes(metadata.view());
         long[] bytes = {0};
         int slots = 0;
-        for (LossAccepted.FreshSlots list : begun) {
-            String left =
-                    list.fresh().left().stream().map(Disk::node).collect(Collectors.joining(","));
-            byLeft.merge(left.isEmpty() ? "-" : left, list.slots(), SlotSet::union);
-            slots += list.slots().size();
-            list.slots().forEach(slot -> bytes[0] += slotBytes[slot]);
+        for (LossAccepted.FreshSlots newSet : newSets) {
+            String survivors =
+                    newSet.fresh().left().stream().map(Disk::node).collect(Collectors.joining(","));
+            bySurvivors.merge(survivors.isEmpty() ? "-" : survivors, newSet.slots(), SlotSet::union);
+            slots += newSet.slots().size();
+            newSet.slots().forEach(slot -> bytes[0] += slotBytes[slot]);
         }
         StringBuilder block = new StringBuilder();
-        byLeft.forEach(
-                (left, theirs) -> block.append(left).append(' ').append(theirs).append('\n'));
+        bySurvivors.forEach(
+                (survivors, slotSet) -> block.append(survivors).append(' ').append(slotSet).append('\n'));
         return Reply.ok()
                 .with("at-risk", slots)
                 .with("at-risk-bytes", bytes[0])

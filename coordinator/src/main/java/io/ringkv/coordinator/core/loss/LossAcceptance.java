@@ -30,49 +30,49 @@ public final class LossAcceptance {
     }
 
     public Decision accept(Request request) {
-        String why = whyNot(request.argument(0));
-        if (why != null) {
-            return Decision.refused(why);
+        String reason = refusalReason(request.argument(0));
+        if (reason != null) {
+            return Decision.refused(reason);
         }
-        List<LossAccepted.FreshSlots> begun = new FreshLists(
-                        metadata.view(), nodeStates, metadata.target(), lost::left)
+        List<LossAccepted.FreshSlots> newSets = new ReplacementReplicaSets(
+                        metadata.view(), nodeStates, metadata.target(), lost::survivors)
                 .of(lost.slots());
-        if (begun.isEmpty()) {
+        if (newSets.isEmpty()) {
             return Decision.refused("none of the nodes of these slots is UP; start them first");
         }
-        int slots = begun.stream().mapToInt(list -> list.slots().size()).sum();
-        return new Decision(List.of(new LossAccepted(begun)), Reply.ok().with("slots", slots));
+        int slots = newSets.stream().mapToInt(newSet -> newSet.slots().size()).sum();
+        return new Decision(List.of(new LossAccepted(newSets)), Reply.ok().with("slots", slots));
     }
 
     /**
      * Returns why the loss cannot be accepted; null if it can. The request must name the epoch in which the operator
      * read the status.
      */
-    private @Nullable String whyNot(String seen) {
+    private @Nullable String refusalReason(String epochArgument) {
         long epoch = metadata.view().epoch();
         if (lost.slots().isEmpty()) {
             return "no slot has lost a majority of its stores; there is nothing to accept";
         }
-        if (!seen.equals(Long.toString(epoch))) {
-            return "the epoch is " + epoch + ", not " + seen
+        if (!epochArgument.equals(Long.toString(epoch))) {
+            return "the epoch is " + epoch + ", not " + epochArgument
                     + ": something changed; read STATUS again, then accept that";
         }
-        Set<String> away = away();
-        return away.isEmpty()
+        Set<String> absentNodes = absentNodes();
+        return absentNodes.isEmpty()
                 ? null
-                : String.join(", ", away)
+                : String.join(", ", absentNodes)
                         + " may still have the lost writes but is away: start it"
                         + " first; if its disk is lost as well, start it with an empty directory";
     }
 
     /** Returns the nodes of surviving stores that are down. */
-    private Set<String> away() {
+    private Set<String> absentNodes() {
         View view = metadata.view();
-        Set<String> away = new TreeSet<>();
+        Set<String> absentNodes = new TreeSet<>();
         lost.slots()
-                .forEach(slot -> lost.left(slot).stream()
+                .forEach(slot -> lost.survivors(slot).stream()
                         .filter(voter -> !nodeStates.isPresent(view, voter))
-                        .forEach(voter -> away.add(voter.node())));
-        return away;
+                        .forEach(voter -> absentNodes.add(voter.node())));
+        return absentNodes;
     }
 }

@@ -53,20 +53,20 @@ public final class LostMajorities {
     }
 
     /** Returns the slots that have lost a majority, or would lose it without this store. */
-    SlotSet slotsWithout(Disk gone) {
-        return slots(voter -> voter.equals(gone) ? null : metadata.view().holder(voter));
+    SlotSet slotsWithout(Disk lostDisk) {
+        return slots(voter -> voter.equals(lostDisk) ? null : metadata.view().holder(voter));
     }
 
     private SlotSet slots(Function<Disk, @Nullable Member> holder) {
         return metadata.where(state -> state.lists().stream()
-                .anyMatch(list -> !Majority.of(list, voter -> holder.apply(voter) != null)));
+                .anyMatch(replicaSet -> !Majority.of(replicaSet, voter -> holder.apply(voter) != null)));
     }
 
     /** Returns the surviving stores in all replica sets of a slot, including those that are only temporarily down. */
-    List<Disk> left(int slot) {
-        Set<Disk> left = new LinkedHashSet<>();
-        metadata.lists(slot).forEach(left::addAll);
-        left.removeIf(voter -> metadata.view().holder(voter) == null);
-        return List.copyOf(left);
+    List<Disk> survivors(int slot) {
+        Set<Disk> survivors = new LinkedHashSet<>();
+        metadata.lists(slot).forEach(survivors::addAll);
+        survivors.removeIf(voter -> metadata.view().holder(voter) == null);
+        return List.copyOf(survivors);
     }
 }

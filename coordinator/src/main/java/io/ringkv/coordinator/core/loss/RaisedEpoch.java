@@ -38,14 +38,14 @@ public final class RaisedEpoch {
         for (View.Share share : view.shares()) {
             byPrimary.merge(share.assignment().primary(), share.slots(), SlotSet::union);
         }
-        List<Heir> heirs = new ArrayList<>();
-        byPrimary.forEach((node, slots) -> heirs.add(new Heir(node, slots)));
+        List<Heir> newPrimaries = new ArrayList<>();
+        byPrimary.forEach((node, slots) -> newPrimaries.add(new Heir(node, slots)));
         // Every log entry that changes the view adds one by itself.
-        long by = Math.max(1, Long.parseLong(wanted) - view.epoch() - 1);
+        long increment = Math.max(1, Long.parseLong(wanted) - view.epoch() - 1);
         return new Decision(
                 List.of(
-                        new MetadataRecord.EpochLeapt(by),
-                        new MetadataRecord.PrimariesChanged(heirs, false)),
+                        new MetadataRecord.EpochLeapt(increment),
+                        new MetadataRecord.PrimariesChanged(newPrimaries, false)),
                 Reply.ok());
     }
 }

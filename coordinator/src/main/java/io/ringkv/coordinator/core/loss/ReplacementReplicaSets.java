@@ -25,46 +25,46 @@ import java.util.function.IntFunction;
  * Builds new replica sets for slots that have lost a majority of their stores. The same nodes stay in the set, with
  * their current disks, except for nodes that leave the cluster. A surviving store becomes primary if there is one.
  */
-final class FreshLists {
+final class ReplacementReplicaSets {
     private final View view;
     private final NodeStates nodeStates;
     private final Target target;
-    private final IntFunction<List<Disk>> left;
+    private final IntFunction<List<Disk>> survivors;
     private final PlacedSlots placed;
 
     /**
      * @param target the nodes on which data belongs from then on
-     * @param left returns the surviving stores of a slot's replica sets
+     * @param survivors returns the surviving stores of a slot's replica sets
      */
-    FreshLists(View view, NodeStates nodeStates, Target target, IntFunction<List<Disk>> left) {
+    ReplacementReplicaSets(View view, NodeStates nodeStates, Target target, IntFunction<List<Disk>> survivors) {
         this.view = view;
         this.nodeStates = nodeStates;
         this.target = target;
-        this.left = left;
+        this.survivors = survivors;
         this.placed = PlacedSlots.compute(target.members(), target.replicas(), view.virtualNodes());
     }
 
     /** Returns the new replica sets of all slots that can restart now. */
     List<LossAccepted.FreshSlots> of(SlotSet slots) {
-        Map<LossAccepted.Fresh, BitSet> lists = new LinkedHashMap<>();
+        Map<LossAccepted.Fresh, BitSet> slotsBySet = new LinkedHashMap<>();
         slots.forEach(slot -> {
-            LossAccepted.Fresh fresh = of(slot);
-            if (fresh != null) {
-                lists.computeIfAbsent(fresh, list -> new BitSet(SlotSet.SLOTS)).set(slot);
+            LossAccepted.Fresh newSet = of(slot);
+            if (newSet != null) {
+                slotsBySet.computeIfAbsent(newSet, list -> new BitSet(SlotSet.SLOTS)).set(slot);
             }
         });
-        List<LossAccepted.FreshSlots> begun = new ArrayList<>();
-        lists.forEach((fresh, theirs) ->
-                begun.add(new LossAccepted.FreshSlots(fresh, SlotSet.of(theirs))));
-        return begun;
+        List<LossAccepted.FreshSlots> result = new ArrayList<>();
+        slotsBySet.forEach((newSet, slotBits) ->
+                result.add(new LossAccepted.FreshSlots(newSet, SlotSet.of(slotBits))));
+        return result;
     }
 
     /** Returns null if no store that could be the slot's primary is present. */
     private LossAccepted.@Nullable Fresh of(int slot) {
-        List<Disk> stores = left.apply(slot);
-        List<Disk> voters = places(slot, stores);
+        List<Disk> stores = survivors.apply(slot);
+        List<Disk> voters = sameNodes(slot, stores);
         if (voters.isEmpty()) {
-            voters = elsewhere(slot);
+            voters = fromTarget(slot);
         }
         // The surviving stores may belong to an earlier replica set only. They then serve the slot
         // again, and it moves once more.
@@ -80,7 +80,7 @@ final class FreshLists {
         return primary == null ? null : new LossAccepted.Fresh(voters, stores, primary);
     }
 
-    private List<Disk> places(int slot, List<Disk> stores) {
+    private List<Disk> sameNodes(int slot, List<Disk> stores) {
         Assignment assignment = Objects.requireNonNull(view.assignment(slot));
         List<Disk> voters = new ArrayList<>();
         for (Disk voter : assignment.voters()) {
@@ -94,7 +94,7 @@ final class FreshLists {
     }
 
     /** Returns the target's replica set for a slot of whose stores and nodes none is left. */
-    private List<Disk> elsewhere(int slot) {
+    private List<Disk> fromTarget(int slot) {
         List<Disk> voters = new ArrayList<>();
         for (String id : placed.of(slot)) {
             Member member = view.member(id);
