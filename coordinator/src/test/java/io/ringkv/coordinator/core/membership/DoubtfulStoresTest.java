@@ -18,60 +18,60 @@ import java.util.List;
 /** Four nodes, three replicas; some nodes lose power. */
 class DoubtfulStoresTest {
     private final Cluster cluster = Cluster.formed(3, 4);
-    private final DoubtfulStores doubtful = cluster.membership.doubtfulStores();
+    private final DoubtfulStores suspectStores = cluster.membership.doubtfulStores();
 
-    private void doubt(String... ids) {
+    private void markSuspect(String... ids) {
         for (String id : ids) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
         }
     }
 
     @Test
-    void slots_are_doubtful_while_their_list_has_no_majority_beyond_doubt() {
-        doubt("n1");
-        assertThat(doubtful.slots().isEmpty()).isTrue();
-        doubt("n2");
+    void slots_are_suspect_while_their_replica_set_has_no_trusted_majority() {
+        markSuspect("n1");
+        assertThat(suspectStores.slots().isEmpty()).isTrue();
+        markSuspect("n2");
         SlotSet both = cluster.slotsWhere(a -> a.voter("n1") != null && a.voter("n2") != null);
-        assertThat(doubtful.slots()).isEqualTo(both);
+        assertThat(suspectStores.slots()).isEqualTo(both);
     }
 
     /** Its primary has every acknowledged write, and brings the others in sync. */
     @Test
-    void a_slot_that_is_served_needs_no_doubt_accepted() {
+    void a_slot_that_is_served_needs_no_suspect_store() {
         cluster.activateAllTerms();
-        doubt("n2", "n3");
+        markSuspect("n2", "n3");
         int slot = cluster.slotOf("n1", "n2", "n3");
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
-        assertThat(doubtful.slots().contains(slot)).isFalse();
+        assertThat(suspectStores.slots().contains(slot)).isFalse();
         cluster.apply(cluster.membership.down("n1"));
-        assertThat(doubtful.slots().contains(slot)).isTrue();
+        assertThat(suspectStores.slots().contains(slot)).isTrue();
     }
 
     @Test
-    void doubt_is_accepted_at_once_when_all_voters_are_there() {
-        doubt("n1", "n2");
-        SlotSet slots = doubtful.slots();
-        cluster.apply(doubtful.accept(SlotSet.NONE));
+    void suspect_stores_are_accepted_at_once_when_all_voters_are_up() {
+        markSuspect("n1", "n2");
+        SlotSet slots = suspectStores.slots();
+        cluster.apply(suspectStores.accept(SlotSet.NONE));
         assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(slots);
-        assertThat(doubtful.slots().isEmpty()).isTrue();
-        assertThat(doubtful.accept(SlotSet.ALL)).isEmpty();
+        assertThat(suspectStores.slots().isEmpty()).isTrue();
+        assertThat(suspectStores.accept(SlotSet.ALL)).isEmpty();
     }
 
     @Test
-    void with_a_voter_away_doubt_is_accepted_only_after_the_wait() {
-        doubt("n1", "n2", "n3", "n4");
+    void with_a_voter_down_suspect_stores_are_accepted_only_after_the_wait() {
+        markSuspect("n1", "n2", "n3", "n4");
         cluster.apply(cluster.membership.down("n4"));
         SlotSet withoutN4 = cluster.slotsWhere(a -> a.voter("n4") == null);
-        cluster.apply(doubtful.accept(SlotSet.NONE));
+        cluster.apply(suspectStores.accept(SlotSet.NONE));
         assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(withoutN4);
-        cluster.apply(doubtful.accept(SlotSet.ALL));
-        assertThat(doubtful.slots().isEmpty()).isTrue();
+        cluster.apply(suspectStores.accept(SlotSet.ALL));
+        assertThat(suspectStores.slots().isEmpty()).isTrue();
     }
 
     @Test
-    void a_store_that_is_doubtful_once_more_does_not_count_by_the_doubt_that_was_accepted_before() {
-        doubt("n1", "n2", "n3", "n4");
-        cluster.apply(doubtful.accept(SlotSet.NONE));
+    void an_earlier_acceptance_does_not_cover_a_store_that_becomes_suspect_again() {
+        markSuspect("n1", "n2", "n3", "n4");
+        cluster.apply(suspectStores.accept(SlotSet.NONE));
         for (String id : List.of("n1", "n2", "n3", "n4")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, false)));
         }
@@ -85,12 +85,12 @@ class DoubtfulStoresTest {
     }
 
     @Test
-    void without_a_majority_doubt_is_never_accepted() {
-        doubt("n1", "n2", "n3", "n4");
+    void suspect_stores_are_never_accepted_without_a_majority() {
+        markSuspect("n1", "n2", "n3", "n4");
         int slot = cluster.slotOf("n1", "n2", "n3");
         cluster.apply(cluster.membership.down("n2"));
         cluster.apply(cluster.membership.down("n3"));
-        List<MetadataRecord> records = doubtful.accept(SlotSet.ALL);
+        List<MetadataRecord> records = suspectStores.accept(SlotSet.ALL);
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
@@ -109,7 +109,7 @@ class DoubtfulStoresTest {
         return slot;
     }
 
-    private void active(int slot) {
+    private void activateTerm(int slot) {
         SlotTerms terms = new SlotTerms();
         terms.add(slot, cluster.assignment(slot).term());
         cluster.apply(
@@ -117,44 +117,44 @@ class DoubtfulStoresTest {
     }
 
     @Test
-    void an_earlier_list_is_judged_alike_until_a_term_is_active() {
+    void a_prior_replica_set_is_checked_too_until_a_term_is_active() {
         int slot = slotThatMoves();
-        doubt("n1", "n2");
-        assertThat(doubtful.slots().contains(slot)).isTrue();
-        active(slot);
-        assertThat(doubtful.slots().contains(slot)).isFalse();
+        markSuspect("n1", "n2");
+        assertThat(suspectStores.slots().contains(slot)).isTrue();
+        activateTerm(slot);
+        assertThat(suspectStores.slots().contains(slot)).isFalse();
     }
 
     @Test
-    void the_voters_of_an_earlier_list_are_waited_for_as_well() {
+    void the_voters_of_a_prior_replica_set_are_waited_for_too() {
         int slot = slotThatMoves();
-        doubt("n1", "n2");
+        markSuspect("n1", "n2");
         cluster.apply(cluster.membership.down("n2"));
-        List<MetadataRecord> atOnce = doubtful.accept(SlotSet.NONE);
+        List<MetadataRecord> atOnce = suspectStores.accept(SlotSet.NONE);
         if (!atOnce.isEmpty()) {
             cluster.apply(atOnce);
         }
         assertThat(cluster.assignment(slot).forced()).isFalse();
-        cluster.apply(doubtful.accept(SlotSet.ALL));
+        cluster.apply(suspectStores.accept(SlotSet.ALL));
         assertThat(cluster.assignment(slot).forced()).isTrue();
         assertThat(cluster.assignment(slot).voter("n4")).isNotNull();
     }
 
     @Test
-    void a_store_that_is_doubtful_in_earlier_lists_alone_is_so_until_a_term_is_active() {
+    void a_store_that_is_suspect_only_in_prior_replica_sets_stays_so_until_a_term_is_active() {
         int slot = slotThatMoves();
-        doubt("n2");
+        markSuspect("n2");
         cluster.nodeStates.of("n2").storeState = StoreDoubt.IN_EARLIER_LISTS;
-        assertThat(doubtful.isDoubtful(cluster.member("n2"))).isTrue();
-        active(slot);
-        assertThat(doubtful.isDoubtful(cluster.member("n2"))).isFalse();
+        assertThat(suspectStores.isDoubtful(cluster.member("n2"))).isTrue();
+        activateTerm(slot);
+        assertThat(suspectStores.isDoubtful(cluster.member("n2"))).isFalse();
     }
 
     @Test
-    void a_new_doubt_of_a_store_of_an_earlier_list_is_not_accepted_by_the_term_before_it() {
+    void an_earlier_acceptance_does_not_cover_a_newly_suspect_store_of_a_prior_replica_set() {
         int slot = slotThatMoves();
-        doubt("n1", "n2", "n3", "n4");
-        cluster.apply(doubtful.accept(SlotSet.NONE));
+        markSuspect("n1", "n2", "n3", "n4");
+        cluster.apply(suspectStores.accept(SlotSet.NONE));
         assertThat(cluster.assignment(slot).forced()).isTrue();
         cluster.register(
                 Cluster.registration("n2", 12, "d2")

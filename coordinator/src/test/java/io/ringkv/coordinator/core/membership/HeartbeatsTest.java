@@ -42,10 +42,10 @@ class HeartbeatsTest {
     @BeforeEach
     void a_node_that_registered() {
         proposals.leading(true);
-        registers(9);
+        register(9);
     }
 
-    private void registers(long incarnation) {
+    private void register(long incarnation) {
         cluster.register(Cluster.registration("n9", incarnation, "d9").build(), false);
         NodeStates.Node node = cluster.nodeStates.of("n9");
         node.connection = 9;
@@ -58,14 +58,14 @@ class HeartbeatsTest {
         return ScriptedCoordinator.heartbeat("n9", incarnation).toBuilder();
     }
 
-    private Reply beats(long now, Request.Builder heartbeat) {
+    private Reply sendHeartbeat(long now, Request.Builder heartbeat) {
         heartbeats.heartbeat(now, 9, 0, heartbeat.build());
         return network.answerOn(9);
     }
 
-    private void pinged(long connection, boolean answers) {
+    private void completePing(long connection, boolean succeeds) {
         probing.connected(connection);
-        if (answers) {
+        if (succeeds) {
             Request ping = network.requestsOn(connection).get(1);
             probing.reply(connection, Reply.pong().withTag(ping.tag()));
         } else {
@@ -75,7 +75,7 @@ class HeartbeatsTest {
 
     @Test
     void a_heartbeat_is_answered_with_the_newest_epoch_and_remembered() {
-        Reply reply = beats(
+        Reply reply = sendHeartbeat(
                 77,
                 heartbeat(9)
                         .option(Option.EPOCH, 3)
@@ -94,19 +94,19 @@ class HeartbeatsTest {
     @Test
     void only_a_connection_that_is_missing_in_two_heartbeats_counts() {
         UnconnectedPeers unconnectedPeers = cluster.nodeStates.of("n9").unconnectedPeers;
-        beats(77, heartbeat(9).option(Option.UNCONNECTED, "n1,n2"));
+        sendHeartbeat(77, heartbeat(9).option(Option.UNCONNECTED, "n1,n2"));
         assertThat(unconnectedPeers.isKnown()).isFalse();
-        beats(78, heartbeat(9).option(Option.UNCONNECTED, "n2,n3"));
+        sendHeartbeat(78, heartbeat(9).option(Option.UNCONNECTED, "n2,n3"));
         assertThat(unconnectedPeers.isKnown()).isTrue();
         assertThat(unconnectedPeers).hasToString("n2");
-        beats(79, heartbeat(9));
+        sendHeartbeat(79, heartbeat(9));
         assertThat(unconnectedPeers.hasAny()).isFalse();
         assertThat(unconnectedPeers.isKnown()).isTrue();
     }
 
     @Test
-    void a_pulse_says_how_long_the_loop_stands_still_and_changes_nothing_else() {
-        beats(77, heartbeat(9).option(Option.SICK, "disk-full"));
+    void a_pulse_reports_how_long_the_event_loop_is_stalled_and_changes_nothing_else() {
+        sendHeartbeat(77, heartbeat(9).option(Option.SICK, "disk-full"));
         heartbeats.heartbeat(
                 99, 10, 0, heartbeat(9).option(Option.TURN_AGE, "1500ms").build());
         Reply reply = network.answerOn(10);
@@ -118,52 +118,52 @@ class HeartbeatsTest {
     }
 
     @Test
-    void a_pulse_beside_a_broken_registration_keeps_nobody_alive() {
+    void a_pulse_does_not_keep_a_node_alive_whose_registered_connection_broke() {
         cluster.nodeStates.of("n9").connection = -1;
-        Reply reply = beats(99, heartbeat(9).option(Option.TURN_AGE, "5ms"));
+        Reply reply = sendHeartbeat(99, heartbeat(9).option(Option.TURN_AGE, "5ms"));
         assertThat(reply.isError()).isTrue();
         assertThat(cluster.nodeStates.of("n9").lastHeartbeatAt).isZero();
     }
 
     @Test
     void a_heartbeat_of_another_incarnation_is_not_remembered() {
-        assertThat(beats(77, heartbeat(8)).isError()).isTrue();
+        assertThat(sendHeartbeat(77, heartbeat(8)).isError()).isTrue();
         assertThat(cluster.nodeStates.of("n9").lastHeartbeatAt).isZero();
     }
 
     @Test
-    void a_node_is_welcomed_once_it_answers_at_its_advertised_address() {
-        beats(1, heartbeat(9));
+    void a_node_is_up_once_it_responds_at_its_advertised_address() {
+        sendHeartbeat(1, heartbeat(9));
         assertThat(network.connects().values()).containsExactly("host-n9:5000");
-        beats(2, heartbeat(9));
+        sendHeartbeat(2, heartbeat(9));
         assertThat(network.connects()).hasSize(1);
         assertThat(log.appended).isEmpty();
-        pinged(network.opened(), true);
+        completePing(network.opened(), true);
         assertThat(log.newest().records())
                 .contains(new MetadataRecord.MemberStateChanged("n9", MemberState.UP));
     }
 
     @Test
-    void a_node_that_does_not_answer_there_is_asked_again_and_the_reason_is_known() {
-        beats(1, heartbeat(9));
-        pinged(network.opened(), false);
+    void an_unreachable_node_is_pinged_again_and_the_reason_is_recorded() {
+        sendHeartbeat(1, heartbeat(9));
+        completePing(network.opened(), false);
         assertThat(cluster.nodeStates.of("n9").notAdmittedReason).contains("--advertise");
-        beats(2, heartbeat(9));
+        sendHeartbeat(2, heartbeat(9));
         assertThat(network.connects()).hasSize(2);
-        pinged(network.opened(), true);
+        completePing(network.opened(), true);
         assertThat(cluster.nodeStates.of("n9").notAdmittedReason).isNull();
         assertThat(log.appended).hasSize(1);
     }
 
     @Test
-    void an_answer_to_an_earlier_incarnation_welcomes_nobody() {
-        beats(1, heartbeat(9));
+    void a_ping_reply_for_an_earlier_incarnation_marks_no_node_up() {
+        sendHeartbeat(1, heartbeat(9));
         long earlier = network.opened();
-        registers(10);
-        pinged(earlier, true);
+        register(10);
+        completePing(earlier, true);
         assertThat(log.appended).isEmpty();
-        beats(2, heartbeat(10));
-        pinged(network.opened(), true);
+        sendHeartbeat(2, heartbeat(10));
+        completePing(network.opened(), true);
         assertThat(log.appended).hasSize(1);
     }
 }

@@ -29,7 +29,7 @@ class MembershipTest {
     // ---- joining
 
     @Test
-    void a_new_node_is_joining_until_it_is_welcomed_and_holds_nothing() {
+    void a_new_node_is_joining_until_it_is_marked_up_and_has_no_slots() {
         assertThat(restart("n9", 9, "d9").isOk()).isTrue();
         assertThat(cluster.state("n9")).isEqualTo(MemberState.JOINING);
         cluster.apply(membership.up("n9"));
@@ -38,13 +38,13 @@ class MembershipTest {
     }
 
     @Test
-    void a_welcome_of_a_node_that_is_up_or_unknown_changes_nothing() {
+    void marking_an_up_or_unknown_node_up_changes_nothing() {
         assertThat(membership.up("n1")).isEmpty();
         assertThat(membership.up("n9")).isEmpty();
     }
 
     @Test
-    void the_answer_to_a_registration_names_the_cluster() {
+    void the_reply_to_a_registration_names_the_cluster() {
         assertThat(restart("n9", 9, "d9").field("cluster")).isEqualTo(Cluster.ID);
     }
 
@@ -56,7 +56,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_disk_that_returns_after_another_took_its_place_may_be_any_copy_of_it() {
+    void a_disk_that_returns_after_it_was_replaced_is_suspect() {
         cluster.register(Cluster.registration("n1", 12, "e1").build(), false);
         assertThat(cluster.member("n1").doubtful()).isFalse();
         Reply reply = cluster.register(
@@ -66,7 +66,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_disk_that_does_not_know_of_its_last_start_is_an_older_copy_and_doubtful() {
+    void a_disk_that_does_not_know_its_last_incarnation_is_an_older_copy_and_suspect() {
         assertThat(restart("n1", 11, "d1").field("store")).isEqualTo("whole");
         Reply reply = cluster.register(
                 Cluster.registration("n1", 12, "d1").option(Option.PREVIOUS, 1).build(), false);
@@ -78,7 +78,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_new_disk_has_no_last_start() {
+    void a_new_disk_needs_no_previous_incarnation() {
         assertThat(cluster.register(
                                 Cluster.registration("n1", 11, "new")
                                         .option(Option.PREVIOUS, 0)
@@ -148,7 +148,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_node_that_comes_back_elsewhere_is_welcomed_there_first() {
+    void a_node_that_restarts_at_another_address_is_joining_first() {
         SlotSet own = cluster.primariesOf("n1");
         cluster.register(Cluster.registrationAt("elsewhere", "n1", 11, "d1").build(), false);
         assertThat(cluster.state("n1")).isEqualTo(MemberState.JOINING);
@@ -157,7 +157,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_node_that_was_down_is_welcomed_again() {
+    void a_node_that_was_down_rejoins() {
         cluster.apply(membership.down("n1"));
         restart("n1", 12, "d1");
         assertThat(cluster.state("n1")).isEqualTo(MemberState.JOINING);
@@ -167,7 +167,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_node_whose_store_may_have_lost_its_tail_gives_its_slots_to_others() {
+    void a_node_with_a_suspect_store_loses_its_primary_roles() {
         cluster.register(
                 Cluster.registration("n1", 11, "d1")
                         .option(Option.STORE, "doubtful")
@@ -223,7 +223,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_store_that_was_brought_in_sync_is_beyond_doubt() {
+    void a_store_that_was_brought_in_sync_is_no_longer_suspect() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.nodeStates.of("n1").storeState = StoreDoubt.IN_PRESENT_LISTS;
         assertThat(membership.heard("n1")).isEmpty();
@@ -233,7 +233,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_node_that_does_not_know_its_newest_slots_yet_says_nothing_about_its_store() {
+    void the_store_report_of_a_node_with_a_stale_view_is_ignored() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.nodeStates.of("n1").epoch = cluster.view().epoch() - 1;
         assertThat(membership.heard("n1")).isEmpty();

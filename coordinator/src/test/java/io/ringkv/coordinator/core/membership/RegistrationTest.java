@@ -28,7 +28,7 @@ class RegistrationTest {
     }
 
     @Test
-    void a_node_whose_old_connection_is_half_open_waits_for_the_node_timeout_and_is_let_in() {
+    void a_node_whose_old_connection_is_half_open_waits_for_the_node_timeout_and_is_admitted() {
         coordinator.stopHeartbeats(1);
         coordinator.seconds(0.5);
         long connection = 10;
@@ -52,13 +52,13 @@ class RegistrationTest {
     }
 
     @Test
-    void a_node_whose_old_connection_is_known_to_be_gone_is_let_in_at_once() {
+    void a_node_whose_old_connection_is_known_to_be_gone_is_admitted_at_once() {
         coordinator.disconnect(1);
         assertThat(coordinator.register(10, "n1", 11).isOk()).isTrue();
     }
 
     @Test
-    void a_registration_whose_connection_broke_before_it_was_committed_keeps_nobody_out() {
+    void a_registration_whose_connection_broke_before_the_commit_does_not_block_the_next() {
         coordinator.disconnect(1);
         coordinator.core.accepted(coordinator.now(), 10, true);
         Request hello = Request.builder(Verb.HELLO)
@@ -74,7 +74,7 @@ class RegistrationTest {
     }
 
     @Test
-    void a_twin_of_a_live_node_is_never_let_in() {
+    void a_duplicate_of_a_live_node_is_never_admitted() {
         for (int attempt = 0; attempt < 40; attempt++) {
             Reply reply = coordinator.register(10 + attempt, "n1", 11);
             assertThat(reply.isError(ErrorCode.STARTING)).isTrue();
@@ -85,7 +85,7 @@ class RegistrationTest {
     }
 
     @Test
-    void who_was_replaced_while_it_was_silent_is_not_heard_any_more() {
+    void heartbeats_of_a_replaced_incarnation_are_refused() {
         coordinator.stopHeartbeats(1);
         coordinator.seconds(4);
         assertThat(coordinator.register(10, "n1", 11).isOk()).isTrue();
@@ -110,7 +110,7 @@ class RegistrationTest {
     }
 
     @Test
-    void an_answer_is_given_only_once_the_registration_is_committed() {
+    void a_reply_is_given_only_once_the_registration_is_committed() {
         coordinator.dropEntries(entry -> true);
         Reply reply = coordinator.register(10, "n9", 9);
         assertThat(reply.isError(ErrorCode.TIMEOUT)).isTrue();
@@ -122,7 +122,7 @@ class RegistrationTest {
     // ---- other messages of nodes
 
     @Test
-    void a_report_that_cannot_be_read_is_refused_where_it_is_answered() {
+    void a_malformed_report_is_rejected_before_it_is_proposed() {
         byte[] junk = "junk".getBytes(StandardCharsets.US_ASCII);
         Request active = Request.builder(Verb.ACTIVE).value(junk).build();
         Request handOver =
@@ -136,14 +136,14 @@ class RegistrationTest {
     }
 
     @Test
-    void a_goodbye_takes_a_node_down_and_one_of_an_earlier_incarnation_does_not() {
-        coordinator.send(1, goodbye(7));
+    void unregistering_marks_a_node_down_unless_it_is_from_an_earlier_incarnation() {
+        coordinator.send(1, unregister(7));
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.UP);
-        coordinator.send(1, goodbye(1));
+        coordinator.send(1, unregister(1));
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.DOWN);
     }
 
-    private static Request goodbye(long incarnation) {
+    private static Request unregister(long incarnation) {
         return Request.builder(Verb.UNREGISTER_NODE)
                 .option(Option.INCARNATION, incarnation)
                 .argument("n1")

@@ -22,7 +22,7 @@ class UpkeepTest {
     private final Cluster cluster = new Cluster();
     private final List<String> journal = new ArrayList<>();
     private final List<List<MetadataRecord>> proposed = new ArrayList<>();
-    private final Upkeep upkeep = new Upkeep(
+    private final Upkeep maintenance = new Upkeep(
             new CoordinatorConfig(
                     Cluster.ID,
                     "prod",
@@ -45,25 +45,25 @@ class UpkeepTest {
     /** Returns the records that a tick proposes; they take effect only if the test commits them. */
     private List<MetadataRecord> tick(double seconds) {
         proposed.clear();
-        upkeep.tick((long) (seconds * SECOND));
+        maintenance.tick((long) (seconds * SECOND));
         proposed.removeIf(List::isEmpty);
         assertThat(proposed).hasSizeLessThanOrEqualTo(1);
         return proposed.isEmpty() ? List.of() : proposed.get(0);
     }
 
-    private void created() {
+    private void createCluster() {
         cluster.apply(tick(0));
     }
 
-    private void joins(double seconds, String... ids) {
+    private void join(double seconds, String... ids) {
         for (String id : ids) {
             cluster.join(id);
-            upkeep.registered((long) (seconds * SECOND));
+            maintenance.registered((long) (seconds * SECOND));
         }
     }
 
     @Test
-    void an_empty_log_becomes_a_cluster_and_the_proposal_is_repeated_until_it_holds() {
+    void an_empty_log_becomes_a_cluster_and_the_proposal_is_repeated_until_it_commits() {
         MetadataRecord record = new MetadataRecord.ClusterCreated(Cluster.ID, "prod", 3, 20);
         assertThat(tick(0)).containsExactly(record);
         assertThat(tick(0.05)).containsExactly(record);
@@ -73,9 +73,9 @@ class UpkeepTest {
     }
 
     @Test
-    void the_slots_of_further_databases_follow_once_every_member_knows_them() {
-        created();
-        joins(1, "n1", "n2", "n3");
+    void the_slots_of_databases_1_to_15_are_assigned_once_every_member_supports_them() {
+        createCluster();
+        join(1, "n1", "n2", "n3");
         cluster.apply(tick(1));
         assertThat(cluster.view().slots()).isEqualTo(SlotSet.HASHED);
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
@@ -94,10 +94,10 @@ class UpkeepTest {
 
     @Test
     void a_cluster_forms_at_once_when_as_many_nodes_as_replicas_are_up() {
-        created();
-        joins(1, "n1", "n2");
+        createCluster();
+        join(1, "n1", "n2");
         assertThat(tick(1)).isEmpty();
-        joins(1.1, "n3");
+        join(1.1, "n3");
         assertThat(tick(1.1)).isNotEmpty();
         cluster.apply(tick(1.2));
         assertThat(cluster.view().formed()).isTrue();
@@ -106,34 +106,34 @@ class UpkeepTest {
 
     @Test
     void a_cluster_forms_with_those_that_are_there_two_seconds_after_the_first() {
-        created();
-        joins(1, "n1");
-        joins(2.5, "n2");
+        createCluster();
+        join(1, "n1");
+        join(2.5, "n2");
         assertThat(tick(2.9)).isEmpty();
         cluster.apply(tick(3));
         assertThat(cluster.assignment(0).voters()).hasSize(2);
     }
 
     @Test
-    void a_cluster_does_not_form_with_nodes_that_were_not_welcomed() {
-        created();
+    void a_cluster_does_not_form_with_nodes_that_are_still_joining() {
+        createCluster();
         cluster.register(Cluster.registration("n1", 1, "d1").build(), false);
-        upkeep.registered(0);
+        maintenance.registered(0);
         assertThat(tick(10)).isEmpty();
         assertThat(cluster.view().formed()).isFalse();
     }
 
-    private void formedOf(String... ids) {
-        created();
-        joins(0, ids);
+    private void formCluster(String... ids) {
+        createCluster();
+        join(0, ids);
         cluster.apply(tick(5));
         assertThat(cluster.view().formed()).isTrue();
     }
 
     @Test
     void a_node_that_comes_late_gets_its_share_while_nothing_was_written() {
-        formedOf("n1", "n2");
-        joins(6, "n3", "n4");
+        formCluster("n1", "n2");
+        join(6, "n3", "n4");
         assertThat(tick(6)).isEqualTo(tick(6.1)).isNotEmpty();
         cluster.apply(tick(6.2));
         for (String id : List.of("n1", "n2", "n3", "n4")) {
@@ -143,25 +143,25 @@ class UpkeepTest {
     }
 
     @Test
-    void nothing_is_handed_out_again_once_a_write_was_heard_of() {
-        formedOf("n1", "n2", "n3");
-        joins(6, "n4");
+    void slots_are_not_reassigned_once_a_node_has_reported_a_write() {
+        formCluster("n1", "n2", "n3");
+        join(6, "n4");
         cluster.nodeStates.of("n2").writes = 1;
         assertThat(tick(6)).isEmpty();
     }
 
     @Test
-    void nothing_is_handed_out_again_once_a_write_is_on_record() {
-        formedOf("n1", "n2", "n3");
+    void slots_are_not_reassigned_once_a_write_is_in_the_metadata() {
+        formCluster("n1", "n2", "n3");
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
-        joins(6, "n4");
+        join(6, "n4");
         assertThat(tick(6)).isEmpty();
     }
 
     @Test
-    void a_spare_that_went_away_again_is_no_reason_to_form_again() {
-        formedOf("n1", "n2", "n3");
-        joins(6, "n4");
+    void an_extra_node_that_went_down_again_causes_no_reassignment() {
+        formCluster("n1", "n2", "n3");
+        join(6, "n4");
         cluster.apply(cluster.membership.down("n4"));
         assertThat(tick(6)).isEmpty();
     }
@@ -169,8 +169,8 @@ class UpkeepTest {
     // ---- slots without a primary
 
     @Test
-    void slots_without_a_primary_get_one_as_soon_as_there_is_an_heir_and_again_until_it_holds() {
-        formedOf("n1", "n2", "n3");
+    void slots_without_a_primary_get_one_as_soon_as_a_successor_is_up() {
+        formCluster("n1", "n2", "n3");
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.apply(cluster.membership.down(id));
         }
@@ -183,8 +183,8 @@ class UpkeepTest {
     }
 
     @Test
-    void slots_go_to_a_node_that_was_the_last_one_once_its_store_is_beyond_doubt() {
-        formedOf("n1", "n2", "n3");
+    void slots_return_to_their_last_primary_once_its_store_is_no_longer_suspect() {
+        formCluster("n1", "n2", "n3");
         SlotSet slots = cluster.primariesOf("n2");
         for (String id : List.of("n1", "n3")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
@@ -207,8 +207,8 @@ class UpkeepTest {
 
     // ---- suspect stores
 
-    private SlotSet doubted() {
-        formedOf("n1", "n2", "n3");
+    private SlotSet makeTwoStoresSuspect() {
+        formCluster("n1", "n2", "n3");
         for (String id : List.of("n1", "n2")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
         }
@@ -216,26 +216,26 @@ class UpkeepTest {
     }
 
     @Test
-    void doubtful_stores_count_at_once_when_everybody_is_back_and_the_loss_is_reported() {
-        SlotSet doubtful = doubted();
+    void suspect_stores_count_at_once_when_all_nodes_are_back_and_the_loss_is_reported() {
+        SlotSet suspect = makeTwoStoresSuspect();
         cluster.apply(tick(10));
-        assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(doubtful);
+        assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(suspect);
         assertThat(journal).hasSize(1);
         assertThat(journal.get(0)).contains("may be lost");
         assertThat(tick(11)).isEmpty();
     }
 
     @Test
-    void they_count_in_the_next_term_as_well_when_that_one_never_was_active() {
-        SlotSet doubtful = doubted();
+    void suspect_stores_also_count_in_the_next_term_if_the_first_never_became_active() {
+        SlotSet suspect = makeTwoStoresSuspect();
         cluster.apply(tick(10));
         cluster.apply(cluster.membership.down("n1"));
-        assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(doubtful);
+        assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(suspect);
     }
 
     @Test
-    void whoever_has_not_registered_again_with_this_coordinator_is_waited_for() {
-        doubted();
+    void a_node_that_has_not_registered_with_this_coordinator_is_waited_for() {
+        makeTwoStoresSuspect();
         cluster.nodeStates.clear();
         cluster.connect("n1");
         cluster.connect("n2");
@@ -246,7 +246,7 @@ class UpkeepTest {
 
     @Test
     void a_majority_waits_a_minute_for_the_rest() {
-        doubted();
+        makeTwoStoresSuspect();
         cluster.apply(cluster.membership.down("n3"));
         assertThat(tick(10)).isEmpty();
         assertThat(tick(69.9)).isEmpty();
@@ -255,8 +255,8 @@ class UpkeepTest {
     }
 
     @Test
-    void a_store_beyond_doubt_that_does_not_come_back_is_no_part_of_a_majority() {
-        formedOf("n1", "n2", "n3");
+    void a_trusted_store_that_stays_down_is_not_part_of_a_majority() {
+        formCluster("n1", "n2", "n3");
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         assertThat(tick(10)).as("two of three are whole and here").isEmpty();
         cluster.apply(cluster.membership.down("n3"));
@@ -269,8 +269,8 @@ class UpkeepTest {
     }
 
     @Test
-    void the_wait_begins_again_when_the_doubt_had_gone() {
-        doubted();
+    void the_wait_restarts_if_the_store_was_trusted_in_between() {
+        makeTwoStoresSuspect();
         cluster.apply(cluster.membership.down("n3"));
         assertThat(tick(10)).isEmpty();
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", false)));
@@ -284,9 +284,9 @@ class UpkeepTest {
     }
 
     @Test
-    void slots_that_are_doubted_later_are_waited_for_as_long() {
-        created();
-        joins(0, "n1", "n2", "n3", "n4");
+    void slots_that_become_suspect_later_wait_equally_long() {
+        createCluster();
+        join(0, "n1", "n2", "n3", "n4");
         cluster.apply(tick(5));
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.apply(cluster.membership.down("n2"));
@@ -301,20 +301,20 @@ class UpkeepTest {
     }
 
     @Test
-    void who_leads_again_begins_to_wait_anew() {
-        doubted();
+    void a_reelected_leader_restarts_the_wait() {
+        makeTwoStoresSuspect();
         cluster.apply(cluster.membership.down("n3"));
         assertThat(tick(10)).isEmpty();
-        upkeep.began();
+        maintenance.began();
         assertThat(tick(75)).isEmpty();
         assertThat(tick(134.9)).isEmpty();
         assertThat(tick(135)).isNotEmpty();
     }
 
     @Test
-    void a_node_that_comes_and_goes_makes_nobody_elses_slots_wait() {
-        created();
-        joins(0, "n1", "n2", "n3", "n4", "n5");
+    void a_flapping_node_does_not_delay_the_slots_of_other_nodes() {
+        createCluster();
+        join(0, "n1", "n2", "n3", "n4", "n5");
         cluster.apply(tick(5));
         SlotSet waits = cluster.slotsWhere(a -> a.voter("n4") == null && a.voter("n5") == null);
         for (String id : List.of("n1", "n2")) {
@@ -337,8 +337,8 @@ class UpkeepTest {
     }
 
     @Test
-    void whose_doubt_is_accepted_comes_after_whoever_is_beyond_doubt() {
-        formedOf("n1", "n2", "n3");
+    void a_trusted_store_is_preferred_as_primary_over_an_accepted_suspect_store() {
+        formCluster("n1", "n2", "n3");
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.apply(cluster.membership.down("n3"));
         cluster.apply(tick(10));
@@ -349,8 +349,8 @@ class UpkeepTest {
     }
 
     @Test
-    void a_node_that_nobody_reaches_at_its_address_is_nobodys_primary() {
-        formedOf("n1", "n2", "n3");
+    void a_node_that_is_unreachable_at_its_address_loses_its_primary_roles() {
+        formCluster("n1", "n2", "n3");
         cluster.register(Cluster.registrationAt("wrong", "n1", 11, "d1").build(), false);
         cluster.connect("n1");
         assertThat(cluster.primariesOf("n1").isEmpty()).isFalse();
