@@ -224,7 +224,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             leaderTerms++;
             parts.nodeStates.clear();
             parts.detector.becameLeader(parts.now);
-            parts.maintenance.began();
+            parts.maintenance.becameLeader();
             parts.versions.becameLeader();
             parts.ringMembership.began();
             if (parts.accessWarnings.isOpen()) {

@@ -21,7 +21,7 @@ import io.ringkv.coordinator.core.loss.LostMajorities;
 import io.ringkv.coordinator.core.membership.Heartbeats;
 import io.ringkv.coordinator.core.membership.Membership;
 import io.ringkv.coordinator.core.membership.Registration;
-import io.ringkv.coordinator.core.membership.Upkeep;
+import io.ringkv.coordinator.core.membership.LeaderMaintenance;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.EpochLeap;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -67,7 +67,7 @@ final class CoordinatorParts {
     final FailureDetector detector;
     final CoordinatorHandshakes handshakes;
     final Queries queries;
-    final Upkeep maintenance;
+    final LeaderMaintenance maintenance;
     final RingMembership ringMembership;
     final FormatUpgrade versions;
     final CoordinatorMembers members;
@@ -124,7 +124,7 @@ final class CoordinatorParts {
                 waiting,
                 accessWarnings);
         this.maintenance =
-                new Upkeep(config, metadata, nodeStates, membership, proposals::propose, journal);
+                new LeaderMaintenance(config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, moves);
         CandidateCheck candidateCheck = new CandidateCheck(network, log);
         this.members = new CoordinatorMembers(log, metadata, moves, candidateCheck, journal);

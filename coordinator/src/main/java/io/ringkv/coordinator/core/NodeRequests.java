@@ -63,7 +63,7 @@ final class NodeRequests {
         switch (request.verb()) {
             case REGISTER_NODE -> register(connection, sequence, request);
             case HEARTBEAT -> heartbeats.heartbeat(now, connection, sequence, request);
-            case HAND_OVER -> registration.handOver(connection, sequence, request);
+            case HAND_OVER -> registration.handOff(connection, sequence, request);
             case ACTIVE -> registration.active(connection, sequence, request);
             case PROMOTE -> registration.promote(connection, sequence, request);
             case SLOT_SIZES -> registration.sizes(connection, sequence, request);

@@ -77,14 +77,14 @@ public final class Heartbeats {
                         .with("users", metadata.users().version())
                         .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
                         .with("throttle", target.bytesPerSecond()));
-        proposals.propose(() -> membership.heard(member.id()));
+        proposals.propose(() -> membership.onHeartbeat(member.id()));
         if (member.state() == MemberState.JOINING || member.state() == MemberState.DOWN) {
-            welcome(now, member, node);
+            admit(now, member, node);
         }
     }
 
     /** This runs with every heartbeat until the node is UP, because a proposal or a reply may be lost. */
-    private void welcome(long now, Member member, NodeStates.Node node) {
+    private void admit(long now, Member member, NodeStates.Node node) {
         if (node.format < metadata.view().format()) {
             node.notAdmittedReason = "it runs an older version, which does not know the formats of this"
                     + " cluster; upgrade it";
@@ -92,29 +92,29 @@ public final class Heartbeats {
             proposals.propose(() -> membership.up(member.id()));
         } else if (!node.pingInFlight) {
             node.pingInFlight = true;
-            probing.ping(now, member, (id, word) -> pinged(member, word == Probing.ProbeResult.REACHED));
+            probing.ping(now, member, (id, result) -> onPingResult(member, result == Probing.ProbeResult.REACHED));
         }
     }
 
-    private void pinged(Member asked, boolean answers) {
-        NodeStates.Node node = nodeStates.of(asked.id());
-        if (node.incarnation != asked.incarnation()) {
+    private void onPingResult(Member pingedMember, boolean reachable) {
+        NodeStates.Node node = nodeStates.of(pingedMember.id());
+        if (node.incarnation != pingedMember.incarnation()) {
             return;
         }
         node.pingInFlight = false;
         if (node.format < metadata.view().format()) {
             return;
         }
-        Member now = metadata.view().member(asked.id());
+        Member now = metadata.view().member(pingedMember.id());
         if (now == null || now.isUp()) {
             return;
         }
-        node.failedPings = answers ? 0 : node.failedPings + 1;
-        node.reachableAtAddress = answers && node.connection >= 0;
+        node.failedPings = reachable ? 0 : node.failedPings + 1;
+        node.reachableAtAddress = reachable && node.connection >= 0;
         node.notAdmittedReason =
-                answers ? null : "it does not answer at its advertised address; check --advertise";
+                reachable ? null : "it does not answer at its advertised address; check --advertise";
         if (node.reachableAtAddress) {
-            proposals.propose(() -> membership.up(asked.id()));
+            proposals.propose(() -> membership.up(pingedMember.id()));
         }
     }
 }

@@ -33,18 +33,18 @@ import java.util.List;
 public final class Membership {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final PrimarySelector succession;
-    private final DoubtfulStores doubtful;
+    private final PrimarySelector selector;
+    private final SuspectStores suspectStoreCheck;
 
     public Membership(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.succession = new PrimarySelector(nodeStates);
-        this.doubtful = new DoubtfulStores(metadata, nodeStates, succession);
+        this.selector = new PrimarySelector(nodeStates);
+        this.suspectStoreCheck = new SuspectStores(metadata, nodeStates, selector);
     }
 
-    public DoubtfulStores doubtfulStores() {
-        return doubtful;
+    public SuspectStores suspectStores() {
+        return suspectStoreCheck;
     }
 
     /**
@@ -63,12 +63,12 @@ public final class Membership {
         long incarnation = request.longOption(Option.INCARNATION, 0);
         Reply reply = Reply.ok().with("cluster", view.clusterId());
         if (known != null && known.incarnation() == incarnation) {
-            return Decision.answer(withWorth(reply, known));
+            return Decision.answer(withStoreState(reply, known));
         }
         Member member = member(request, id, known);
         boolean sameDisk = known != null && known.dataId().equals(member.dataId());
-        boolean returns = !sameDisk && isNamed(view, new Disk(id, member.dataId()));
-        if (returns || sameDisk && isOlderThan(known, request)) {
+        boolean oldDiskReturns = !sameDisk && isStillCounted(view, new Disk(id, member.dataId()));
+        if (oldDiskReturns || sameDisk && isOldCopy(known, request)) {
             member = member.withDoubtful(true);
         }
         List<MetadataRecord> records = new ArrayList<>();
@@ -76,27 +76,27 @@ public final class Membership {
         if (known != null) {
             records.addAll(
                     sameDisk && !member.doubtful()
-                            ? succession.renewTerms(view, id)
-                            : succession.failOver(view, id));
+                            ? selector.renewTerms(view, id)
+                            : selector.failOver(view, id));
         }
-        return new Decision(records, withWorth(reply, member));
+        return new Decision(records, withStoreState(reply, member));
     }
 
     /**
      * Whether a replica set counts on this disk although another disk has replaced it. The returning disk may be any
      * copy of the original.
      */
-    private static boolean isNamed(View view, Disk disk) {
+    private static boolean isStillCounted(View view, Disk disk) {
         return view.shares().stream().anyMatch(share -> share.assignment().counts(disk));
     }
 
     /** Whether the disk lacks its last registration. It is then an old copy, even if it seems intact. */
-    private static boolean isOlderThan(@Nullable Member known, Request request) {
+    private static boolean isOldCopy(@Nullable Member known, Request request) {
         return known != null && request.longOption(Option.PREVIOUS, 0) != known.incarnation();
     }
 
     /** Adds the state of the store to the reply. Only the cluster can tell a node that its disk is an old copy. */
-    private static Reply withWorth(Reply reply, Member member) {
+    private static Reply withStoreState(Reply reply, Member member) {
         return reply.with("store", member.doubtful() ? "doubtful" : "whole");
     }
 
@@ -150,11 +150,11 @@ public final class Membership {
     private static Member member(Request request, String id, @Nullable Member known) {
         String zone = request.option(Option.ZONE);
         String dataId = request.option(Option.DATA_ID);
-        boolean isDoubtful = StoreDoubt.of(request.option(Option.STORE)) != StoreDoubt.NONE;
+        boolean isSuspect = StoreDoubt.of(request.option(Option.STORE)) != StoreDoubt.NONE;
         String host = request.argument(1);
         int port = Integer.parseInt(request.argument(2));
-        boolean stays = known != null && known.address().equals(host + ":" + port) && known.isUp();
-        MemberState state = known != null && stays ? known.state() : MemberState.JOINING;
+        boolean keepsState = known != null && known.address().equals(host + ":" + port) && known.isUp();
+        MemberState state = known != null && keepsState ? known.state() : MemberState.JOINING;
         return new Member(
                 id,
                 dataId == null ? "" : dataId,
@@ -165,7 +165,7 @@ public final class Membership {
                 (int) request.longOption(Option.WEIGHT, 1),
                 state,
                 known == null ? 0 : known.lostEpoch(),
-                isDoubtful,
+                isSuspect,
                 known == null ? 0 : known.clusterPort());
     }
 
@@ -183,9 +183,9 @@ public final class Membership {
     }
 
     /** Returns new primaries for slots without a working one, as far as a replica can take over. */
-    List<MetadataRecord> adoptOrphans() {
+    List<MetadataRecord> assignMissingPrimaries() {
         View view = metadata.view();
-        return succession.successors(
+        return selector.successors(
                 view,
                 share -> PrimarySelector.lacksPrimary(view, share.assignment())
                         ? share.slots()
@@ -205,7 +205,7 @@ public final class Membership {
         }
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.MemberStateChanged(id, MemberState.DOWN));
-        records.addAll(succession.failOver(view, id));
+        records.addAll(selector.failOver(view, id));
         return records;
     }
 
@@ -213,28 +213,28 @@ public final class Membership {
      * Fails over the slots of a live node if its event loop is stuck or other nodes cannot reach it. They return when
      * it is healthy again.
      */
-    List<MetadataRecord> relieve(String id) {
+    List<MetadataRecord> failOverIfStuck(String id) {
         NodeStates.Node node = nodeStates.of(id);
         return node.stalled() || node.failsPings()
-                ? succession.failOverToHealthy(metadata.view(), id)
+                ? selector.failOverToHealthy(metadata.view(), id)
                 : List.of();
     }
 
     /** Fails over the slots of live primaries that reach no majority to nodes that do. */
-    List<MetadataRecord> heirsOfUnconnected() {
-        return succession.failOverPartitioned(metadata.view());
+    List<MetadataRecord> failOverPartitioned() {
+        return selector.failOverPartitioned(metadata.view());
     }
 
     /**
      * Handles a primary that hands off slots to other voters. This takes one epoch and one record, however many slots
      * there are.
      */
-    Decision handOver(Request request, HandoffRequest gifts) {
-        List<MetadataRecord> records = succession.handOff(
+    Decision handOff(Request request, HandoffRequest handoff) {
+        List<MetadataRecord> records = selector.handOff(
                 metadata.view(),
                 request.argument(0),
                 request.longOption(Option.INCARNATION, 0),
-                gifts);
+                handoff);
         return records.isEmpty()
                 ? Decision.answer(
                         Reply.error(
@@ -265,34 +265,34 @@ public final class Membership {
     List<MetadataRecord> assignMissing(SlotSet slots) {
         View view = metadata.view();
         SlotSet missing = slots.without(view.slots());
-        List<Member> able = view.members().stream()
+        List<Member> eligible = view.members().stream()
                 .filter(Member::isUp)
                 .filter(member -> !metadata.target().leaving().containsKey(member.id()))
                 .toList();
-        return missing.isEmpty() || able.isEmpty()
+        return missing.isEmpty() || eligible.isEmpty()
                 ? List.of()
-                : List.of(Placing.assign(view, able, missing));
+                : List.of(Placing.assign(view, eligible, missing));
     }
 
     /** Handles {@code ACTIVE}. A repeated report changes nothing. */
     public Decision active(List<SlotTerms.Entry> terms) {
-        SlotTerms news = new SlotTerms();
+        SlotTerms newlyActive = new SlotTerms();
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
                 if (metadata.history(slot).isNews(entry.term())) {
-                    news.add(slot, entry.term());
+                    newlyActive.add(slot, entry.term());
                 }
             });
         }
-        return news.isEmpty()
+        return newlyActive.isEmpty()
                 ? Decision.answer(Reply.ok())
                 : new Decision(
-                        List.of(new MetadataRecord.TermsActive(SlotTerms.decode(news.encode()))),
+                        List.of(new MetadataRecord.TermsActive(SlotTerms.decode(newlyActive.encode()))),
                         Reply.ok());
     }
 
     /** Returns the metadata changes that follow from a heartbeat. */
-    List<MetadataRecord> heard(String id) {
+    List<MetadataRecord> onHeartbeat(String id) {
         List<MetadataRecord> records = new ArrayList<>();
         NodeStates.Node node = nodeStates.of(id);
         Member member = metadata.view().member(id);
@@ -301,7 +301,7 @@ public final class Membership {
         }
         // An older report does not cover the node's newest slots.
         boolean current = node.epoch >= metadata.view().epoch();
-        if (member != null && current && member.doubtful() != doubtful.isDoubtful(member)) {
+        if (member != null && current && member.doubtful() != suspectStoreCheck.isSuspect(member)) {
             records.add(new MetadataRecord.MemberDoubt(id, !member.doubtful()));
         } else if (member != null && hasOtherClusterPort(member, node)) {
             records.add(

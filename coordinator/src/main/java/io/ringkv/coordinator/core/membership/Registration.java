@@ -38,7 +38,7 @@ public final class Registration {
     private final Membership membership;
     private final Moves moves;
     private final Proposals proposals;
-    private final Upkeep upkeep;
+    private final LeaderMaintenance maintenance;
     private final LongSupplier now;
     private final WallClock clock;
     private final Consumer<String> journal;
@@ -52,7 +52,7 @@ public final class Registration {
             Membership membership,
             Moves moves,
             Proposals proposals,
-            Upkeep upkeep,
+            LeaderMaintenance maintenance,
             LongSupplier now,
             WallClock clock,
             Consumer<String> journal) {
@@ -64,7 +64,7 @@ public final class Registration {
         this.membership = membership;
         this.moves = moves;
         this.proposals = proposals;
-        this.upkeep = upkeep;
+        this.maintenance = maintenance;
         this.now = now;
         this.clock = clock;
         this.journal = journal;
@@ -112,7 +112,7 @@ public final class Registration {
         node.turnAge = 0;
         node.unconnectedPeers.forget();
         node.storeState = StoreDoubt.of(request.option(Option.STORE));
-        upkeep.registered(now.getAsLong());
+        maintenance.registered(now.getAsLong());
         journal.accept(id + " registered from " + request.argument(1) + ":" + request.argument(2));
     }
 
@@ -128,10 +128,10 @@ public final class Registration {
      * Handles {@code HAND_OVER}: a primary names in-sync followers as its successors. The block has a line for each,
      * such as {@code n2 0-100,205}.
      */
-    public void handOver(long connection, long sequence, Request request) {
-        HandoffRequest gifts = HandoffRequest.parse(request.requiredValue());
+    public void handOff(long connection, long sequence, Request request) {
+        HandoffRequest handoff = HandoffRequest.parse(request.requiredValue());
         proposals.submit(
-                () -> membership.handOver(request, gifts),
+                () -> membership.handOff(request, handoff),
                 reply -> network.answer(connection, sequence, reply));
     }
 

@@ -13,9 +13,9 @@ final class SlotWaits {
 
     /** Replaces the set of waiting slots. Slots that were in it before keep their times. */
     void waiting(long now, SlotSet waiting) {
-        SlotSet fresh = waiting.without(since(now));
+        SlotSet added = waiting.without(since(now));
         bySince.replaceAll((since, slots) -> slots.intersection(waiting));
-        bySince.merge(now, fresh, SlotSet::union);
+        bySince.merge(now, added, SlotSet::union);
         bySince.values().removeIf(SlotSet::isEmpty);
     }
 
@@ -24,7 +24,7 @@ final class SlotWaits {
         return bySince.headMap(time, true).values().stream().reduce(SlotSet.NONE, SlotSet::union);
     }
 
-    void forget() {
+    void clear() {
         bySince.clear();
     }
 }

@@ -24,7 +24,7 @@ class LossReportTest {
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
         }
-        cluster.apply(cluster.membership.doubtfulStores().accept(SlotSet.NONE));
+        cluster.apply(cluster.membership.suspectStores().accept(SlotSet.NONE));
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, false)));
         }

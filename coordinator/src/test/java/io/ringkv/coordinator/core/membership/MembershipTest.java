@@ -205,7 +205,7 @@ class MembershipTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
         restart("n2", 12, "d2");
         cluster.apply(membership.up("n2"));
-        cluster.apply(membership.adoptOrphans());
+        cluster.apply(membership.assignMissingPrimaries());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
         assertThat(cluster.assignment(slot).primaryIncarnation()).isEqualTo(12);
     }
@@ -214,21 +214,21 @@ class MembershipTest {
 
     @Test
     void the_first_write_is_recorded_once() {
-        assertThat(membership.heard("n1")).isEmpty();
+        assertThat(membership.onHeartbeat("n1")).isEmpty();
         cluster.nodeStates.of("n1").writes = 1;
-        List<MetadataRecord> records = membership.heard("n1");
+        List<MetadataRecord> records = membership.onHeartbeat("n1");
         assertThat(records).containsExactly(new MetadataRecord.WritesSeen());
         cluster.apply(records);
-        assertThat(membership.heard("n1")).isEmpty();
+        assertThat(membership.onHeartbeat("n1")).isEmpty();
     }
 
     @Test
     void a_store_that_was_brought_in_sync_is_no_longer_suspect() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.nodeStates.of("n1").storeState = StoreDoubt.IN_PRESENT_LISTS;
-        assertThat(membership.heard("n1")).isEmpty();
+        assertThat(membership.onHeartbeat("n1")).isEmpty();
         cluster.nodeStates.of("n1").storeState = StoreDoubt.NONE;
-        cluster.apply(membership.heard("n1"));
+        cluster.apply(membership.onHeartbeat("n1"));
         assertThat(cluster.member("n1").doubtful()).isFalse();
     }
 
@@ -236,6 +236,6 @@ class MembershipTest {
     void the_store_report_of_a_node_with_a_stale_view_is_ignored() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.nodeStates.of("n1").epoch = cluster.view().epoch() - 1;
-        assertThat(membership.heard("n1")).isEmpty();
+        assertThat(membership.onHeartbeat("n1")).isEmpty();
     }
 }

@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Three replicas; the coordinator waits two seconds for a late node, and a minute for suspect stores. */
-class UpkeepTest {
+class LeaderMaintenanceTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final Cluster cluster = new Cluster();
     private final List<String> journal = new ArrayList<>();
     private final List<List<MetadataRecord>> proposed = new ArrayList<>();
-    private final Upkeep maintenance = new Upkeep(
+    private final LeaderMaintenance maintenance = new LeaderMaintenance(
             new CoordinatorConfig(
                     Cluster.ID,
                     "prod",
@@ -212,7 +212,7 @@ class UpkeepTest {
         for (String id : List.of("n1", "n2")) {
             cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
         }
-        return cluster.membership.doubtfulStores().slots();
+        return cluster.membership.suspectStores().slots();
     }
 
     @Test
@@ -290,10 +290,10 @@ class UpkeepTest {
         cluster.apply(tick(5));
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
         cluster.apply(cluster.membership.down("n2"));
-        SlotSet first = cluster.membership.doubtfulStores().slots();
+        SlotSet first = cluster.membership.suspectStores().slots();
         assertThat(tick(10)).isEmpty();
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", true)));
-        assertThat(cluster.membership.doubtfulStores().slots().size()).isGreaterThan(first.size());
+        assertThat(cluster.membership.suspectStores().slots().size()).isGreaterThan(first.size());
         cluster.apply(tick(60));
         cluster.apply(tick(70));
         assertThat(tick(119.9)).as("of these n2 has a copy").isEmpty();
@@ -305,7 +305,7 @@ class UpkeepTest {
         makeTwoStoresSuspect();
         cluster.apply(cluster.membership.down("n3"));
         assertThat(tick(10)).isEmpty();
-        maintenance.began();
+        maintenance.becameLeader();
         assertThat(tick(75)).isEmpty();
         assertThat(tick(134.9)).isEmpty();
         assertThat(tick(135)).isNotEmpty();

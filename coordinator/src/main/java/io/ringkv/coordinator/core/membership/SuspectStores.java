@@ -18,15 +18,15 @@ import java.util.List;
  * current one: a term recovery needs all of them, and no primary resyncs a store of an earlier set before the recovery
  * has finished.
  */
-public final class DoubtfulStores {
+public final class SuspectStores {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final PrimarySelector succession;
+    private final PrimarySelector selector;
 
-    DoubtfulStores(Metadata metadata, NodeStates nodeStates, PrimarySelector succession) {
+    SuspectStores(Metadata metadata, NodeStates nodeStates, PrimarySelector selector) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.succession = succession;
+        this.selector = selector;
     }
 
     /**
@@ -39,18 +39,18 @@ public final class DoubtfulStores {
         return metadata.where(state -> !state.assignment().forced()
                 && (state.isTakenOver() || PrimarySelector.lacksPrimary(view, state.assignment()))
                 && state.lists().stream()
-                        .anyMatch(list -> !Majority.of(list, voter -> isBeyondDoubt(view, voter))));
+                        .anyMatch(replicaSet -> !Majority.of(replicaSet, voter -> isPresentAndIntact(view, voter))));
     }
 
     /**
      * Returns the blocked slots with a majority of each replica set present. Only then does the wait for the other
      * stores start.
      */
-    SlotSet waitingForTheRest() {
+    SlotSet waitingForMinority() {
         return slots().without(missing(true));
     }
 
-    private boolean isBeyondDoubt(View view, Disk voter) {
+    private boolean isPresentAndIntact(View view, Disk voter) {
         Member holder = view.holder(voter);
         return holder != null && !holder.doubtful() && nodeStates.isPresent(view, voter);
     }
@@ -59,12 +59,12 @@ public final class DoubtfulStores {
      * Returns new terms in which suspect stores count. All voters must be present, or a majority must have waited long
      * enough.
      *
-     * @param waited the slots whose wait has timed out
+     * @param timedOut the slots whose wait has timed out
      */
-    public List<MetadataRecord> accept(SlotSet waited) {
-        SlotSet ready = slots().without(missing(true)).without(missing(false).without(waited));
+    public List<MetadataRecord> accept(SlotSet timedOut) {
+        SlotSet ready = slots().without(missing(true)).without(missing(false).without(timedOut));
         View view = metadata.view();
-        return succession.successors(
+        return selector.successors(
                 view,
                 share -> share.slots().intersection(ready),
                 (assignment, id) -> nodeStates.of(id).connection >= 0,
@@ -75,30 +75,30 @@ public final class DoubtfulStores {
     private SlotSet missing(boolean majorityIsEnough) {
         View view = metadata.view();
         return metadata.where(state ->
-                state.lists().stream().anyMatch(list -> !isThere(view, list, majorityIsEnough)));
+                state.lists().stream().anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
     }
 
-    private boolean isThere(View view, List<Disk> list, boolean majorityIsEnough) {
-        long there =
-                list.stream().filter(voter -> nodeStates.isPresent(view, voter)).count();
-        return there >= (majorityIsEnough ? Majority.of(list.size()) : list.size());
+    private boolean isPresent(View view, List<Disk> replicaSet, boolean majorityIsEnough) {
+        long present =
+                replicaSet.stream().filter(voter -> nodeStates.isPresent(view, voter)).count();
+        return present >= (majorityIsEnough ? Majority.of(replicaSet.size()) : replicaSet.size());
     }
 
     /**
      * Whether the member's store counts as suspect, according to its last report. The member does not know which of its
      * earlier replica sets still count, but this coordinator does.
      */
-    boolean isDoubtful(Member member) {
+    boolean isSuspect(Member member) {
         return switch (nodeStates.of(member.id()).storeState) {
             case NONE -> false;
-            case IN_EARLIER_LISTS -> countsInEarlierLists(member.disk());
+            case IN_EARLIER_LISTS -> countsInEarlierReplicaSets(member.disk());
             case IN_PRESENT_LISTS -> true;
         };
     }
 
-    private boolean countsInEarlierLists(Disk disk) {
+    private boolean countsInEarlierReplicaSets(Disk disk) {
         SlotSet slots = metadata.where(state -> !state.assignment().voters().contains(disk)
-                && state.lists().stream().anyMatch(list -> list.contains(disk)));
+                && state.lists().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
         return !slots.isEmpty();
     }
 }

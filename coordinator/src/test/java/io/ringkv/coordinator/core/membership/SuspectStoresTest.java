@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** Four nodes, three replicas; some nodes lose power. */
-class DoubtfulStoresTest {
+class SuspectStoresTest {
     private final Cluster cluster = Cluster.formed(3, 4);
-    private final DoubtfulStores suspectStores = cluster.membership.doubtfulStores();
+    private final SuspectStores suspectStores = cluster.membership.suspectStores();
 
     private void markSuspect(String... ids) {
         for (String id : ids) {
@@ -145,9 +145,9 @@ class DoubtfulStoresTest {
         int slot = slotThatMoves();
         markSuspect("n2");
         cluster.nodeStates.of("n2").storeState = StoreDoubt.IN_EARLIER_LISTS;
-        assertThat(suspectStores.isDoubtful(cluster.member("n2"))).isTrue();
+        assertThat(suspectStores.isSuspect(cluster.member("n2"))).isTrue();
         activateTerm(slot);
-        assertThat(suspectStores.isDoubtful(cluster.member("n2"))).isFalse();
+        assertThat(suspectStores.isSuspect(cluster.member("n2"))).isFalse();
     }
 
     @Test

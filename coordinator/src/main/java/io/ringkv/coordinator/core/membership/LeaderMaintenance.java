@@ -24,8 +24,8 @@ import java.util.function.Supplier;
  * recent writes) count if there is no other way. Each change is proposed until the state shows it, because any proposal
  * may be lost.
  */
-public final class Upkeep {
-    private static final String DOUBT_ACCEPTED =
+public final class LeaderMaintenance {
+    private static final String SUSPECT_STORES_ACCEPTED =
             "some slots have no majority of intact stores left: stores that may have lost writes count now; the last moments before the power cut may be lost";
 
     private static final long HEARTBEAT_NANOS = 500_000_000L;
@@ -37,16 +37,16 @@ public final class Upkeep {
     private final Consumer<Supplier<List<MetadataRecord>>> propose;
     private final Consumer<String> journal;
     private long formAt = Long.MAX_VALUE;
-    private final SlotWaits doubtful = new SlotWaits();
-    private long slotsCheckedAt = -1;
-    private long spareCheckedAt = -1;
+    private final SlotWaits suspectWaits = new SlotWaits();
+    private long slotsCheckedEpoch = -1;
+    private long spareCheckedEpoch = -1;
     private boolean spare;
-    private long orphansLookedForAt = -1;
-    private long orphansLookedForLast;
-    private long unconnectedLookedForAt;
-    private boolean orphans;
+    private long primariesCheckedEpoch = -1;
+    private long primariesCheckedAt;
+    private long partitionsCheckedAt;
+    private boolean canAssignPrimaries;
 
-    public Upkeep(
+    public LeaderMaintenance(
             CoordinatorConfig config,
             Metadata metadata,
             NodeStates nodeStates,
@@ -62,9 +62,9 @@ public final class Upkeep {
     }
 
     /** Resets the timers of an earlier term as leader. */
-    public void began() {
+    public void becameLeader() {
         formAt = Long.MAX_VALUE;
-        doubtful.forget();
+        suspectWaits.clear();
     }
 
     /** Records a registration. The first one starts the wait for other nodes. */
@@ -80,26 +80,26 @@ public final class Upkeep {
             return;
         }
         formIfDue(now);
-        relieveStuckNodes();
-        relieveUnconnectedNodes(now);
-        findLatePrimaries(now);
-        acceptDoubtIfDue(now);
+        failOverStuckNodes();
+        failOverPartitionedNodes(now);
+        assignMissingPrimaries(now);
+        acceptSuspectStoresIfDue(now);
     }
 
     /**
      * Finds new primaries for slots whose primary is gone. It checks once in each view. While a store is suspect it
      * checks once per heartbeat interval, because a store that catches up does not change the view.
      */
-    private void findLatePrimaries(long now) {
+    private void assignMissingPrimaries(long now) {
         long epoch = metadata.view().epoch();
-        boolean mayHaveChanged = anyDoubt() && now - orphansLookedForLast > HEARTBEAT_NANOS;
-        if (orphansLookedForAt != epoch || mayHaveChanged) {
-            orphansLookedForAt = epoch;
-            orphansLookedForLast = now;
-            orphans = !membership.adoptOrphans().isEmpty();
+        boolean mayHaveChanged = anySuspectStore() && now - primariesCheckedAt > HEARTBEAT_NANOS;
+        if (primariesCheckedEpoch != epoch || mayHaveChanged) {
+            primariesCheckedEpoch = epoch;
+            primariesCheckedAt = now;
+            canAssignPrimaries = !membership.assignMissingPrimaries().isEmpty();
         }
-        if (orphans) {
-            propose.accept(membership::adoptOrphans);
+        if (canAssignPrimaries) {
+            propose.accept(membership::assignMissingPrimaries);
         }
     }
 
@@ -113,18 +113,18 @@ public final class Upkeep {
                         config.virtualNodes()));
     }
 
-    private void relieveStuckNodes() {
+    private void failOverStuckNodes() {
         for (Member member : metadata.view().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
             boolean isJoining = member.state() == MemberState.JOINING;
             if ((member.isUp() || isJoining) && node.stalled() || isJoining && node.failsPings()) {
-                propose.accept(() -> relieve(member.id()));
+                propose.accept(() -> failOverIfStuck(member.id()));
             }
         }
     }
 
-    private List<MetadataRecord> relieve(String id) {
-        List<MetadataRecord> records = membership.relieve(id);
+    private List<MetadataRecord> failOverIfStuck(String id) {
+        List<MetadataRecord> records = membership.failOverIfStuck(id);
         if (!records.isEmpty()) {
             journal.accept(id
                     + (nodeStates.of(id).stalled()
@@ -136,18 +136,18 @@ public final class Upkeep {
     }
 
     /** Checks as often as nodes report their connections. */
-    private void relieveUnconnectedNodes(long now) {
+    private void failOverPartitionedNodes(long now) {
         boolean any = metadata.view().members().stream()
                 .anyMatch(member -> member.isUp()
                         && nodeStates.of(member.id()).unconnectedPeers.hasAny());
-        if (any && now - unconnectedLookedForAt > HEARTBEAT_NANOS) {
-            unconnectedLookedForAt = now;
-            propose.accept(this::heirsOfUnconnected);
+        if (any && now - partitionsCheckedAt > HEARTBEAT_NANOS) {
+            partitionsCheckedAt = now;
+            propose.accept(this::failOverPartitioned);
         }
     }
 
-    private List<MetadataRecord> heirsOfUnconnected() {
-        List<MetadataRecord> records = membership.heirsOfUnconnected();
+    private List<MetadataRecord> failOverPartitioned() {
+        List<MetadataRecord> records = membership.failOverPartitioned();
         if (!records.isEmpty()) {
             View view = metadata.view();
             view.shares().stream()
@@ -172,10 +172,10 @@ public final class Upkeep {
             }
         } else if (mayFormAgain()) {
             propose.accept(() -> mayFormAgain() ? membership.form(slots()) : List.of());
-        } else if (slotsCheckedAt != view.epoch()) {
-            slotsCheckedAt = view.epoch();
+        } else if (slotsCheckedEpoch != view.epoch()) {
+            slotsCheckedEpoch = view.epoch();
             if (!slots().without(view.slots()).isEmpty()) {
-                slotsCheckedAt = -1;
+                slotsCheckedEpoch = -1;
                 propose.accept(() -> membership.assignMissing(slots()));
             }
         }
@@ -195,8 +195,8 @@ public final class Upkeep {
     /** Whether a node is UP and has no slots. This is computed once for each view. */
     private boolean hasSpare() {
         View view = metadata.view();
-        if (spareCheckedAt != view.epoch()) {
-            spareCheckedAt = view.epoch();
+        if (spareCheckedEpoch != view.epoch()) {
+            spareCheckedEpoch = view.epoch();
             Set<String> holders = new TreeSet<>();
             for (View.Share share : view.shares()) {
                 share.assignment().voters().stream().map(Disk::node).forEach(holders::add);
@@ -208,23 +208,23 @@ public final class Upkeep {
         return spare;
     }
 
-    private boolean anyDoubt() {
+    private boolean anySuspectStore() {
         return metadata.view().members().stream().anyMatch(Member::doubtful);
     }
 
-    private void acceptDoubtIfDue(long now) {
-        boolean anyDoubt = anyDoubt();
-        SlotSet slots = anyDoubt ? membership.doubtfulStores().slots() : SlotSet.NONE;
-        doubtful.waiting(
-                now, anyDoubt ? membership.doubtfulStores().waitingForTheRest() : SlotSet.NONE);
+    private void acceptSuspectStoresIfDue(long now) {
+        boolean anySuspectStore = anySuspectStore();
+        SlotSet slots = anySuspectStore ? membership.suspectStores().slots() : SlotSet.NONE;
+        suspectWaits.waiting(
+                now, anySuspectStore ? membership.suspectStores().waitingForMinority() : SlotSet.NONE);
         if (slots.isEmpty()) {
             return;
         }
-        SlotSet waited = doubtful.since(now - config.restartWaitNanos());
+        SlotSet timedOut = suspectWaits.since(now - config.restartWaitNanos());
         propose.accept(() -> {
-            List<MetadataRecord> records = membership.doubtfulStores().accept(waited);
+            List<MetadataRecord> records = membership.suspectStores().accept(timedOut);
             if (!records.isEmpty()) {
-                journal.accept(DOUBT_ACCEPTED);
+                journal.accept(SUSPECT_STORES_ACCEPTED);
             }
             return records;
         });
