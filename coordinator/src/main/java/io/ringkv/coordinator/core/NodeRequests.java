@@ -5,7 +5,7 @@ import io.ringkv.coordinator.core.group.CoordinatorGroup;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.membership.Heartbeats;
 import io.ringkv.coordinator.core.membership.Registration;
-import io.ringkv.coordinator.core.metadata.Admission;
+import io.ringkv.coordinator.core.metadata.RegistrationValidator;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.protocol.ErrorCode;
@@ -80,7 +80,7 @@ final class NodeRequests {
 
     private void register(long connection, long sequence, Request request) {
         RebuildViewCollector inquiry = rebuilding.get();
-        Reply refusal = Admission.refusal(request);
+        Reply refusal = RegistrationValidator.refusal(request);
         if (refusal != null) {
             network.answer(connection, sequence, refusal);
         } else if (inquiry != null) {

@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.metadata.Admission;
+import io.ringkv.coordinator.core.metadata.RegistrationValidator;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.coordinator.port.LogGroup;
@@ -145,7 +145,7 @@ public final class CoordinatorMembers {
     }
 
     private @Nullable Reply checkAddition(Request request) {
-        Reply invalid = Admission.wrongCoordinator(request);
+        Reply invalid = RegistrationValidator.coordinatorRefusal(request);
         if (invalid != null) {
             return invalid;
         }

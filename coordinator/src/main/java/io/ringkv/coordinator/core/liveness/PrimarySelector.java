@@ -109,9 +109,9 @@ public final class PrimarySelector {
         if (bySuccessor.isEmpty()) {
             return List.of();
         }
-        List<MetadataRecord.PrimariesChanged.Heir> successors = new ArrayList<>();
+        List<MetadataRecord.PrimariesChanged.NewPrimary> successors = new ArrayList<>();
         bySuccessor.forEach((id, slots) ->
-                successors.add(new MetadataRecord.PrimariesChanged.Heir(id, SlotSet.of(slots))));
+                successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(id, SlotSet.of(slots))));
         return List.of(new MetadataRecord.PrimariesChanged(successors, forced));
     }
 
@@ -120,7 +120,7 @@ public final class PrimarySelector {
      * slots' requests have finished. Slots for which the request no longer matches the view keep their primary.
      */
     public List<MetadataRecord> handOff(View view, String from, long incarnation, HandoffRequest handoff) {
-        List<MetadataRecord.PrimariesChanged.Heir> successors = new ArrayList<>();
+        List<MetadataRecord.PrimariesChanged.NewPrimary> successors = new ArrayList<>();
         handoff.slotsBySuccessor().forEach((successor, slots) -> {
             BitSet accepted = new BitSet(SlotSet.SLOTS);
             slots.forEach(slot -> {
@@ -131,7 +131,7 @@ public final class PrimarySelector {
                 accepted.set(slot, affected && !successor.equals(from) && canTakeOver(view, assignment, successor));
             });
             if (!accepted.isEmpty()) {
-                successors.add(new MetadataRecord.PrimariesChanged.Heir(successor, SlotSet.of(accepted)));
+                successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(successor, SlotSet.of(accepted)));
             }
         });
         return successors.isEmpty()

@@ -77,7 +77,7 @@ public final class ForcedRemoval {
         View view = metadata.view();
         Disk lostDisk = member.disk();
         Target target = removal.target(metadata.target());
-        List<LossAccepted.FreshSlots> newSets = new ReplacementReplicaSets(
+        List<LossAccepted.ReplacementSlots> newSets = new ReplacementReplicaSets(
                         view, nodeStates, target, slot -> survivorsWithout(lostDisk, slot))
                 .of(ready(lostDisk));
         List<MetadataRecord> records = new ArrayList<>();
@@ -111,16 +111,16 @@ public final class ForcedRemoval {
      */
     private SlotSet slotsCountingOn(Disk lostDisk) {
         return metadata.where(
-                state -> state.lists().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
+                state -> state.replicaSets().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
     }
 
     /** Returns the slots that have no majority present and wait for stores that are down. */
-    private SlotSet waiting(Disk lostDisk, List<LossAccepted.FreshSlots> newSets) {
+    private SlotSet waiting(Disk lostDisk, List<LossAccepted.ReplacementSlots> newSets) {
         View view = metadata.view();
-        SlotSet waiting = metadata.where(state -> state.lists().stream()
+        SlotSet waiting = metadata.where(state -> state.replicaSets().stream()
                 .anyMatch(newSet -> !Majority.of(
                         newSet, voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));
-        for (LossAccepted.FreshSlots newSet : newSets) {
+        for (LossAccepted.ReplacementSlots newSet : newSets) {
             waiting = waiting.without(newSet.slots());
         }
         return waiting;
@@ -130,14 +130,14 @@ public final class ForcedRemoval {
      * The block has a line for each group of slots: the nodes with the surviving stores, {@code -} for none, and the
      * slots. The lost writes themselves are unknown, but the primaries have reported the sizes of the slots.
      */
-    private Reply buildReply(List<LossAccepted.FreshSlots> newSets, SlotSet waiting) {
+    private Reply buildReply(List<LossAccepted.ReplacementSlots> newSets, SlotSet waiting) {
         Map<String, SlotSet> bySurvivors = new TreeMap<>();
         long[] slotBytes = nodeStates.slotBytes(metadata.view());
         long[] bytes = {0};
         int slots = 0;
-        for (LossAccepted.FreshSlots newSet : newSets) {
+        for (LossAccepted.ReplacementSlots newSet : newSets) {
             String survivors =
-                    newSet.fresh().left().stream().map(Disk::node).collect(Collectors.joining(","));
+                    newSet.replacement().survivors().stream().map(Disk::node).collect(Collectors.joining(","));
             bySurvivors.merge(survivors.isEmpty() ? "-" : survivors, newSet.slots(), SlotSet::union);
             slots += newSet.slots().size();
             newSet.slots().forEach(slot -> bytes[0] += slotBytes[slot]);

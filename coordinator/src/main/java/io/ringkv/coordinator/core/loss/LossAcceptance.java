@@ -34,7 +34,7 @@ public final class LossAcceptance {
         if (reason != null) {
             return Decision.refused(reason);
         }
-        List<LossAccepted.FreshSlots> newSets = new ReplacementReplicaSets(
+        List<LossAccepted.ReplacementSlots> newSets = new ReplacementReplicaSets(
                         metadata.view(), nodeStates, metadata.target(), lost::survivors)
                 .of(lost.slots());
         if (newSets.isEmpty()) {

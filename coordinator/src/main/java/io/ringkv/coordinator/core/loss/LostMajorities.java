@@ -58,14 +58,14 @@ public final class LostMajorities {
     }
 
     private SlotSet slots(Function<Disk, @Nullable Member> holder) {
-        return metadata.where(state -> state.lists().stream()
+        return metadata.where(state -> state.replicaSets().stream()
                 .anyMatch(replicaSet -> !Majority.of(replicaSet, voter -> holder.apply(voter) != null)));
     }
 
     /** Returns the surviving stores in all replica sets of a slot, including those that are only temporarily down. */
     List<Disk> survivors(int slot) {
         Set<Disk> survivors = new LinkedHashSet<>();
-        metadata.lists(slot).forEach(survivors::addAll);
+        metadata.replicaSets(slot).forEach(survivors::addAll);
         survivors.removeIf(voter -> metadata.view().holder(voter) == null);
         return List.copyOf(survivors);
     }

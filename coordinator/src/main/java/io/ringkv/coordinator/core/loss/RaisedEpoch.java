@@ -3,7 +3,7 @@ package io.ringkv.coordinator.core.loss;
 import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged.Heir;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged.NewPrimary;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.SlotSet;
@@ -29,7 +29,7 @@ public final class RaisedEpoch {
         if (!view.formed()
                 || view.shares().stream()
                         .anyMatch(share -> PrimarySelector.lacksPrimary(view, share.assignment()))) {
-            return Decision.answer(
+            return Decision.replyOnly(
                     Reply.error(
                             ErrorCode.UNAVAILABLE,
                             "some slots have no primary; nothing was changed. Try again once kv status says HEALTHY"));
@@ -38,8 +38,8 @@ public final class RaisedEpoch {
         for (View.Share share : view.shares()) {
             byPrimary.merge(share.assignment().primary(), share.slots(), SlotSet::union);
         }
-        List<Heir> newPrimaries = new ArrayList<>();
-        byPrimary.forEach((node, slots) -> newPrimaries.add(new Heir(node, slots)));
+        List<NewPrimary> newPrimaries = new ArrayList<>();
+        byPrimary.forEach((node, slots) -> newPrimaries.add(new NewPrimary(node, slots)));
         // Every log entry that changes the view adds one by itself.
         long increment = Math.max(1, Long.parseLong(wanted) - view.epoch() - 1);
         return new Decision(

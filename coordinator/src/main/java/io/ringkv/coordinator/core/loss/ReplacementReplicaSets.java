@@ -45,22 +45,22 @@ final class ReplacementReplicaSets {
     }
 
     /** Returns the new replica sets of all slots that can restart now. */
-    List<LossAccepted.FreshSlots> of(SlotSet slots) {
-        Map<LossAccepted.Fresh, BitSet> slotsBySet = new LinkedHashMap<>();
+    List<LossAccepted.ReplacementSlots> of(SlotSet slots) {
+        Map<LossAccepted.ReplacementSet, BitSet> slotsBySet = new LinkedHashMap<>();
         slots.forEach(slot -> {
-            LossAccepted.Fresh newSet = of(slot);
+            LossAccepted.ReplacementSet newSet = of(slot);
             if (newSet != null) {
                 slotsBySet.computeIfAbsent(newSet, list -> new BitSet(SlotSet.SLOTS)).set(slot);
             }
         });
-        List<LossAccepted.FreshSlots> result = new ArrayList<>();
+        List<LossAccepted.ReplacementSlots> result = new ArrayList<>();
         slotsBySet.forEach((newSet, slotBits) ->
-                result.add(new LossAccepted.FreshSlots(newSet, SlotSet.of(slotBits))));
+                result.add(new LossAccepted.ReplacementSlots(newSet, SlotSet.of(slotBits))));
         return result;
     }
 
     /** Returns null if no store that could be the slot's primary is present. */
-    private LossAccepted.@Nullable Fresh of(int slot) {
+    private LossAccepted.@Nullable ReplacementSet of(int slot) {
         List<Disk> stores = survivors.apply(slot);
         List<Disk> voters = sameNodes(slot, stores);
         if (voters.isEmpty()) {
@@ -77,7 +77,7 @@ final class ReplacementReplicaSets {
                 .map(Disk::node)
                 .findFirst()
                 .orElse(null);
-        return primary == null ? null : new LossAccepted.Fresh(voters, stores, primary);
+        return primary == null ? null : new LossAccepted.ReplacementSet(voters, stores, primary);
     }
 
     private List<Disk> sameNodes(int slot, List<Disk> stores) {

@@ -57,13 +57,13 @@ public final class Membership {
         String id = request.argument(0);
         Reply refusal = refusal(view, request, id, anotherIsAlive);
         if (refusal != null) {
-            return Decision.answer(refusal);
+            return Decision.replyOnly(refusal);
         }
         Member known = view.member(id);
         long incarnation = request.longOption(Option.INCARNATION, 0);
         Reply reply = Reply.ok().with("cluster", view.clusterId());
         if (known != null && known.incarnation() == incarnation) {
-            return Decision.answer(withStoreState(reply, known));
+            return Decision.replyOnly(withStoreState(reply, known));
         }
         Member member = member(request, id, known);
         boolean sameDisk = known != null && known.dataId().equals(member.dataId());
@@ -236,7 +236,7 @@ public final class Membership {
                 request.longOption(Option.INCARNATION, 0),
                 handoff);
         return records.isEmpty()
-                ? Decision.answer(
+                ? Decision.replyOnly(
                         Reply.error(
                                 ErrorCode.UNAVAILABLE,
                                 "none of these slots can go to the named node now; they stay where they are"))
@@ -279,13 +279,13 @@ public final class Membership {
         SlotTerms newlyActive = new SlotTerms();
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
-                if (metadata.history(slot).isNews(entry.term())) {
+                if (metadata.history(slot).isNewlyActive(entry.term())) {
                     newlyActive.add(slot, entry.term());
                 }
             });
         }
         return newlyActive.isEmpty()
-                ? Decision.answer(Reply.ok())
+                ? Decision.replyOnly(Reply.ok())
                 : new Decision(
                         List.of(new MetadataRecord.TermsActive(SlotTerms.decode(newlyActive.encode()))),
                         Reply.ok());

@@ -37,8 +37,8 @@ public final class SuspectStores {
     SlotSet slots() {
         View view = metadata.view();
         return metadata.where(state -> !state.assignment().forced()
-                && (state.isTakenOver() || PrimarySelector.lacksPrimary(view, state.assignment()))
-                && state.lists().stream()
+                && (state.isRecovering() || PrimarySelector.lacksPrimary(view, state.assignment()))
+                && state.replicaSets().stream()
                         .anyMatch(replicaSet -> !Majority.of(replicaSet, voter -> isPresentAndIntact(view, voter))));
     }
 
@@ -75,7 +75,7 @@ public final class SuspectStores {
     private SlotSet missing(boolean majorityIsEnough) {
         View view = metadata.view();
         return metadata.where(state ->
-                state.lists().stream().anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
+                state.replicaSets().stream().anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
     }
 
     private boolean isPresent(View view, List<Disk> replicaSet, boolean majorityIsEnough) {
@@ -98,7 +98,7 @@ public final class SuspectStores {
 
     private boolean countsInEarlierReplicaSets(Disk disk) {
         SlotSet slots = metadata.where(state -> !state.assignment().voters().contains(disk)
-                && state.lists().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
+                && state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
         return !slots.isEmpty();
     }
 }

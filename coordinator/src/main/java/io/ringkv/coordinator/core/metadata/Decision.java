@@ -25,12 +25,12 @@ public record Decision(List<MetadataRecord> records, Reply reply) {
         return target;
     }
 
-    public static Decision answer(Reply reply) {
+    public static Decision replyOnly(Reply reply) {
         return new Decision(List.of(), reply);
     }
 
     /** Refuses an impossible or invalid request. */
-    public static Decision refused(String why) {
-        return answer(Reply.error(ErrorCode.BAD_ARGUMENT, why));
+    public static Decision refused(String reason) {
+        return replyOnly(Reply.error(ErrorCode.BAD_ARGUMENT, reason));
     }
 }

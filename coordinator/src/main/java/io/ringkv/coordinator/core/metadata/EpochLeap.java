@@ -10,25 +10,25 @@ import java.util.List;
  * copy lacks, so the two reject each other.
  */
 public final class EpochLeap {
-    private final long by;
+    private final long increment;
     private boolean done;
 
-    /** @param by 0 for no leap */
-    public EpochLeap(long by) {
-        this.by = by;
+    /** @param increment 0 for no leap */
+    public EpochLeap(long increment) {
+        this.increment = increment;
     }
 
     /** Adds the leap to the records. A log that this process has created needs none. */
     List<MetadataRecord> addTo(List<MetadataRecord> records) {
-        boolean begins = records.get(0) instanceof MetadataRecord.ClusterCreated;
-        if (done || by == 0 || begins || !new LogEntry(0, records).changesView()) {
+        boolean createsCluster = records.get(0) instanceof MetadataRecord.ClusterCreated;
+        if (done || increment == 0 || createsCluster || !new LogEntry(0, records).changesView()) {
             return records;
         }
-        List<MetadataRecord> leaping = new ArrayList<>(records);
+        List<MetadataRecord> withLeap = new ArrayList<>(records);
         // A rebuilt view brings its own epoch, and the leap starts there.
         boolean rebuilds = records.get(0) instanceof MetadataRecord.ClusterRebuilt;
-        leaping.add(rebuilds ? 1 : 0, new MetadataRecord.EpochLeapt(by));
-        return leaping;
+        withLeap.add(rebuilds ? 1 : 0, new MetadataRecord.EpochLeapt(increment));
+        return withLeap;
     }
 
     void committed(LogEntry entry) {

@@ -81,27 +81,27 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /** Returns the slots whose state matches. The condition is tested once for all slots with the same state. */
-    public SlotSet where(Predicate<SlotState> like) {
-        return slots.where(like);
+    public SlotSet where(Predicate<SlotState> condition) {
+        return slots.where(condition);
     }
 
-    /** Returns {@link SlotState#lists} of a slot; none while the slot is unassigned. */
-    public List<List<Disk>> lists(int slot) {
+    /** Returns {@link SlotState#replicaSets} of a slot; none while the slot is unassigned. */
+    public List<List<Disk>> replicaSets(int slot) {
         SlotState state = slots.get(slot);
-        return state == null ? List.of() : state.lists();
+        return state == null ? List.of() : state.replicaSets();
     }
 
     /**
      * Returns the number of slots in term recovery for each primary. Slots without a live majority of their replica set
      * are left out, because their recovery cannot finish.
      */
-    public Map<String, Integer> slotsBeingTakenOver() {
+    public Map<String, Integer> recoveringSlots() {
         Map<String, Integer> byPrimary = new TreeMap<>();
-        slots.forEach((state, theirs) -> {
-            boolean goesOn =
-                    state.isTakenOver() && Majority.of(state.assignment().voters(), view::isUp);
-            if (goesOn) {
-                byPrimary.merge(state.assignment().primary(), theirs.size(), Integer::sum);
+        slots.forEach((state, slotSet) -> {
+            boolean canFinish =
+                    state.isRecovering() && Majority.of(state.assignment().voters(), view::isUp);
+            if (canFinish) {
+                byPrimary.merge(state.assignment().primary(), slotSet.size(), Integer::sum);
             }
         });
         return byPrimary;
@@ -128,7 +128,7 @@ public final class Metadata implements MetadataRecord.Handler {
     private void publish() {
         List<View.Share> shares = new ArrayList<>();
         slots.groups(SlotState::assignment)
-                .forEach((assignment, theirs) -> shares.add(new View.Share(assignment, theirs)));
+                .forEach((assignment, slotSet) -> shares.add(new View.Share(assignment, slotSet)));
         view = new View(
                         clusterId,
                         clusterName,
@@ -153,16 +153,16 @@ public final class Metadata implements MetadataRecord.Handler {
     /** Restores the state from a view. Earlier replica sets may still count, until a term is reported active. */
     @Override
     public void rebuilt(MetadataRecord.ClusterRebuilt record) {
-        View carried = record.decoded();
-        long reached = Math.max(epoch, carried.epoch());
-        take(carried);
-        for (View.Share share : carried.shares()) {
-            SlotHistory history = SlotHistory.carriedBy(share.assignment());
+        View rebuiltView = record.decoded();
+        long newEpoch = Math.max(epoch, rebuiltView.epoch());
+        loadFrom(rebuiltView);
+        for (View.Share share : rebuiltView.shares()) {
+            SlotHistory history = SlotHistory.impliedBy(share.assignment());
             slots.put(share.slots(), new SlotState(share.assignment(), history));
         }
-        epoch = reached;
+        epoch = newEpoch;
         writesSeen = true;
-        target = Target.of(carried);
+        target = Target.of(rebuiltView);
     }
 
     @Override
@@ -170,7 +170,7 @@ public final class Metadata implements MetadataRecord.Handler {
         Member member = record.member();
         members.put(member.id(), member);
         if (member.doubtful()) {
-            withdrawAcceptance(member.disk());
+            clearForced(member.disk());
         }
     }
 
@@ -178,7 +178,7 @@ public final class Metadata implements MetadataRecord.Handler {
      * Withdraws the decision to count this store although it is suspect (may have lost writes). That decision concerned
      * an earlier loss, and not the one with which the store returns now.
      */
-    private void withdrawAcceptance(Disk voter) {
+    private void clearForced(Disk voter) {
         slots.replace(slots.slots(), state -> {
             Assignment current = state.assignment();
             boolean isAccepted = current.forced() && current.counts(voter);
@@ -199,44 +199,44 @@ public final class Metadata implements MetadataRecord.Handler {
 
     @Override
     public void assigned(MetadataRecord.SlotsAssigned record) {
-        for (MetadataRecord.SlotsAssigned.ListOfSlots list : record.lists()) {
-            String primary = list.primary();
-            slots.replace(list.slots(), state -> newTerm(state, primary, list.voters(), false));
+        for (MetadataRecord.SlotsAssigned.ReplicaSetSlots group : record.groups()) {
+            String primary = group.primary();
+            slots.replace(group.slots(), state -> newTerm(state, primary, group.voters(), false));
             slots.put(
-                    list.slots().without(slots.slots()),
-                    stateInNewTerm(SlotHistory.NONE, primary, list.voters(), false));
+                    group.slots().without(slots.slots()),
+                    stateInNewTerm(SlotHistory.NONE, primary, group.voters(), false));
         }
     }
 
     @Override
     public void primaries(MetadataRecord.PrimariesChanged record) {
-        for (MetadataRecord.PrimariesChanged.Heir heir : record.heirs()) {
+        for (MetadataRecord.PrimariesChanged.NewPrimary successor : record.newPrimaries()) {
             if (record.forced() && writesSeen) {
-                loss = loss.with(epoch, heir.slots());
+                loss = loss.with(epoch, successor.slots());
             }
             slots.replace(
-                    heir.slots(),
+                    successor.slots(),
                     state -> newTerm(
-                            state, heir.node(), state.assignment().voters(), record.forced()));
+                            state, successor.node(), state.assignment().voters(), record.forced()));
         }
     }
 
     private SlotState newTerm(SlotState before, String primary, List<Disk> voters, boolean forced) {
-        String loses = before.assignment().primary();
-        Member loser = members.get(loses);
-        boolean leaves = !loses.equals(primary)
+        String oldPrimaryId = before.assignment().primary();
+        Member oldPrimary = members.get(oldPrimaryId);
+        boolean primaryChanges = !oldPrimaryId.equals(primary)
                 || before.assignment().primaryIncarnation() != incarnation(primary);
-        if (leaves && loser != null) {
-            members.put(loses, loser.withLostEpoch(epoch));
+        if (primaryChanges && oldPrimary != null) {
+            members.put(oldPrimaryId, oldPrimary.withLostEpoch(epoch));
         }
-        return stateInNewTerm(before.history(), primary, voters, forced || isForcedStill(before));
+        return stateInNewTerm(before.history(), primary, voters, forced || isStillForced(before));
     }
 
     /**
      * Whether the suspect stores that count in this term still matter. Until the term is active, their content has not
      * been recovered.
      */
-    private static boolean isForcedStill(SlotState state) {
+    private static boolean isStillForced(SlotState state) {
         return state.assignment().forced()
                 && state.history().active() < state.assignment().term();
     }
@@ -286,20 +286,20 @@ public final class Metadata implements MetadataRecord.Handler {
      */
     @Override
     public void accepted(MetadataRecord.LossAccepted record) {
-        for (MetadataRecord.LossAccepted.FreshSlots list : record.lists()) {
-            MetadataRecord.LossAccepted.Fresh fresh = list.fresh();
-            loss = loss.with(epoch, list.slots());
-            SlotHistory left = SlotHistory.ofEach(epoch - 1, fresh.left());
+        for (MetadataRecord.LossAccepted.ReplacementSlots group : record.groups()) {
+            MetadataRecord.LossAccepted.ReplacementSet newSet = group.replacement();
+            loss = loss.with(epoch, group.slots());
+            SlotHistory survivors = SlotHistory.requiringEach(epoch - 1, newSet.survivors());
             slots.replace(
-                    list.slots(),
-                    state -> newTerm(state.with(left), fresh.primary(), fresh.voters(), true));
+                    group.slots(),
+                    state -> newTerm(state.with(survivors), newSet.primary(), newSet.voters(), true));
         }
     }
 
     @Override
     public void leapt(MetadataRecord.EpochLeapt record) {
-        gaps = gaps.with(epoch, epoch + record.by() - 1);
-        epoch += record.by();
+        gaps = gaps.with(epoch, epoch + record.increment() - 1);
+        epoch += record.increment();
     }
 
     @Override
@@ -337,7 +337,7 @@ public final class Metadata implements MetadataRecord.Handler {
     public void restore(byte[] bytes) {
         MetadataSnapshot snapshot = MetadataSnapshot.decode(bytes);
         view = snapshot.view();
-        take(view);
+        loadFrom(view);
         coordinators = view.coordinators();
         version = snapshot.version();
         writesSeen = snapshot.writesSeen();
@@ -348,23 +348,23 @@ public final class Metadata implements MetadataRecord.Handler {
             slots.put(share.slots(), new SlotState(share.assignment(), SlotHistory.NONE));
         }
         snapshot.histories()
-                .forEach((history, theirs) -> slots.replace(theirs, state -> state.with(history)));
+                .forEach((history, slotSet) -> slots.replace(slotSet, state -> state.with(history)));
     }
 
     /**
      * Loads everything from a view except the slots, whose histories it lacks, and the coordinators, which belong to
      * this log.
      */
-    private void take(View whole) {
-        clusterId = whole.clusterId();
-        clusterName = whole.clusterName();
-        replicas = whole.replicas();
-        virtualNodes = whole.virtualNodes();
-        epoch = whole.epoch();
-        gaps = whole.gaps();
-        format = whole.format();
+    private void loadFrom(View source) {
+        clusterId = source.clusterId();
+        clusterName = source.clusterName();
+        replicas = source.replicas();
+        virtualNodes = source.virtualNodes();
+        epoch = source.epoch();
+        gaps = source.gaps();
+        format = source.format();
         members.clear();
-        whole.members().forEach(member -> members.put(member.id(), member));
+        source.members().forEach(member -> members.put(member.id(), member));
         slots.clear();
     }
 }

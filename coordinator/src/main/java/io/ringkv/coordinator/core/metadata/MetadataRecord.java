@@ -111,9 +111,9 @@ public sealed interface MetadataRecord {
     }
 
     /** New replica sets with their primaries. Every named slot starts a new term. */
-    record SlotsAssigned(List<ListOfSlots> lists) implements MetadataRecord {
+    record SlotsAssigned(List<ReplicaSetSlots> groups) implements MetadataRecord {
         /** The slots that share a replica set. */
-        public record ListOfSlots(List<Disk> voters, String primary, SlotSet slots) {}
+        public record ReplicaSetSlots(List<Disk> voters, String primary, SlotSet slots) {}
 
         @Override
         public void accept(Handler handler) {
@@ -126,9 +126,9 @@ public sealed interface MetadataRecord {
      *
      * @param forced suspect stores count in these terms
      */
-    record PrimariesChanged(List<Heir> heirs, boolean forced) implements MetadataRecord {
+    record PrimariesChanged(List<NewPrimary> newPrimaries, boolean forced) implements MetadataRecord {
         /** The slots that one node takes over. */
-        public record Heir(String node, SlotSet slots) {}
+        public record NewPrimary(String node, SlotSet slots) {}
 
         @Override
         public void accept(Handler handler) {
@@ -164,7 +164,7 @@ public sealed interface MetadataRecord {
     }
 
     /** Raises the epoch by this number, in addition to the usual step. */
-    record EpochLeapt(long by) implements MetadataRecord {
+    record EpochLeapt(long increment) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
             handler.leapt(this);
@@ -180,17 +180,17 @@ public sealed interface MetadataRecord {
     }
 
     /** An operator has given up stores that are gone, for slots that had lost a majority of their replica set. */
-    record LossAccepted(List<FreshSlots> lists) implements MetadataRecord {
+    record LossAccepted(List<ReplacementSlots> groups) implements MetadataRecord {
         /**
          * The replica set with which such slots restart.
          *
          * @param voters the replica set, with the current stores of the same nodes instead of those that are gone
-         * @param left the surviving stores; until a term is active, a term recovery needs all of them
+         * @param survivors the surviving stores; until a term is active, a term recovery needs all of them
          */
-        public record Fresh(List<Disk> voters, List<Disk> left, String primary) {}
+        public record ReplacementSet(List<Disk> voters, List<Disk> survivors, String primary) {}
 
         /** The slots that restart with the same replica set. */
-        public record FreshSlots(Fresh fresh, SlotSet slots) {}
+        public record ReplacementSlots(ReplacementSet replacement, SlotSet slots) {}
 
         @Override
         public void accept(Handler handler) {

@@ -42,11 +42,11 @@ record MetadataSnapshot(
                 .append('\n');
         text.append("target ").append(target.encode()).append('\n');
         if (users.version() > 0) {
-            text.append(USERS).append(RecordCodec.oneWord(users)).append('\n');
+            text.append(USERS).append(RecordCodec.toBase64(users)).append('\n');
         }
         histories.forEach((history, slots) -> {
             text.append("history ").append(slots).append(' ').append(history.active());
-            history.lists().forEach(list -> text.append(' ').append(list));
+            history.replicaSets().forEach(list -> text.append(' ').append(list));
             text.append('\n');
         });
         return (text + new String(ViewCodec.encode(view), StandardCharsets.UTF_8))
@@ -77,7 +77,7 @@ record MetadataSnapshot(
         }
         RecordLine header = new RecordLine(lines[0]);
         if (!header.word().equals("snapshot")) {
-            throw header.junk();
+            throw header.malformed();
         }
         long version = header.longNumber();
         boolean writesSeen = header.flag();
@@ -94,7 +94,7 @@ record MetadataSnapshot(
 
     private static void addHistory(RecordLine line, Map<SlotHistory, SlotSet> histories) {
         if (!line.word().equals("history")) {
-            throw line.junk();
+            throw line.malformed();
         }
         SlotSet slots = SlotSet.parse(line.word());
         long active = line.longNumber();

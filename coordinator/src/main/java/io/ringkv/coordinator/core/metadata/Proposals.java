@@ -17,9 +17,9 @@ import java.util.function.Supplier;
  * sent once it is committed. Handlers therefore never see a state that might not be committed.
  */
 public final class Proposals {
-    private record Proposal(Supplier<Decision> handler, Consumer<Reply> answer) {}
+    private record Proposal(Supplier<Decision> handler, Consumer<Reply> onReply) {}
 
-    private record Appended(LogEntry entry, Reply reply, Consumer<Reply> answer) {}
+    private record Appended(LogEntry entry, Reply reply, Consumer<Reply> onReply) {}
 
     private static final int QUEUED_MAX = 10_000;
 
@@ -45,7 +45,7 @@ public final class Proposals {
         failAppended();
         if (!leading) {
             while (!queue.isEmpty()) {
-                queue.remove().answer.accept(notLeading());
+                queue.remove().onReply.accept(notLeading());
             }
         }
     }
@@ -56,12 +56,12 @@ public final class Proposals {
                 "this coordinator does not lead the metadata log now; nothing was changed. Try again");
     }
 
-    public void submit(Supplier<Decision> handler, Consumer<Reply> answer) {
+    public void submit(Supplier<Decision> handler, Consumer<Reply> onReply) {
         if (!leading || queue.size() >= QUEUED_MAX) {
-            answer.accept(notLeading());
+            onReply.accept(notLeading());
             return;
         }
-        queue.add(new Proposal(handler, answer));
+        queue.add(new Proposal(handler, onReply));
         next();
     }
 
@@ -77,10 +77,10 @@ public final class Proposals {
             Proposal proposal = queue.remove();
             Decision decision = proposal.handler.get();
             if (decision.records().isEmpty()) {
-                proposal.answer.accept(decision.reply());
+                proposal.onReply.accept(decision.reply());
             } else {
                 LogEntry entry = new LogEntry(metadata.version(), leap.addTo(decision.records()));
-                appended = new Appended(entry, decision.reply(), proposal.answer);
+                appended = new Appended(entry, decision.reply(), proposal.onReply);
                 log.append(entry.encode());
             }
         }
@@ -91,11 +91,11 @@ public final class Proposals {
         if (applied && leading) {
             leap.committed(entry);
         }
-        Appended mine = appended;
-        if (mine != null && mine.entry.basedOn() < metadata.version()) {
+        Appended inFlight = appended;
+        if (inFlight != null && inFlight.entry.basedOn() < metadata.version()) {
             appended = null;
-            boolean isMine = applied && entry.equals(mine.entry);
-            mine.answer.accept(isMine ? mine.reply : unknown());
+            boolean isOwnEntry = applied && entry.equals(inFlight.entry);
+            inFlight.onReply.accept(isOwnEntry ? inFlight.reply : unknown());
         }
         next();
     }
@@ -105,10 +105,10 @@ public final class Proposals {
      * state that is committed by then.
      */
     public void failAppended() {
-        Appended mine = appended;
+        Appended inFlight = appended;
         appended = null;
-        if (mine != null) {
-            mine.answer.accept(unknown());
+        if (inFlight != null) {
+            inFlight.onReply.accept(unknown());
         }
         next();
     }

@@ -17,9 +17,9 @@ import java.util.List;
 
 /** The text form of metadata records, with one line for each. Encoding and decoding stand side by side. */
 final class RecordCodec {
-    private static final String ZONE_MARK = "=";
+    private static final String ZONE_PREFIX = "=";
     /** Precedes a list that may be empty, so that it is still a word of the line. */
-    private static final String LEFT_MARK = "=";
+    private static final String SURVIVORS_PREFIX = "=";
 
     private RecordCodec() {}
 
@@ -52,10 +52,10 @@ final class RecordCodec {
                 new MetadataRecord.MemberStateChanged(
                         line.word(), MemberState.valueOf(line.word()));
             case "doubt" -> new MetadataRecord.MemberDoubt(line.word(), line.flag());
-            case "assign" -> new MetadataRecord.SlotsAssigned(lists(line));
+            case "assign" -> new MetadataRecord.SlotsAssigned(assignments(line));
             case "primaries" -> {
                 boolean forced = line.flag();
-                yield new MetadataRecord.PrimariesChanged(heirs(line), forced);
+                yield new MetadataRecord.PrimariesChanged(newPrimaries(line), forced);
             }
             case "move" ->
                 new MetadataRecord.MoveBegun(voters(line.word()), SlotSet.parse(line.word()));
@@ -65,10 +65,10 @@ final class RecordCodec {
             case "format" -> new MetadataRecord.FormatRaised(line.number());
             case "leap" -> new MetadataRecord.EpochLeapt(line.longNumber());
             case "acknowledged" -> new MetadataRecord.LossAcknowledged(line.longNumber());
-            case "accepted" -> new MetadataRecord.LossAccepted(freshLists(line));
+            case "accepted" -> new MetadataRecord.LossAccepted(replacements(line));
             case "writes" -> new MetadataRecord.WritesSeen();
             case "users" -> new MetadataRecord.UsersChanged(users(line.word()));
-            default -> throw line.junk();
+            default -> throw line.malformed();
         };
     }
 
@@ -80,17 +80,17 @@ final class RecordCodec {
         String word = line.word();
         MetadataRecord.ClusterRebuilt record = MetadataRecord.ClusterRebuilt.of(
                 ViewCodec.decode(Base64.getDecoder().decode(word)));
-        if (!oneWord(record).equals(word)) {
-            throw line.junk();
+        if (!toBase64(record).equals(word)) {
+            throw line.malformed();
         }
         return record;
     }
 
-    private static String oneWord(MetadataRecord.ClusterRebuilt record) {
+    private static String toBase64(MetadataRecord.ClusterRebuilt record) {
         return Base64.getEncoder().encodeToString(record.view().getBytes(UTF_8));
     }
 
-    static String oneWord(Users users) {
+    static String toBase64(Users users) {
         return Base64.getEncoder().encodeToString(users.encode());
     }
 
@@ -105,7 +105,7 @@ final class RecordCodec {
                 line.longNumber(),
                 line.word(),
                 line.number(),
-                line.marked(ZONE_MARK),
+                line.prefixed(ZONE_PREFIX),
                 line.number(),
                 MemberState.valueOf(line.word()),
                 line.longNumber(),
@@ -113,37 +113,37 @@ final class RecordCodec {
                 line.hasMore() ? line.number() : 0);
     }
 
-    private static List<MetadataRecord.SlotsAssigned.ListOfSlots> lists(RecordLine line) {
-        List<MetadataRecord.SlotsAssigned.ListOfSlots> lists = new ArrayList<>();
+    private static List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> assignments(RecordLine line) {
+        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> assignments = new ArrayList<>();
         while (line.hasMore()) {
-            lists.add(new MetadataRecord.SlotsAssigned.ListOfSlots(
+            assignments.add(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                     voters(line.word()), line.word(), SlotSet.parse(line.word())));
         }
-        return lists;
+        return assignments;
     }
 
-    private static List<MetadataRecord.LossAccepted.FreshSlots> freshLists(RecordLine line) {
-        List<MetadataRecord.LossAccepted.FreshSlots> lists = new ArrayList<>();
+    private static List<MetadataRecord.LossAccepted.ReplacementSlots> replacements(RecordLine line) {
+        List<MetadataRecord.LossAccepted.ReplacementSlots> assignments = new ArrayList<>();
         while (line.hasMore()) {
-            lists.add(new MetadataRecord.LossAccepted.FreshSlots(
-                    new MetadataRecord.LossAccepted.Fresh(
-                            voters(line.word()), left(line.marked(LEFT_MARK)), line.word()),
+            assignments.add(new MetadataRecord.LossAccepted.ReplacementSlots(
+                    new MetadataRecord.LossAccepted.ReplacementSet(
+                            voters(line.word()), survivors(line.prefixed(SURVIVORS_PREFIX)), line.word()),
                     SlotSet.parse(line.word())));
         }
-        return lists;
+        return assignments;
     }
 
-    private static List<Disk> left(String text) {
+    private static List<Disk> survivors(String text) {
         return text.isEmpty() ? List.of() : voters(text);
     }
 
-    private static List<MetadataRecord.PrimariesChanged.Heir> heirs(RecordLine line) {
-        List<MetadataRecord.PrimariesChanged.Heir> heirs = new ArrayList<>();
+    private static List<MetadataRecord.PrimariesChanged.NewPrimary> newPrimaries(RecordLine line) {
+        List<MetadataRecord.PrimariesChanged.NewPrimary> newPrimaries = new ArrayList<>();
         while (line.hasMore()) {
-            heirs.add(new MetadataRecord.PrimariesChanged.Heir(
+            newPrimaries.add(new MetadataRecord.PrimariesChanged.NewPrimary(
                     line.word(), SlotSet.parse(line.word())));
         }
-        return heirs;
+        return newPrimaries;
     }
 
     private static List<Coordinator> coordinators(RecordLine line) {
@@ -194,7 +194,7 @@ final class RecordCodec {
 
         @Override
         public void rebuilt(MetadataRecord.ClusterRebuilt r) {
-            words("rebuilt", oneWord(r));
+            words("rebuilt", toBase64(r));
         }
 
         @Override
@@ -207,7 +207,7 @@ final class RecordCodec {
                     m.incarnation(),
                     m.host(),
                     m.port(),
-                    ZONE_MARK + m.zone());
+                    ZONE_PREFIX + m.zone());
             words(m.weight(), m.state(), m.lostEpoch(), m.doubtful());
             if (m.clusterPort() != 0) {
                 words(m.clusterPort());
@@ -227,13 +227,13 @@ final class RecordCodec {
         @Override
         public void assigned(MetadataRecord.SlotsAssigned r) {
             words("assign");
-            r.lists().forEach(list -> words(voters(list.voters()), list.primary(), list.slots()));
+            r.groups().forEach(group -> words(voters(group.voters()), group.primary(), group.slots()));
         }
 
         @Override
         public void primaries(MetadataRecord.PrimariesChanged r) {
             words("primaries", r.forced());
-            r.heirs().forEach(heir -> words(heir.node(), heir.slots()));
+            r.newPrimaries().forEach(newPrimary -> words(newPrimary.node(), newPrimary.slots()));
         }
 
         @Override
@@ -254,7 +254,7 @@ final class RecordCodec {
 
         @Override
         public void leapt(MetadataRecord.EpochLeapt r) {
-            words("leap", r.by());
+            words("leap", r.increment());
         }
 
         @Override
@@ -265,7 +265,7 @@ final class RecordCodec {
         @Override
         public void coordinators(MetadataRecord.CoordinatorsChanged r) {
             words("coordinators");
-            r.coordinators().forEach(one -> words(one.id(), one.host(), one.port()));
+            r.coordinators().forEach(coordinator -> words(coordinator.id(), coordinator.host(), coordinator.port()));
         }
 
         @Override
@@ -276,17 +276,17 @@ final class RecordCodec {
         @Override
         public void accepted(MetadataRecord.LossAccepted r) {
             words("accepted");
-            r.lists()
-                    .forEach(list -> words(
-                            voters(list.fresh().voters()),
-                            LEFT_MARK + voters(list.fresh().left()),
-                            list.fresh().primary(),
-                            list.slots()));
+            r.groups()
+                    .forEach(group -> words(
+                            voters(group.replacement().voters()),
+                            SURVIVORS_PREFIX + voters(group.replacement().survivors()),
+                            group.replacement().primary(),
+                            group.slots()));
         }
 
         @Override
         public void users(MetadataRecord.UsersChanged r) {
-            words("users", oneWord(r.users()));
+            words("users", toBase64(r.users()));
         }
 
         @Override

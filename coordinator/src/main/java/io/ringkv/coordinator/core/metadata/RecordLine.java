@@ -4,7 +4,7 @@ package io.ringkv.coordinator.core.metadata;
 final class RecordLine {
     private final String line;
     private final String[] words;
-    private int taken;
+    private int position;
 
     RecordLine(String line) {
         this.line = line;
@@ -12,14 +12,14 @@ final class RecordLine {
     }
 
     boolean hasMore() {
-        return taken < words.length;
+        return position < words.length;
     }
 
     String word() {
         if (!hasMore()) {
-            throw junk();
+            throw malformed();
         }
-        return words[taken++];
+        return words[position++];
     }
 
     int number() {
@@ -33,27 +33,27 @@ final class RecordLine {
     boolean flag() {
         String word = word();
         if (!word.equals("true") && !word.equals("false")) {
-            throw junk();
+            throw malformed();
         }
         return word.equals("true");
     }
 
     /** Returns the next word without this prefix; the rest may be empty. */
-    String marked(String mark) {
+    String prefixed(String prefix) {
         String word = word();
-        if (!word.startsWith(mark)) {
-            throw junk();
+        if (!word.startsWith(prefix)) {
+            throw malformed();
         }
-        return word.substring(mark.length());
+        return word.substring(prefix.length());
     }
 
     void end() {
         if (hasMore()) {
-            throw junk();
+            throw malformed();
         }
     }
 
-    IllegalArgumentException junk() {
+    IllegalArgumentException malformed() {
         // A users record has password hashes, which must not reach a log.
         String shown = line.startsWith("users ") ? "users ..." : line;
         return new IllegalArgumentException("not a record of the metadata log: " + shown);

@@ -14,25 +14,25 @@ import java.util.List;
  *
  * @param active the newest term that was reported active; 0 for none
  */
-public record SlotHistory(long active, List<TermList> lists) {
+public record SlotHistory(long active, List<TermList> replicaSets) {
     static final SlotHistory NONE = new SlotHistory(0, List.of());
 
     public SlotHistory {
-        lists = List.copyOf(lists);
+        replicaSets = List.copyOf(replicaSets);
     }
 
     /** Returns the history that a view implies. A view does not say which terms are active. */
-    static SlotHistory carriedBy(Assignment assignment) {
-        List<TermList> lists = new ArrayList<>(assignment.priorLists());
-        lists.add(new TermList(assignment.term(), assignment.voters()));
-        return new SlotHistory(0, lists);
+    static SlotHistory impliedBy(Assignment assignment) {
+        List<TermList> replicaSets = new ArrayList<>(assignment.priorLists());
+        replicaSets.add(new TermList(assignment.term(), assignment.voters()));
+        return new SlotHistory(0, replicaSets);
     }
 
     /**
      * Returns a history with a one-member replica set for each store. A term recovery then needs the promise of every
      * store, until a term is active.
      */
-    static SlotHistory ofEach(long term, List<Disk> stores) {
+    static SlotHistory requiringEach(long term, List<Disk> stores) {
         return new SlotHistory(
                 0,
                 stores.stream().map(store -> new TermList(term, List.of(store))).toList());
@@ -43,11 +43,11 @@ public record SlotHistory(long active, List<TermList> lists) {
      * any number of them.
      */
     SlotHistory with(long term, List<Disk> voters) {
-        List<TermList> longer = new ArrayList<>(lists);
-        int last = lists.size() - 1;
+        List<TermList> longer = new ArrayList<>(replicaSets);
+        int last = replicaSets.size() - 1;
         boolean isRepeated = last > 0
-                && lists.get(last).voters().equals(voters)
-                && lists.get(last - 1).voters().equals(voters);
+                && replicaSets.get(last).voters().equals(voters)
+                && replicaSets.get(last - 1).voters().equals(voters);
         if (isRepeated) {
             longer.remove(last);
         }
@@ -57,27 +57,27 @@ public record SlotHistory(long active, List<TermList> lists) {
 
     /** Records that the term is active, and drops the replica sets before it. */
     SlotHistory activated(long term) {
-        return isNews(term)
+        return isNewlyActive(term)
                 ? new SlotHistory(
-                        term, lists.stream().filter(list -> list.term() >= term).toList())
+                        term, replicaSets.stream().filter(replicaSet -> replicaSet.term() >= term).toList())
                 : this;
     }
 
     /** Whether the history does not know yet that this term is active. This runs for each of very many slots. */
-    public boolean isNews(long term) {
-        boolean has = false;
-        for (int i = 0; i < lists.size() && term > active && !has; i++) {
-            has = lists.get(i).term() == term;
+    public boolean isNewlyActive(long term) {
+        boolean found = false;
+        for (int i = 0; i < replicaSets.size() && term > active && !found; i++) {
+            found = replicaSets.get(i).term() == term;
         }
-        return has;
+        return found;
     }
 
     /** This runs for each of very many slots. Histories with equal terms rarely differ in the rest. */
     @Override
     public int hashCode() {
         int hash = Long.hashCode(active);
-        for (TermList list : lists) {
-            hash = hash * 31 + Long.hashCode(list.term());
+        for (TermList replicaSet : replicaSets) {
+            hash = hash * 31 + Long.hashCode(replicaSet.term());
         }
         return hash;
     }
@@ -85,10 +85,10 @@ public record SlotHistory(long active, List<TermList> lists) {
     /** Returns every other replica set since the base, each once, with the newest term that had it. */
     public List<TermList> othersThan(List<Disk> voters) {
         List<TermList> others = new ArrayList<>();
-        for (TermList list : lists) {
-            if (!list.voters().equals(voters)) {
-                others.removeIf(older -> older.voters().equals(list.voters()));
-                others.add(list);
+        for (TermList replicaSet : replicaSets) {
+            if (!replicaSet.voters().equals(voters)) {
+                others.removeIf(older -> older.voters().equals(replicaSet.voters()));
+                others.add(replicaSet);
             }
         }
         return others;

@@ -17,15 +17,15 @@ public record SlotState(Assignment assignment, SlotHistory history) {
     }
 
     /** Returns every replica set of which a term recovery needs a majority (rule T1), the current one first. */
-    public List<List<Disk>> lists() {
-        List<List<Disk>> lists = new ArrayList<>();
-        lists.add(assignment.voters());
-        history.othersThan(assignment.voters()).forEach(other -> lists.add(other.voters()));
-        return lists;
+    public List<List<Disk>> replicaSets() {
+        List<List<Disk>> replicaSets = new ArrayList<>();
+        replicaSets.add(assignment.voters());
+        history.othersThan(assignment.voters()).forEach(other -> replicaSets.add(other.voters()));
+        return replicaSets;
     }
 
     /** Whether term recovery is in progress: the primary has not reported the term active. */
-    public boolean isTakenOver() {
+    public boolean isRecovering() {
         return history.active() < assignment.term();
     }
 }

@@ -74,16 +74,16 @@ public record Target(
         return new Target(ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0);
     }
 
-    public boolean counts(String id) {
+    public boolean isOnRing(String id) {
         return members.stream().anyMatch(member -> member.id().equals(id));
     }
 
-    public Target withMembers(List<RingMember> counted) {
-        return new Target(counted, replicas, leaving, mode, bytesPerSecond);
+    public Target withMembers(List<RingMember> newMembers) {
+        return new Target(newMembers, replicas, leaving, mode, bytesPerSecond);
     }
 
-    public Target withReplicas(int copies) {
-        return new Target(members, copies, leaving, mode, bytesPerSecond);
+    public Target withReplicas(int newReplicas) {
+        return new Target(members, newReplicas, leaving, mode, bytesPerSecond);
     }
 
     public Target withMode(Mode newMode) {
@@ -95,9 +95,9 @@ public record Target(
     }
 
     /** Removes the member from the ring. */
-    public Target withLeaving(String id, Leaving how) {
+    public Target withLeaving(String id, Leaving kind) {
         Map<String, Leaving> more = new TreeMap<>(leaving);
-        more.put(id, how);
+        more.put(id, kind);
         List<RingMember> others = new ArrayList<>(members);
         others.removeIf(member -> member.id().equals(id));
         return new Target(others, replicas, more, mode, bytesPerSecond);
@@ -122,7 +122,7 @@ public record Target(
             text.append(" +").append(member.id()).append(' ').append(member.weight());
             text.append(" =").append(member.zone());
         }
-        leaving.forEach((id, how) -> text.append(" -").append(id).append(' ').append(how));
+        leaving.forEach((id, kind) -> text.append(" -").append(id).append(' ').append(kind));
         return text.toString();
     }
 
@@ -140,11 +140,11 @@ public record Target(
         while (line.hasMore()) {
             String word = line.word();
             if (word.startsWith("+")) {
-                members.add(new RingMember(word.substring(1), line.number(), line.marked("=")));
+                members.add(new RingMember(word.substring(1), line.number(), line.prefixed("=")));
             } else if (word.startsWith("-")) {
                 leaving.put(word.substring(1), Leaving.valueOf(line.word()));
             } else {
-                throw line.junk();
+                throw line.malformed();
             }
         }
         return new Target(members, replicas, leaving, mode, rate);

@@ -5,7 +5,7 @@ import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.coordinator.core.metadata.MetadataRecord.SlotsAssigned.ListOfSlots;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.SlotsAssigned.ReplicaSetSlots;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.protocol.ErrorCode;
@@ -181,7 +181,7 @@ public final class Moves {
      */
     public Decision promote(String from, long incarnation, List<SlotTerms.Entry> terms) {
         if (metadata.target().mode() != Target.Mode.RUNNING) {
-            return Decision.answer(Reply.error(
+            return Decision.replyOnly(Reply.error(
                     ErrorCode.UNAVAILABLE, "moves are paused or cancelled; slots stay as they are"));
         }
         Map<ListKey, BitSet> slotsByList = new LinkedHashMap<>();
@@ -200,7 +200,7 @@ public final class Moves {
             });
         }
         if (slotsByList.isEmpty()) {
-            return Decision.answer(Reply.error(
+            return Decision.replyOnly(Reply.error(
                     ErrorCode.UNAVAILABLE,
                     "none of these slots has a pending replica set in that term; they stay as they are"));
         }
@@ -208,9 +208,9 @@ public final class Moves {
     }
 
     private static MetadataRecord assigned(Map<ListKey, BitSet> slotsByList) {
-        List<ListOfSlots> lists = new ArrayList<>();
+        List<ReplicaSetSlots> lists = new ArrayList<>();
         slotsByList.forEach((list, slots) ->
-                lists.add(new ListOfSlots(list.voters, list.primary, SlotSet.of(slots))));
+                lists.add(new ReplicaSetSlots(list.voters, list.primary, SlotSet.of(slots))));
         return new MetadataRecord.SlotsAssigned(lists);
     }
 
@@ -290,7 +290,7 @@ public final class Moves {
         Disk disk = member.disk();
         return metadata.where(state -> state.assignment().voter(member.id()) != null
                 || state.assignment().next().contains(disk)
-                || state.lists().stream().anyMatch(list -> list.contains(disk)));
+                || state.replicaSets().stream().anyMatch(list -> list.contains(disk)));
     }
 
     public boolean isNeeded(Member member) {

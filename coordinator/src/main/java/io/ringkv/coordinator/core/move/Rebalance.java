@@ -60,7 +60,7 @@ public final class Rebalance {
         }
         return switch (action) {
             case "PLAN" -> plan(request, target);
-            case "STATUS" -> Decision.answer(status());
+            case "STATUS" -> Decision.replyOnly(status());
             case "START" ->
                 set(target.withMembers(ringMembership.counted(now.getAsLong()))
                         .withMode(Target.Mode.RUNNING));
@@ -84,7 +84,7 @@ public final class Rebalance {
     /** Returns the moves that a decision would cause, and the resulting placement. Nothing is changed. */
     public Decision planned(Decision decision) {
         return decision.reply().isOk()
-                ? Decision.answer(plan(decision.reply(), decision.target(metadata.target())))
+                ? Decision.replyOnly(plan(decision.reply(), decision.target(metadata.target())))
                 : decision;
     }
 
@@ -92,7 +92,7 @@ public final class Rebalance {
         List<RingMember> counted = ringMembership.counted(now.getAsLong());
         String wrong = SupposedSite.wrong(request, counted);
         return wrong == null
-                ? Decision.answer(
+                ? Decision.replyOnly(
                         plan(Reply.ok(), target.withMembers(SupposedSite.among(counted, request))))
                 : Decision.refused(wrong);
     }

@@ -102,7 +102,7 @@ public final class RingMembership {
         List<Member> staying = new ArrayList<>();
         List<Member> overdue = new ArrayList<>();
         for (Member member : metadata.view().members()) {
-            boolean known = target.counts(member.id());
+            boolean known = target.isOnRing(member.id());
             if (target.leaving().containsKey(member.id())
                     || member.state() == MemberState.REMOVED) {
                 continue;
@@ -183,7 +183,7 @@ public final class RingMembership {
             return Decision.refused("there is no node " + id + "; kv nodes lists all nodes");
         }
         if (member.state() == MemberState.REMOVED) {
-            return Decision.answer(Reply.ok());
+            return Decision.replyOnly(Reply.ok());
         }
         if (!metadata.view().formed()) {
             return NOT_FORMED;
@@ -191,7 +191,7 @@ public final class RingMembership {
         Target counting = counting(now);
         Target without = counting.withLeaving(id, how);
         long others = countUp(without);
-        boolean isMissed = moves.isNeeded(member) || counting.counts(id);
+        boolean isMissed = moves.isNeeded(member) || counting.isOnRing(id);
         if (isMissed && others < target.replicas()) {
             return Decision.refused(tooFew(id, others, target.replicas()) + uncounted());
         }

@@ -29,12 +29,12 @@ public final class Placing {
                 Target.ringMembers(nodes), view.replicas(), view.virtualNodes());
         Map<String, String> dataIds = new LinkedHashMap<>();
         nodes.forEach(node -> dataIds.put(node.id(), node.dataId()));
-        List<MetadataRecord.SlotsAssigned.ListOfSlots> lists = new ArrayList<>();
+        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> lists = new ArrayList<>();
         placed.grouped(slots).forEach((ids, theirs) -> {
             List<Disk> voters = ids.stream()
                     .map(id -> new Disk(id, dataIds.getOrDefault(id, "")))
                     .toList();
-            lists.add(new MetadataRecord.SlotsAssigned.ListOfSlots(
+            lists.add(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                     voters, voters.get(0).node(), theirs));
         });
         return new MetadataRecord.SlotsAssigned(lists);

@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.placement;
 
-import io.ringkv.coordinator.core.metadata.Admission;
+import io.ringkv.coordinator.core.metadata.RegistrationValidator;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -31,7 +31,7 @@ public final class SupposedSite {
                     + " REBALANCE --node=n2 --weight=2 PLAN";
         }
         return counted.stream().anyMatch(member -> member.id().equals(node))
-                ? Admission.wrongSite(request)
+                ? RegistrationValidator.zoneOrWeightProblem(request)
                 : "there is no node " + node + " on the ring; kv nodes lists all";
     }
 

@@ -46,7 +46,7 @@ public final class SafeToStop {
 
     private SlotSet atRisk(String id) {
         SlotSet without = metadata.where(state -> names(state, id)
-                && state.lists().stream().anyMatch(list -> !hasMajority(list, id)));
+                && state.replicaSets().stream().anyMatch(list -> !hasMajority(list, id)));
         // A replica that is lagging in a slot counts there only after it has caught up.
         SlotSet late = SlotSet.NONE;
         for (Member other : metadata.view().members()) {
@@ -72,7 +72,7 @@ public final class SafeToStop {
     }
 
     private static boolean names(SlotState state, String id) {
-        return state.lists().stream().anyMatch(list -> isIn(list, id));
+        return state.replicaSets().stream().anyMatch(list -> isIn(list, id));
     }
 
     private static boolean isIn(List<Disk> list, String id) {

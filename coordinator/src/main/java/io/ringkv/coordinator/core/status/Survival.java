@@ -34,14 +34,14 @@ final class Survival {
     /** Returns an item for each node in any replica set of the slot. */
     List<Item> of(int slot) {
         Set<String> nodes = new LinkedHashSet<>();
-        metadata.lists(slot).forEach(list -> list.forEach(voter -> nodes.add(voter.node())));
+        metadata.replicaSets(slot).forEach(list -> list.forEach(voter -> nodes.add(voter.node())));
         return nodes.stream().map(node -> without(slot, node)).toList();
     }
 
     private Item without(int slot, String node) {
         int more = Integer.MAX_VALUE;
         Set<String> awaited = new LinkedHashSet<>();
-        for (List<Disk> list : metadata.lists(slot)) {
+        for (List<Disk> list : metadata.replicaSets(slot)) {
             List<String> missing = new ArrayList<>();
             for (Disk voter : list) {
                 if (voter.node().equals(node) || !counts(slot, voter)) {
@@ -77,7 +77,7 @@ final class Survival {
                         false)
                 .stream()
                 .map(record -> (MetadataRecord.PrimariesChanged) record)
-                .map(changed -> changed.heirs().get(0).node())
+                .map(changed -> changed.newPrimaries().get(0).node())
                 .findFirst()
                 .orElseGet(() -> primary(view, slot));
     }

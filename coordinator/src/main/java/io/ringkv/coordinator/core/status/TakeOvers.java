@@ -33,7 +33,7 @@ public final class TakeOvers {
         if (countedVersion != metadata.version()) {
             countedVersion = metadata.version();
             Map<String, Integer> before = slots;
-            slots = metadata.slotsBeingTakenOver();
+            slots = metadata.recoveringSlots();
             // Fewer slots than before is progress, which restarts the timer.
             since.keySet()
                     .removeIf(node -> slots.getOrDefault(node, 0) < before.getOrDefault(node, 0));

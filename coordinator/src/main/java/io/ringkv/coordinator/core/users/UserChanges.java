@@ -55,7 +55,7 @@ public final class UserChanges {
 
     private Decision tooEarly(String what) {
         List<String> older = versions.outdatedMembers();
-        return Decision.answer(Reply.error(
+        return Decision.replyOnly(Reply.error(
                 ErrorCode.UNAVAILABLE,
                 "there can be " + what
                         + " once every member runs this version; nothing was changed. "
@@ -92,7 +92,7 @@ public final class UserChanges {
         Reply reply =
                 Reply.ok().with("deleted", before.all().size() - after.all().size());
         return after.version() == before.version()
-                ? Decision.answer(reply.with("users", before.version()))
+                ? Decision.replyOnly(reply.with("users", before.version()))
                 : changed(after, reply);
     }
 

@@ -180,7 +180,7 @@ class RebuildTest {
                 .map(voter -> voter.node().equals("n1") ? here : voter)
                 .toList();
         lost.apply(List.of(new MetadataRecord.SlotsAssigned(
-                List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(
+                List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                         replaced, "n2", SlotSet.parse("" + slot))))));
         List<TermList> prior = lost.assignment(slot).priorLists();
         assertThat(prior).isNotEmpty();

@@ -111,12 +111,12 @@ class PrimarySelectorTest {
         List<MetadataRecord> records = selector.failOver(cluster.view(), "n1");
         assertThat(records).hasSize(1);
         MetadataRecord.PrimariesChanged changed = (MetadataRecord.PrimariesChanged) records.get(0);
-        assertThat(changed.heirs())
-                .extracting(MetadataRecord.PrimariesChanged.Heir::node)
+        assertThat(changed.newPrimaries())
+                .extracting(MetadataRecord.PrimariesChanged.NewPrimary::node)
                 .doesNotHaveDuplicates()
                 .isSubsetOf("n2", "n3", "n4");
         int slots =
-                changed.heirs().stream().mapToInt(successor -> successor.slots().size()).sum();
+                changed.newPrimaries().stream().mapToInt(successor -> successor.slots().size()).sum();
         assertThat(slots).isEqualTo(cluster.primariesOf("n1").size());
     }
 
@@ -186,8 +186,8 @@ class PrimarySelectorTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
         cluster.nodeStates.of("n1").turnAge = 2_000_000_000L;
         assertThat(selector.failOverToHealthy(cluster.view(), "n3"))
-                .allSatisfy(record -> assertThat(((MetadataRecord.PrimariesChanged) record).heirs())
-                        .extracting(MetadataRecord.PrimariesChanged.Heir::node)
+                .allSatisfy(record -> assertThat(((MetadataRecord.PrimariesChanged) record).newPrimaries())
+                        .extracting(MetadataRecord.PrimariesChanged.NewPrimary::node)
                         .containsOnly("n4"));
     }
 

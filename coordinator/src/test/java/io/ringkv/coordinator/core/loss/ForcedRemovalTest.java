@@ -82,7 +82,7 @@ class ForcedRemovalTest {
         assertThat(plan("n5").longField("at-risk", -1)).isZero();
         assertThat(remove("n5").isOk()).isTrue();
         assertThat(cluster.metadata.loss().isNone()).isTrue();
-        assertThat(cluster.metadata.target().counts("n5")).isFalse();
+        assertThat(cluster.metadata.target().isOnRing("n5")).isFalse();
         assertThat(cluster.view().holder(new Disk("n5", "d5"))).isNull();
     }
 
@@ -138,7 +138,7 @@ class ForcedRemovalTest {
         kill("n4");
         kill("n3");
         assertThat(remove("n5").text()).contains("2 nodes for 3 copies");
-        assertThat(cluster.metadata.target().counts("n5")).isTrue();
+        assertThat(cluster.metadata.target().isOnRing("n5")).isTrue();
     }
 
     @Test

@@ -114,7 +114,7 @@ class LostMajoritiesTest {
                 .map(voter -> voter.node().equals("n1") ? new Disk("n1", "e1") : voter)
                 .toList();
         cluster.apply(List.of(new MetadataRecord.SlotsAssigned(
-                List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(replaced, "n3", all)))));
+                List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(replaced, "n3", all)))));
         cluster.apply(List.of(new MetadataRecord.TermsActive(
                 List.of(new SlotTerms.Entry(cluster.assignment(7).term(), all)))));
         rejoin("n2", 12, "e2");
@@ -127,7 +127,7 @@ class LostMajoritiesTest {
         cluster.activateAllTerms();
         SlotSet moved = cluster.primariesOf("n1");
         cluster.apply(List.of(new MetadataRecord.SlotsAssigned(
-                List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(
+                List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                         List.of(new Disk("n2", "d2")), "n2", moved)))));
         rejoin("n2", 12, "e2");
         assertThat(lost.slots().size()).isEqualTo(SlotSet.SLOTS);

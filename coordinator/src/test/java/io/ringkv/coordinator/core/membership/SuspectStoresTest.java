@@ -104,7 +104,7 @@ class SuspectStoresTest {
         int slot = cluster.slotOf("n1", "n2", "n3");
         List<Disk> next = List.of(new Disk("n4", "d4"), new Disk("n3", "d3"), new Disk("n1", "d1"));
         cluster.apply(List.of(new MetadataRecord.SlotsAssigned(
-                List.of(new MetadataRecord.SlotsAssigned.ListOfSlots(
+                List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                         next, "n4", SlotSet.parse("" + slot))))));
         return slot;
     }

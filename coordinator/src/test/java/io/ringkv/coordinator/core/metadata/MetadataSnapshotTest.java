@@ -29,7 +29,7 @@ class MetadataSnapshotTest {
         assertThat(snapshot.loss()).isEqualTo(new PossibleLoss(9, SlotSet.parse("0-4")));
         assertThat(snapshot.view().epoch()).isEqualTo(7);
         assertThat(snapshot.histories()).hasSize(1).allSatisfy((history, slots) -> {
-            assertThat(history.lists()).hasSize(2);
+            assertThat(history.replicaSets()).hasSize(2);
             assertThat(slots).isEqualTo(SlotSet.parse("0-3"));
         });
     }

@@ -130,7 +130,7 @@ class MetadataTest {
         Decision first = membership.active(SlotTerms.decode(terms.encode()));
         assertThat(first.records()).hasSize(1);
         apply(first.records());
-        assertThat(metadata.history(0).lists()).hasSize(1);
+        assertThat(metadata.history(0).replicaSets()).hasSize(1);
         assertThat(metadata.history(0).active()).isEqualTo(assignment.term());
         assertThat(membership.active(SlotTerms.decode(terms.encode())).records())
                 .isEmpty();
@@ -202,8 +202,8 @@ class MetadataTest {
             cluster.apply(cluster.membership.down("n2"));
             cluster.apply(cluster.membership.up("n2"));
         }
-        assertThat(cluster.metadata.history(0).lists().size()).isLessThan(4);
-        assertThat(cluster.metadata.history(0).isNews(cluster.assignment(0).term()))
+        assertThat(cluster.metadata.history(0).replicaSets().size()).isLessThan(4);
+        assertThat(cluster.metadata.history(0).isNewlyActive(cluster.assignment(0).term()))
                 .isTrue();
     }
 }

@@ -72,7 +72,7 @@ class ProposalsTest {
 
     @Test
     void a_decision_to_change_nothing_is_answered_and_not_appended() {
-        proposals.submit(() -> Decision.answer(Reply.pong()), replies::add);
+        proposals.submit(() -> Decision.replyOnly(Reply.pong()), replies::add);
         assertThat(replies).containsExactly(Reply.pong());
         assertThat(log.appended).isEmpty();
     }

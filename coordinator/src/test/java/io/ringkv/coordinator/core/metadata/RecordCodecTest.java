@@ -43,13 +43,13 @@ class RecordCodecTest {
                 new MetadataRecord.MemberDoubt("n1", false),
                 new MetadataRecord.SlotsAssigned(List.of()),
                 new MetadataRecord.SlotsAssigned(List.of(
-                        new MetadataRecord.SlotsAssigned.ListOfSlots(List.of(a, b), "n1", some),
-                        new MetadataRecord.SlotsAssigned.ListOfSlots(
+                        new MetadataRecord.SlotsAssigned.ReplicaSetSlots(List.of(a, b), "n1", some),
+                        new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                                 List.of(b), "n2", SlotSet.parse("-")))),
                 new MetadataRecord.PrimariesChanged(
                         List.of(
-                                new MetadataRecord.PrimariesChanged.Heir("n1", some),
-                                new MetadataRecord.PrimariesChanged.Heir("n2", some)),
+                                new MetadataRecord.PrimariesChanged.NewPrimary("n1", some),
+                                new MetadataRecord.PrimariesChanged.NewPrimary("n2", some)),
                         true),
                 new MetadataRecord.PrimariesChanged(List.of(), false),
                 new MetadataRecord.MoveBegun(List.of(a, b), some),
@@ -65,12 +65,12 @@ class RecordCodecTest {
                         new SlotTerms.Entry(9, SlotSet.parse("16383")))),
                 new MetadataRecord.LossAcknowledged(47),
                 new MetadataRecord.LossAccepted(List.of(
-                        new MetadataRecord.LossAccepted.FreshSlots(
-                                new MetadataRecord.LossAccepted.Fresh(
+                        new MetadataRecord.LossAccepted.ReplacementSlots(
+                                new MetadataRecord.LossAccepted.ReplacementSet(
                                         List.of(a, b), List.of(b), "n2"),
                                 some),
-                        new MetadataRecord.LossAccepted.FreshSlots(
-                                new MetadataRecord.LossAccepted.Fresh(List.of(a), List.of(), "n1"),
+                        new MetadataRecord.LossAccepted.ReplacementSlots(
+                                new MetadataRecord.LossAccepted.ReplacementSet(List.of(a), List.of(), "n1"),
                                 some))),
                 new MetadataRecord.EpochLeapt(5_000),
                 new MetadataRecord.CoordinatorsChanged(List.of()),

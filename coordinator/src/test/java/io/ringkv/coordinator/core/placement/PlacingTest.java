@@ -26,8 +26,8 @@ class PlacingTest {
     void each_slot_has_as_many_voters_as_replicas_or_as_there_are_nodes(
             int replicas, int nodes, int voters) {
         BitSet seen = new BitSet();
-        for (MetadataRecord.SlotsAssigned.ListOfSlots list :
-                assign(replicas, nodes).lists()) {
+        for (MetadataRecord.SlotsAssigned.ReplicaSetSlots list :
+                assign(replicas, nodes).groups()) {
             assertThat(list.voters()).hasSize(voters).doesNotHaveDuplicates();
             assertThat(list.primary()).isEqualTo(list.voters().get(0).node());
             list.slots().forEach(slot -> {
@@ -40,7 +40,7 @@ class PlacingTest {
 
     @Test
     void lists_name_the_disk_and_not_only_the_node() {
-        assertThat(assign(3, 3).lists())
+        assertThat(assign(3, 3).groups())
                 .allSatisfy(list -> assertThat(list.voters())
                         .containsExactlyInAnyOrder(
                                 new Disk("n1", "d1"), new Disk("n2", "d2"), new Disk("n3", "d3")));
@@ -48,10 +48,10 @@ class PlacingTest {
 
     @Test
     void slots_on_the_same_list_are_one_entry_and_the_same_nodes_give_the_same_record() {
-        List<MetadataRecord.SlotsAssigned.ListOfSlots> lists = assign(3, 4).lists();
+        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> lists = assign(3, 4).groups();
         assertThat(lists)
-                .extracting(MetadataRecord.SlotsAssigned.ListOfSlots::voters)
+                .extracting(MetadataRecord.SlotsAssigned.ReplicaSetSlots::voters)
                 .doesNotHaveDuplicates();
-        assertThat(lists).isEqualTo(assign(3, 4).lists());
+        assertThat(lists).isEqualTo(assign(3, 4).groups());
     }
 }

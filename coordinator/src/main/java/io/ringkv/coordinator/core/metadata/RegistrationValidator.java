@@ -14,27 +14,27 @@ import java.util.regex.Pattern;
  * Validates the arguments of a registration before they enter the log and the views. A value that cannot be parsed
  * would stop every process that reads it, at each start.
  */
-public final class Admission {
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+public final class RegistrationValidator {
+    private static final Pattern ID_PATTERN = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._:%\\[\\]-]{1,255}");
     private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9._:/=-]{0,128}");
     private static final long WEIGHT_MAX = 1_000;
 
-    private Admission() {}
+    private RegistrationValidator() {}
 
     /** Returns null if the registration is valid. */
     public static @Nullable Reply refusal(Request registration) {
-        String what = wrong(registration);
-        return what == null
+        String problem = problemIn(registration);
+        return problem == null
                 ? null
                 : Reply.error(
                         ErrorCode.BAD_ARGUMENT,
-                        what + "; nothing was registered. As in: REGISTER_NODE n1 10.0.0.1 5001");
+                        problem + "; nothing was registered. As in: REGISTER_NODE n1 10.0.0.1 5001");
     }
 
     /** Returns null if the arguments of {@code ADD_COORDINATOR} are valid. */
-    public static @Nullable Reply wrongCoordinator(Request request) {
-        boolean invalid = !WORD.matcher(request.argument(0)).matches()
+    public static @Nullable Reply coordinatorRefusal(Request request) {
+        boolean invalid = !ID_PATTERN.matcher(request.argument(0)).matches()
                 || !HOST.matcher(request.argument(1)).matches();
         for (int i = 2; i < request.arguments().size(); i++) {
             invalid |= !Port.isPort(request.argument(i));
@@ -47,11 +47,11 @@ public final class Admission {
                 : null;
     }
 
-    private static @Nullable String wrong(Request request) {
+    private static @Nullable String problemIn(Request request) {
         if (request.arguments().size() != 3) {
             return "a node registers with its id, its host and its port";
         }
-        if (!WORD.matcher(request.argument(0)).matches()) {
+        if (!ID_PATTERN.matcher(request.argument(0)).matches()) {
             return "a node id is 1 to 128 letters, digits and . _ : -";
         }
         if (!HOST.matcher(request.argument(1)).matches()) {
@@ -61,14 +61,14 @@ public final class Admission {
             return "a port is a number from 1 to " + Port.MAX;
         }
         String dataId = request.option(Option.DATA_ID);
-        if (dataId != null && !WORD.matcher(dataId).matches()) {
+        if (dataId != null && !ID_PATTERN.matcher(dataId).matches()) {
             return "a data id is 1 to 128 letters, digits and . _ : -";
         }
-        return wrongSite(request);
+        return zoneOrWeightProblem(request);
     }
 
     /** Returns the error in a zone or a weight; null if there is none. */
-    public static @Nullable String wrongSite(Request request) {
+    public static @Nullable String zoneOrWeightProblem(Request request) {
         String zone = request.option(Option.ZONE);
         if (zone != null && !ZONE.matcher(zone).matches()) {
             return "a zone is up to 128 letters, digits and . _ : / = -";

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 
 /** An admitted registration is parsed by every process at each start, so it must be well-formed. */
-class AdmissionTest {
+class RegistrationValidatorTest {
     private static Request registration(String id, String host, String port) {
         return Request.builder(Verb.REGISTER_NODE)
                 .argument(id)
@@ -31,7 +31,7 @@ class AdmissionTest {
         "n1, db-1.example.org, 65535",
     })
     void what_can_be_read_back_is_let_in(String id, String host, String port) {
-        assertThat(Admission.refusal(registration(id, host, port))).isNull();
+        assertThat(RegistrationValidator.refusal(registration(id, host, port))).isNull();
     }
 
     @ParameterizedTest
@@ -47,7 +47,7 @@ class AdmissionTest {
         "n1, 10.0.0.1, port",
     })
     void what_cannot_is_refused_before_it_is_proposed(String id, String host, String port) {
-        Reply refusal = Admission.refusal(registration(id, host, port));
+        Reply refusal = RegistrationValidator.refusal(registration(id, host, port));
         assertThat(refusal).isNotNull();
         assertThat(refusal.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
     }
@@ -56,12 +56,12 @@ class AdmissionTest {
     void so_are_words_in_options() {
         Request.Builder good = registration("n1", "h", "1").toBuilder();
         for (Option option : List.of(Option.ZONE, Option.DATA_ID)) {
-            assertThat(Admission.refusal(
+            assertThat(RegistrationValidator.refusal(
                             good.build().toBuilder().option(option, "a b").build()))
                     .as("%s", option)
                     .isNotNull();
         }
-        assertThat(Admission.refusal(
+        assertThat(RegistrationValidator.refusal(
                         good.build().toBuilder().option(Option.WEIGHT, 0).build()))
                 .isNotNull();
     }
@@ -72,6 +72,6 @@ class AdmissionTest {
                 .argument("127.0.0.1")
                 .argument("5555")
                 .build();
-        assertThat(Admission.refusal(nameless)).isNotNull();
+        assertThat(RegistrationValidator.refusal(nameless)).isNotNull();
     }
 }
