@@ -20,7 +20,7 @@ class EpochLeapTest {
     private final EpochLeap leap = new EpochLeap(5_000);
 
     @Test
-    void the_first_change_after_a_start_leaps_and_no_other() {
+    void only_the_first_change_after_a_start_skips_epochs() {
         long before = cluster.view().epoch();
         List<MetadataRecord> first = leap.addTo(DOWN);
         assertThat(leap.addTo(DOWN)).as("until one is committed").isEqualTo(first);
@@ -31,7 +31,7 @@ class EpochLeapTest {
     }
 
     @Test
-    void terms_of_the_first_change_are_above_the_leap() {
+    void terms_of_the_first_change_are_above_the_skipped_epochs() {
         cluster.apply(leap.addTo(cluster.membership.down("n1")));
         assertThat(cluster.assignment(cluster.slotOf("n1", "n2", "n3")).term())
                 .isEqualTo(cluster.view().epoch())
@@ -39,7 +39,7 @@ class EpochLeapTest {
     }
 
     @Test
-    void who_has_seen_an_epoch_that_was_leapt_over_knows_another_log() {
+    void a_node_that_has_seen_a_skipped_epoch_has_another_history() {
         long last = cluster.view().epoch();
         cluster.apply(leap.addTo(DOWN));
         assertThat(cluster.view().lacks(last)).isFalse();
@@ -59,13 +59,13 @@ class EpochLeapTest {
     }
 
     @Test
-    void a_report_that_changes_no_view_leaps_over_nothing() {
+    void a_record_that_changes_no_view_skips_no_epochs() {
         List<MetadataRecord> report = List.of(new MetadataRecord.WritesSeen());
         assertThat(leap.addTo(report)).isEqualTo(report);
     }
 
     @Test
-    void a_log_that_begins_has_nothing_to_leap_over() {
+    void a_new_log_skips_no_epochs() {
         List<MetadataRecord> created = List.of(new MetadataRecord.ClusterCreated("c1", "", 3, 20));
         assertThat(leap.addTo(created)).isEqualTo(created);
         leap.committed(new LogEntry(0, created));
@@ -73,16 +73,16 @@ class EpochLeapTest {
     }
 
     @Test
-    void a_rebuilt_log_leaps_from_what_was_carried() {
-        View carried = cluster.view();
+    void a_rebuilt_log_skips_epochs_from_the_saved_view() {
+        View savedView = cluster.view();
         Cluster rebuilt = new Cluster();
-        rebuilt.apply(leap.addTo(List.of(MetadataRecord.ClusterRebuilt.of(carried))));
-        assertThat(rebuilt.view().epoch()).isGreaterThan(carried.epoch() + 5_000 - 1);
+        rebuilt.apply(leap.addTo(List.of(MetadataRecord.ClusterRebuilt.of(savedView))));
+        assertThat(rebuilt.view().epoch()).isGreaterThan(savedView.epoch() + 5_000 - 1);
     }
 
     /** Three processes lead in rotation. Each skips epochs once, so there are three gaps however often they rotate. */
     @Test
-    void many_changes_of_the_leader_are_as_many_gaps_as_there_were_starts() {
+    void leader_changes_leave_one_gap_per_process_start() {
         List<EpochLeap> leaps =
                 List.of(new EpochLeap(2_000), new EpochLeap(3_000), new EpochLeap(4_000));
         for (int i = 0; i < 300; i++) {

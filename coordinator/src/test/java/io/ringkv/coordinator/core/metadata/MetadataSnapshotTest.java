@@ -58,13 +58,13 @@ class MetadataSnapshotTest {
                 "snapshot 12 true 0 -\nsnapshot 13 true 0 -",
                 "snapshot 12 true 0 -\nnonsense"
             })
-    void what_is_no_snapshot_is_refused(String text) {
+    void a_malformed_snapshot_is_rejected(String text) {
         assertThatThrownBy(() -> decode(text + "\n" + VIEW))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void a_cut_anywhere_is_refused_or_leaves_another_state() {
+    void a_truncated_snapshot_is_rejected_or_gives_a_different_state() {
         Cluster cluster = Cluster.formed(3, 4);
         String whole = new String(cluster.metadata.snapshot(), StandardCharsets.UTF_8);
         for (int end = 0; end < whole.length() - 1; end += end < whole.length() - 150 ? 37 : 1) {

@@ -66,7 +66,7 @@ class MetadataTest {
     }
 
     @Test
-    void a_death_moves_the_role_to_another_voter_and_never_the_list() {
+    void a_node_failure_moves_the_primary_role_to_another_voter_and_keeps_the_replica_set() {
         View before = metadata.view();
         apply(membership.down("n5"));
         View after = metadata.view();
@@ -81,7 +81,7 @@ class MetadataTest {
     }
 
     @Test
-    void a_role_that_leaves_an_incarnation_is_remembered_with_its_epoch() {
+    void the_epoch_in_which_an_incarnation_lost_a_primary_role_is_recorded() {
         apply(membership.down("n5"));
         assertThat(metadata.view().member("n5").lostEpoch())
                 .isEqualTo(metadata.view().epoch());
@@ -104,7 +104,7 @@ class MetadataTest {
     }
 
     @Test
-    void a_snapshot_restores_everything_that_later_terms_stand_on() {
+    void a_snapshot_restores_everything_that_later_terms_depend_on() {
         apply(membership.down("n5"));
         Metadata restored = new Metadata();
         restored.restore(metadata.snapshot());
@@ -122,7 +122,7 @@ class MetadataTest {
     }
 
     @Test
-    void a_report_of_an_active_term_lets_older_lists_go_and_repeating_it_changes_nothing() {
+    void reporting_an_active_term_releases_older_replica_sets_and_is_idempotent() {
         apply(membership.down("n5"));
         SlotTerms terms = new SlotTerms();
         Assignment assignment = metadata.view().assignment(0);
@@ -137,7 +137,7 @@ class MetadataTest {
     }
 
     @Test
-    void a_take_over_asks_every_list_since_the_last_active_term() {
+    void term_recovery_queries_every_replica_set_since_the_last_active_term() {
         Disk a = new Disk("a", "1");
         Disk b = new Disk("b", "2");
         SlotHistory history =
@@ -154,7 +154,7 @@ class MetadataTest {
     }
 
     @Test
-    void every_kind_of_record_comes_back_from_its_line() {
+    void every_kind_of_record_survives_a_round_trip() {
         List<MetadataRecord> records = new ArrayList<>(membership.down("n5"));
         records.addAll(membership.form(SlotSet.ALL));
         records.add(new MetadataRecord.ClusterCreated("c", "name", 3, 100));
@@ -185,7 +185,7 @@ class MetadataTest {
     }
 
     @Test
-    void coordinators_that_a_carried_view_names_are_those_of_the_lost_log() {
+    void a_rebuild_drops_the_coordinators_of_the_lost_log() {
         Cluster lost = Cluster.formed(3, 3);
         lost.apply(List.of(TWO));
         Cluster rebuilt = new Cluster();
@@ -194,7 +194,7 @@ class MetadataTest {
     }
 
     @Test
-    void a_slot_that_never_becomes_active_keeps_no_more_lists_for_that() {
+    void a_slot_that_never_becomes_active_accumulates_no_replica_sets() {
         Cluster cluster = Cluster.formed(3, 3);
         for (int i = 0; i < 50; i++) {
             cluster.apply(cluster.membership.down("n1"));

@@ -21,7 +21,7 @@ class ProposalsTest {
     private final List<Reply> replies = new ArrayList<>();
 
     @BeforeEach
-    void leads() {
+    void becomeLeader() {
         proposals.leading(true);
     }
 
@@ -35,27 +35,27 @@ class ProposalsTest {
         proposals.committed(entry, cluster.metadata.apply(entry));
     }
 
-    private String[] nodesAnswered() {
+    private String[] nodesInReplies() {
         return replies.stream().map(reply -> reply.field("node")).toArray(String[]::new);
     }
 
     @Test
-    void an_answer_waits_for_the_commit() {
+    void a_reply_waits_for_the_commit() {
         submitDown("n1");
         assertThat(log.appended).hasSize(1);
         assertThat(replies).isEmpty();
         commit(log.newest());
-        assertThat(nodesAnswered()).containsExactly("n1");
+        assertThat(nodesInReplies()).containsExactly("n1");
     }
 
     @Test
-    void a_decision_is_taken_on_the_state_that_the_one_before_left() {
+    void a_decision_sees_the_state_that_the_previous_one_left() {
         submitDown("n1");
         submitDown("n1");
         assertThat(log.appended).hasSize(1);
         commit(log.newest());
         assertThat(log.appended).hasSize(1);
-        assertThat(nodesAnswered()).containsExactly("n1", "n1");
+        assertThat(nodesInReplies()).containsExactly("n1", "n1");
     }
 
     @Test
@@ -66,7 +66,7 @@ class ProposalsTest {
         assertThat(log.appended).hasSize(2);
         assertThat(log.newest().basedOn()).isEqualTo(cluster.metadata.version());
         commit(log.newest());
-        assertThat(nodesAnswered()).containsExactly("n1", "n2");
+        assertThat(nodesInReplies()).containsExactly("n1", "n2");
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DOWN);
     }
 
@@ -91,22 +91,22 @@ class ProposalsTest {
     }
 
     @Test
-    void a_failed_append_that_is_committed_after_all_pushes_the_next_one_aside() {
+    void a_failed_append_that_commits_after_all_invalidates_the_next_one() {
         submitDown("n1");
         LogEntry late = log.newest();
         proposals.failAppended();
         submitDown("n2");
-        LogEntry aside = log.newest();
+        LogEntry superseded = log.newest();
         commit(late);
         assertThat(cluster.state("n1")).isEqualTo(MemberState.DOWN);
         assertThat(replies.get(1).isError(ErrorCode.TIMEOUT)).isTrue();
-        commit(aside);
+        commit(superseded);
         assertThat(cluster.state("n2")).isEqualTo(MemberState.UP);
         assertThat(replies).hasSize(2);
     }
 
     @Test
-    void an_entry_that_is_committed_twice_counts_once_and_disturbs_nobody() {
+    void an_entry_that_is_committed_twice_counts_once_and_does_not_affect_the_next() {
         submitDown("n1");
         LogEntry entry = log.newest();
         commit(entry);
@@ -114,13 +114,13 @@ class ProposalsTest {
         submitDown("n2");
         commit(entry);
         assertThat(cluster.view().epoch()).isEqualTo(epoch);
-        assertThat(nodesAnswered()).containsExactly("n1");
+        assertThat(nodesInReplies()).containsExactly("n1");
         commit(log.newest());
-        assertThat(nodesAnswered()).containsExactly("n1", "n2");
+        assertThat(nodesInReplies()).containsExactly("n1", "n2");
     }
 
     @Test
-    void another_leaders_entry_in_our_place_is_not_taken_for_ours() {
+    void another_leaders_entry_at_our_position_is_not_mistaken_for_ours() {
         submitDown("n1");
         commit(new LogEntry(cluster.metadata.version(), cluster.membership.down("n2")));
         assertThat(replies.get(0).isError(ErrorCode.TIMEOUT)).isTrue();
@@ -130,7 +130,7 @@ class ProposalsTest {
     }
 
     @Test
-    void who_does_not_lead_refuses_everything_that_waits_and_says_that_nothing_changed() {
+    void a_deposed_leader_refuses_all_queued_proposals_as_not_applied() {
         submitDown("n1");
         submitDown("n2");
         proposals.leading(false);

@@ -81,7 +81,7 @@ class RecordCodecTest {
 
     @ParameterizedTest
     @MethodSource("records")
-    void a_record_comes_back_from_its_line(MetadataRecord record) {
+    void a_record_survives_a_round_trip(MetadataRecord record) {
         String line = RecordCodec.encode(record);
         assertThat(line).doesNotContain("\n");
         assertThat(RecordCodec.decode(line)).isEqualTo(record);
@@ -89,7 +89,7 @@ class RecordCodecTest {
 
     @ParameterizedTest
     @MethodSource("records")
-    void a_line_that_was_cut_or_has_a_word_too_many_is_refused_or_another_record(
+    void a_truncated_or_extended_line_is_rejected_or_gives_another_record(
             MetadataRecord record) {
         String line = RecordCodec.encode(record);
         for (int end = 0; end < line.length(); end++) {
@@ -134,14 +134,14 @@ class RecordCodecTest {
                 "active 4",
                 "active four 0-3"
             })
-    void what_is_no_record_is_refused(String line) {
+    void a_malformed_record_is_rejected(String line) {
         assertThatThrownBy(() -> RecordCodec.decode(line))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "entry", "entry x\nwrites", "writes", "entry 3\nnonsense"})
-    void what_is_no_entry_is_refused(String text) {
+    void a_malformed_entry_is_rejected(String text) {
         assertThatThrownBy(() -> LogEntry.decode(text.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IllegalArgumentException.class);
     }

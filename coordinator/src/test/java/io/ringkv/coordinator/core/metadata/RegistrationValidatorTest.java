@@ -30,7 +30,7 @@ class RegistrationValidatorTest {
         "n.1_x-y:z, ::1, 1",
         "n1, db-1.example.org, 65535",
     })
-    void what_can_be_read_back_is_let_in(String id, String host, String port) {
+    void a_well_formed_registration_is_admitted(String id, String host, String port) {
         assertThat(RegistrationValidator.refusal(registration(id, host, port))).isNull();
     }
 
@@ -46,14 +46,14 @@ class RegistrationValidatorTest {
         "n1, 10.0.0.1, 99999999999",
         "n1, 10.0.0.1, port",
     })
-    void what_cannot_is_refused_before_it_is_proposed(String id, String host, String port) {
+    void a_malformed_registration_is_refused_before_it_is_proposed(String id, String host, String port) {
         Reply refusal = RegistrationValidator.refusal(registration(id, host, port));
         assertThat(refusal).isNotNull();
         assertThat(refusal.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
     }
 
     @Test
-    void so_are_words_in_options() {
+    void malformed_option_values_are_refused() {
         Request.Builder good = registration("n1", "h", "1").toBuilder();
         for (Option option : List.of(Option.ZONE, Option.DATA_ID)) {
             assertThat(RegistrationValidator.refusal(
