@@ -73,7 +73,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
 
     /** The number of slots whose replicas are not yet on their target nodes. */
     public int slotsToMove() {
-        return parts.moves.left().size();
+        return parts.moves.remaining().size();
     }
 
     @Override
@@ -226,7 +226,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.detector.becameLeader(parts.now);
             parts.maintenance.becameLeader();
             parts.versions.becameLeader();
-            parts.ringMembership.began();
+            parts.ringMembership.becameLeader();
             if (parts.accessWarnings.isOpen()) {
                 parts.journal.accept(Users.NOTICE_OF_NONE);
             }

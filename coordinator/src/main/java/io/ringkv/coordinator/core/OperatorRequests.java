@@ -87,7 +87,7 @@ final class OperatorRequests {
             case RAISE_EPOCH -> RaisedEpoch.decide(metadata.view(), request.argument(0));
             case DRAIN ->
                 request.has(Option.CANCEL)
-                        ? ringMembership.stay(request.argument(0))
+                        ? ringMembership.cancelLeaving(request.argument(0))
                         : ringMembership.drain(now.getAsLong(), request.argument(0));
             case REMOVE_NODE ->
                 request.has(Option.FORCE)

@@ -9,7 +9,7 @@ import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
-import io.ringkv.coordinator.core.move.MoveRoom;
+import io.ringkv.coordinator.core.move.MoveLimiter;
 import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -37,7 +37,7 @@ public final class Cluster {
 
     /** Has no effective limit on concurrent moves. */
     public final Moves moves =
-            new Moves(metadata, nodeStates, new MoveRoom(3 * SlotSet.SLOTS, 3 * SlotSet.SLOTS));
+            new Moves(metadata, nodeStates, new MoveLimiter(3 * SlotSet.SLOTS, 3 * SlotSet.SLOTS));
 
     /** A cluster without nodes. */
     public static Cluster created(int replicas) {

@@ -37,77 +37,77 @@ import java.util.Map;
 public final class Moves {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final MoveRoom room;
+    private final MoveLimiter limiter;
     private Target placedFor = Target.NONE;
     private int placedVirtualNodes;
     private @Nullable PlacedSlots placed;
-    private long settledAt = -1;
+    private long noChangesAtVersion = -1;
 
     public Moves(Metadata metadata, NodeStates nodeStates) {
-        this(metadata, nodeStates, new MoveRoom());
+        this(metadata, nodeStates, new MoveLimiter());
     }
 
-    /** @param room a test may use other limits */
-    public Moves(Metadata metadata, NodeStates nodeStates, MoveRoom room) {
+    /** @param limiter a test may use other limits */
+    public Moves(Metadata metadata, NodeStates nodeStates, MoveLimiter limiter) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.room = room;
+        this.limiter = limiter;
     }
 
     /** Returns the moves to start and those to cancel. They are computed once for each state of the metadata. */
     public List<MetadataRecord> next() {
-        if (settledAt == metadata.version()
+        if (noChangesAtVersion == metadata.version()
                 || metadata.target().mode() == Target.Mode.PAUSED
                 || !metadata.view().formed()) {
             return List.of();
         }
         List<MetadataRecord> records = changes();
         if (records.isEmpty()) {
-            settledAt = metadata.version();
+            noChangesAtVersion = metadata.version();
         }
         return records;
     }
 
     private List<MetadataRecord> changes() {
-        Map<List<Disk>, BitSet> begun = new LinkedHashMap<>();
-        BitSet copied = new BitSet(SlotSet.SLOTS);
+        Map<List<Disk>, BitSet> toStart = new LinkedHashMap<>();
+        BitSet withTransfer = new BitSet(SlotSet.SLOTS);
         BitSet others = new BitSet(SlotSet.SLOTS);
-        Map<ListKey, BitSet> givenUp = new LinkedHashMap<>();
+        Map<SetWithPrimary, BitSet> cancelled = new LinkedHashMap<>();
         for (View.Share share : metadata.view().shares()) {
             Assignment now = share.assignment();
-            Map<List<Disk>, SlotSet> lists = otherLists(share);
-            ListKey kept = lists.isEmpty() || now.next().isEmpty()
+            Map<List<Disk>, SlotSet> wantedSets = slotsNeedingOtherSet(share);
+            SetWithPrimary kept = wantedSets.isEmpty() || now.next().isEmpty()
                     ? null
                     : withPrimary(now.voters(), now.primary());
-            lists.forEach((list, slots) -> {
+            wantedSets.forEach((replicaSet, slots) -> {
                 if (now.next().isEmpty() && !PrimarySelector.lacksPrimary(metadata.view(), now)) {
                     slots.forEach(slot -> {
                         if (metadata.history(slot).active() == now.term()) {
-                            begun.computeIfAbsent(list, l -> new BitSet(SlotSet.SLOTS))
+                            toStart.computeIfAbsent(replicaSet, l -> new BitSet(SlotSet.SLOTS))
                                     .set(slot);
-                            (now.voters().containsAll(list) ? others : copied).set(slot);
+                            (now.voters().containsAll(replicaSet) ? others : withTransfer).set(slot);
                         }
                     });
                 } else if (kept != null) {
-                    slots.addTo(givenUp.computeIfAbsent(kept, l -> new BitSet(SlotSet.SLOTS)));
+                    slots.addTo(cancelled.computeIfAbsent(kept, l -> new BitSet(SlotSet.SLOTS)));
                 }
             });
         }
         List<MetadataRecord> records = new ArrayList<>();
-        if (!givenUp.isEmpty()) {
-            records.add(assigned(givenUp));
+        if (!cancelled.isEmpty()) {
+            records.add(assigned(cancelled));
         }
-        SlotSet now = room.among(
-                SlotSet.of(copied),
+        SlotSet now = limiter.select(
+                SlotSet.of(withTransfer),
                 SlotSet.of(others),
                 metadata.view(),
                 placed(),
                 node -> nodeStates.of(node).unhealthyReason == null,
                 node -> !nodeStates.of(node).isUnhealthy());
-        begun.forEach((list, slots) -> {
-            SlotSet theirs = SlotSet.of(slots).intersection(now);
-            if (!theirs.isEmpty()) {
-                records.add(new MetadataRecord.MoveBegun(list, theirs));
+        toStart.forEach((replicaSet, slots) -> {
+            SlotSet selected = SlotSet.of(slots).intersection(now);
+            if (!selected.isEmpty()) {
+                records.add(new MetadataRecord.MoveBegun(replicaSet, selected));
             }
         });
         return records;
@@ -117,14 +117,14 @@ public final class Moves {
      * Returns the slots of a share that need another replica set than their current or pending one, grouped by that
      * set.
      */
-    private Map<List<Disk>, SlotSet> otherLists(View.Share share) {
+    private Map<List<Disk>, SlotSet> slotsNeedingOtherSet(View.Share share) {
         Assignment now = share.assignment();
-        List<Disk> coming = now.next().isEmpty() ? now.voters() : now.next();
+        List<Disk> upcoming = now.next().isEmpty() ? now.voters() : now.next();
         Map<List<Disk>, SlotSet> others = new LinkedHashMap<>();
-        placed().of(share.slots(), Disk.nodes(coming)).forEach((ids, slots) -> {
-            List<Disk> list = wanted(ids, now);
-            if (list != null && !list.equals(coming)) {
-                others.merge(list, slots, SlotSet::union);
+        placed().of(share.slots(), Disk.nodes(upcoming)).forEach((ids, slots) -> {
+            List<Disk> replicaSet = wanted(ids, now);
+            if (replicaSet != null && !replicaSet.equals(upcoming)) {
+                others.merge(replicaSet, slots, SlotSet::union);
             }
         });
         return others;
@@ -139,22 +139,22 @@ public final class Moves {
             return now.voters();
         }
         View view = metadata.view();
-        List<Disk> list = new ArrayList<>();
+        List<Disk> replicaSet = new ArrayList<>();
         for (String id : ids) {
             Member member = view.member(id);
             if (member != null) {
-                Disk here = new Disk(id, member.dataId());
-                if (now.voters().contains(here) || member.isUp()) {
-                    list.add(here);
+                Disk currentDisk = new Disk(id, member.dataId());
+                if (now.voters().contains(currentDisk) || member.isUp()) {
+                    replicaSet.add(currentDisk);
                 }
             }
         }
-        boolean isEnough = !list.isEmpty()
-                && list.size() >= Math.min(ids.size(), now.voters().size());
-        boolean isThere = list.size() < now.voters().size()
-                ? list.stream().allMatch(view::isUp)
-                : Majority.of(list, view::isUp);
-        return isEnough && isThere ? list : null;
+        boolean isEnough = !replicaSet.isEmpty()
+                && replicaSet.size() >= Math.min(ids.size(), now.voters().size());
+        boolean isAvailable = replicaSet.size() < now.voters().size()
+                ? replicaSet.stream().allMatch(view::isUp)
+                : Majority.of(replicaSet, view::isUp);
+        return isEnough && isAvailable ? replicaSet : null;
     }
 
     /** Returns the target's nodes for each slot, which are computed once for each target. */
@@ -184,41 +184,41 @@ public final class Moves {
             return Decision.replyOnly(Reply.error(
                     ErrorCode.UNAVAILABLE, "moves are paused or cancelled; slots stay as they are"));
         }
-        Map<ListKey, BitSet> slotsByList = new LinkedHashMap<>();
+        Map<SetWithPrimary, BitSet> slotsBySet = new LinkedHashMap<>();
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
                 Assignment now = active(slot, entry.term());
-                boolean isTheirs = now != null
+                boolean isSenderPrimary = now != null
                         && now.primary().equals(from)
                         && now.primaryIncarnation() == incarnation;
-                ListKey after = now != null && isTheirs ? withPrimary(now.next(), heir(now)) : null;
+                SetWithPrimary after = now != null && isSenderPrimary ? withPrimary(now.next(), nextPrimary(now)) : null;
                 if (after != null) {
-                    slotsByList
-                            .computeIfAbsent(after, list -> new BitSet(SlotSet.SLOTS))
+                    slotsBySet
+                            .computeIfAbsent(after, replicaSet -> new BitSet(SlotSet.SLOTS))
                             .set(slot);
                 }
             });
         }
-        if (slotsByList.isEmpty()) {
+        if (slotsBySet.isEmpty()) {
             return Decision.replyOnly(Reply.error(
                     ErrorCode.UNAVAILABLE,
                     "none of these slots has a pending replica set in that term; they stay as they are"));
         }
-        return new Decision(List.of(assigned(slotsByList)), Reply.ok());
+        return new Decision(List.of(assigned(slotsBySet)), Reply.ok());
     }
 
-    private static MetadataRecord assigned(Map<ListKey, BitSet> slotsByList) {
-        List<ReplicaSetSlots> lists = new ArrayList<>();
-        slotsByList.forEach((list, slots) ->
-                lists.add(new ReplicaSetSlots(list.voters, list.primary, SlotSet.of(slots))));
-        return new MetadataRecord.SlotsAssigned(lists);
+    private static MetadataRecord assigned(Map<SetWithPrimary, BitSet> slotsBySet) {
+        List<ReplicaSetSlots> wantedSets = new ArrayList<>();
+        slotsBySet.forEach((replicaSet, slots) ->
+                wantedSets.add(new ReplicaSetSlots(replicaSet.voters, replicaSet.primary, SlotSet.of(slots))));
+        return new MetadataRecord.SlotsAssigned(wantedSets);
     }
 
     /**
      * The current primary stays unless the slot's preferred primary is a new member. That member has everything now. A
      * later handoff to it would need a term of its own, and requests would wait once more.
      */
-    private String heir(Assignment now) {
+    private String nextPrimary(Assignment now) {
         return now.next().stream()
                 .limit(1)
                 .filter(preferred -> !now.voters().contains(preferred))
@@ -228,32 +228,32 @@ public final class Moves {
                 .orElse(now.primary());
     }
 
-    private record ListKey(List<Disk> voters, String primary) {}
+    private record SetWithPrimary(List<Disk> voters, String primary) {}
 
     /**
      * Returns the replica set with its primary, which stays if it is in the set, UP, and has lost no writes. Returns
      * null if the set is empty or lacks a majority of such members.
      */
-    private @Nullable ListKey withPrimary(List<Disk> list, String primary) {
+    private @Nullable SetWithPrimary withPrimary(List<Disk> replicaSet, String primary) {
         View view = metadata.view();
-        if (list.isEmpty()) {
+        if (replicaSet.isEmpty()) {
             return null;
         }
-        List<String> able = list.stream()
-                .filter(voter -> isSound(view.holder(voter)))
+        List<String> eligible = replicaSet.stream()
+                .filter(voter -> isUpAndIntact(view.holder(voter)))
                 .map(Disk::node)
                 .toList();
-        if (able.size() < Majority.of(list.size())) {
+        if (eligible.size() < Majority.of(replicaSet.size())) {
             return null;
         }
-        String well = able.stream()
+        String healthy = eligible.stream()
                 .filter(node -> !nodeStates.of(node).isUnhealthy())
                 .findFirst()
-                .orElse(able.get(0));
-        return new ListKey(list, able.contains(primary) ? primary : well);
+                .orElse(eligible.get(0));
+        return new SetWithPrimary(replicaSet, eligible.contains(primary) ? primary : healthy);
     }
 
-    private static boolean isSound(@Nullable Member holder) {
+    private static boolean isUpAndIntact(@Nullable Member holder) {
         return holder != null && holder.isUp() && !holder.doubtful();
     }
 
@@ -286,31 +286,31 @@ public final class Moves {
      * Returns the slots that still need this member. The current replica set names it, with any disk, or its current
      * disk is in the pending set or in an earlier one that still counts.
      */
-    SlotSet needing(Member member) {
+    SlotSet slotsNeeding(Member member) {
         Disk disk = member.disk();
         return metadata.where(state -> state.assignment().voter(member.id()) != null
                 || state.assignment().next().contains(disk)
-                || state.replicaSets().stream().anyMatch(list -> list.contains(disk)));
+                || state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
     }
 
     public boolean isNeeded(Member member) {
-        return !needing(member).isEmpty();
+        return !slotsNeeding(member).isEmpty();
     }
 
     /** Returns the slots whose replica set does not match the target yet. */
-    public SlotSet left() {
-        BitSet left = new BitSet(SlotSet.SLOTS);
+    public SlotSet remaining() {
+        BitSet remaining = new BitSet(SlotSet.SLOTS);
         View view = metadata.view();
         for (View.Share share : view.shares()) {
             List<Disk> voters = share.assignment().voters();
             boolean replaced = voters.stream().anyMatch(voter -> isReplaced(view, voter));
             placed().of(share.slots(), Disk.nodes(voters)).forEach((ids, slots) -> {
                 if (replaced || !ids.equals(Disk.nodes(voters))) {
-                    slots.addTo(left);
+                    slots.addTo(remaining);
                 }
             });
         }
-        return SlotSet.of(left);
+        return SlotSet.of(remaining);
     }
 
     private static boolean isReplaced(View view, Disk voter) {

@@ -62,7 +62,7 @@ public final class Rebalance {
             case "PLAN" -> plan(request, target);
             case "STATUS" -> Decision.replyOnly(status());
             case "START" ->
-                set(target.withMembers(ringMembership.counted(now.getAsLong()))
+                set(target.withMembers(ringMembership.ringMembers(now.getAsLong()))
                         .withMode(Target.Mode.RUNNING));
             case "RESUME" -> set(target.withMode(Target.Mode.RUNNING));
             case "PAUSE" -> set(target.withMode(Target.Mode.PAUSED));
@@ -89,18 +89,18 @@ public final class Rebalance {
     }
 
     private Decision plan(Request request, Target target) {
-        List<RingMember> counted = ringMembership.counted(now.getAsLong());
-        String wrong = SupposedSite.wrong(request, counted);
-        return wrong == null
+        List<RingMember> ringMembers = ringMembership.ringMembers(now.getAsLong());
+        String problem = SupposedSite.wrong(request, ringMembers);
+        return problem == null
                 ? Decision.replyOnly(
-                        plan(Reply.ok(), target.withMembers(SupposedSite.among(counted, request))))
-                : Decision.refused(wrong);
+                        plan(Reply.ok(), target.withMembers(SupposedSite.among(ringMembers, request))))
+                : Decision.refused(problem);
     }
 
     private Reply plan(Reply reply, Target target) {
         int virtualNodes = metadata.view().virtualNodes();
         PlacedSlots placed = PlacedSlots.compute(target.members(), target.replicas(), virtualNodes);
-        Reply moves = planFor(placed, target.bytesPerSecond()).addedTo(reply, this::needing);
+        Reply moves = planFor(placed, target.bytesPerSecond()).addedTo(reply, this::slotsNeeding);
         return new PlacementSummary(target.members(), placed, this::isDown)
                 .addedTo(moves)
                 .with("epoch", metadata.view().epoch());
@@ -115,14 +115,14 @@ public final class Rebalance {
     Reply status() {
         Target target = metadata.target();
         return planFor(moves.placed(), target.bytesPerSecond())
-                .addedTo(Reply.ok(), this::needing)
+                .addedTo(Reply.ok(), this::slotsNeeding)
                 .with("moves", target.mode().name().toLowerCase(Locale.ROOT))
                 .with("throttle", target.bytesPerSecond());
     }
 
-    private int needing(String node) {
+    private int slotsNeeding(String node) {
         Member member = metadata.view().member(node);
-        return member == null ? 0 : moves.needing(member).size();
+        return member == null ? 0 : moves.slotsNeeding(member).size();
     }
 
     private Plan planFor(PlacedSlots placed, long bytesPerSecond) {

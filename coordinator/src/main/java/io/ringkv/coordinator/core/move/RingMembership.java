@@ -42,7 +42,7 @@ public final class RingMembership {
     private final Map<String, Long> downSince = new TreeMap<>();
     private List<RingMember> wanted = List.of();
     private long wantedSince;
-    private long newsSince = NEVER;
+    private long changedSince = NEVER;
 
     public RingMembership(CoordinatorConfig config, Metadata metadata, Moves moves) {
         this.config = config;
@@ -51,10 +51,10 @@ public final class RingMembership {
     }
 
     /** Resets the timers, because a new leader does not know how long nodes have been down. */
-    public void began() {
+    public void becameLeader() {
         downSince.clear();
         wanted = List.of();
-        newsSince = NEVER;
+        changedSince = NEVER;
     }
 
     /**
@@ -66,24 +66,24 @@ public final class RingMembership {
         if (!view.formed()) {
             return List.of();
         }
-        rememberWhoIsDown(now, view);
-        List<MetadataRecord> gone = removeEmptyMembers();
-        if (!gone.isEmpty() || config.manualMoves()) {
-            return gone;
+        trackDownMembers(now, view);
+        List<MetadataRecord> removals = removeEmptyMembers();
+        if (!removals.isEmpty() || config.manualMoves()) {
+            return removals;
         }
-        List<RingMember> counted = counted(now);
-        if (!counted.equals(wanted)) {
-            wanted = counted;
+        List<RingMember> ringMembers = ringMembers(now);
+        if (!ringMembers.equals(wanted)) {
+            wanted = ringMembers;
             wantedSince = now;
         }
-        boolean isNews = !counted.equals(metadata.target().members());
-        newsSince = isNews && newsSince != NEVER ? newsSince : now;
-        boolean isSettled =
-                now - wantedSince >= SETTLE_NANOS || now - newsSince >= SETTLE_NANOS_MAX;
-        return isNews && isSettled ? set(metadata.target().withMembers(counted)) : List.of();
+        boolean differsFromTarget = !ringMembers.equals(metadata.target().members());
+        changedSince = differsFromTarget && changedSince != NEVER ? changedSince : now;
+        boolean isStable =
+                now - wantedSince >= SETTLE_NANOS || now - changedSince >= SETTLE_NANOS_MAX;
+        return differsFromTarget && isStable ? set(metadata.target().withMembers(ringMembers)) : List.of();
     }
 
-    private void rememberWhoIsDown(long now, View view) {
+    private void trackDownMembers(long now, View view) {
         downSince.keySet().removeIf(id -> !isDown(view.member(id)));
         for (Member member : view.members()) {
             if (isDown(member)) {
@@ -97,7 +97,7 @@ public final class RingMembership {
     }
 
     /** Returns the members that belong on the ring: those that are UP, and those on the ring that may return. */
-    List<RingMember> counted(long now) {
+    List<RingMember> ringMembers(long now) {
         Target target = metadata.target();
         List<Member> staying = new ArrayList<>();
         List<Member> overdue = new ArrayList<>();
@@ -133,8 +133,8 @@ public final class RingMembership {
         Target target = metadata.target();
         for (Map.Entry<String, Target.Leaving> entry : target.leaving().entrySet()) {
             Member member = metadata.view().member(entry.getKey());
-            boolean goes = entry.getValue() == Target.Leaving.GOES;
-            if (member == null || goes && !moves.isNeeded(member)) {
+            boolean isRemoval = entry.getValue() == Target.Leaving.GOES;
+            if (member == null || isRemoval && !moves.isNeeded(member)) {
                 target = target.withoutLeaving(entry.getKey());
                 if (member != null) {
                     records.add(new MetadataRecord.MemberStateChanged(
@@ -153,7 +153,7 @@ public final class RingMembership {
      * removed.
      */
     public Decision drain(long now, String id) {
-        return leaves(now, id, Target.Leaving.DRAINS);
+        return startLeaving(now, id, Target.Leaving.DRAINS);
     }
 
     /**
@@ -165,16 +165,16 @@ public final class RingMembership {
     public Decision remove(long now, String id, @Nullable String dataId) {
         Member member = metadata.view().member(id);
         return member == null || dataId == null || dataId.equals(member.dataId())
-                ? leaves(now, id, Target.Leaving.GOES)
+                ? startLeaving(now, id, Target.Leaving.GOES)
                 : Decision.refused(id
                         + " has joined again with another disk than the one to remove, and stays."
                         + " To remove it anyway, repeat the request");
     }
 
-    private Decision leaves(long now, String id, Target.Leaving how) {
+    private Decision startLeaving(long now, String id, Target.Leaving kind) {
         Member member = metadata.view().member(id);
         Target target = metadata.target();
-        if (how == Target.Leaving.DRAINS && target.leaving().get(id) == Target.Leaving.GOES) {
+        if (kind == Target.Leaving.DRAINS && target.leaving().get(id) == Target.Leaving.GOES) {
             return Decision.refused(id
                     + " is being removed, for which it is drained already; it stays a"
                     + " member after: kv drain --cancel " + id + ", and then kv drain " + id);
@@ -188,12 +188,12 @@ public final class RingMembership {
         if (!metadata.view().formed()) {
             return NOT_FORMED;
         }
-        Target counting = counting(now);
-        Target without = counting.withLeaving(id, how);
+        Target currentTarget = currentTarget(now);
+        Target without = currentTarget.withLeaving(id, kind);
         long others = countUp(without);
-        boolean isMissed = moves.isNeeded(member) || counting.isOnRing(id);
-        if (isMissed && others < target.replicas()) {
-            return Decision.refused(tooFew(id, others, target.replicas()) + uncounted());
+        boolean isInUse = moves.isNeeded(member) || currentTarget.isOnRing(id);
+        if (isInUse && others < target.replicas()) {
+            return Decision.refused(tooFewNodesMessage(id, others, target.replicas()) + manualMovesHint());
         }
         List<MetadataRecord> records = new ArrayList<>();
         if (member.state() == MemberState.UP) {
@@ -203,19 +203,19 @@ public final class RingMembership {
         return new Decision(records, Reply.ok());
     }
 
-    private static String tooFew(String without, long nodes, int copies) {
+    private static String tooFewNodesMessage(String without, long nodes, int replicas) {
         if (nodes == 0) {
             return "without " + without + " there would be no node at all; start another one first";
         }
         return "without " + without + " there would be " + nodes + (nodes == 1 ? " node" : " nodes")
-                + " for " + copies + " copies of each key; start another node first, or keep fewer"
+                + " for " + replicas + " copies of each key; start another node first, or keep fewer"
                 + " copies: kv set-replicas " + nodes;
     }
 
     /** Returns the target with new nodes, unless an operator decides when they are added. */
-    private Target counting(long now) {
+    private Target currentTarget(long now) {
         Target target = metadata.target();
-        return config.manualMoves() ? target : target.withMembers(counted(now));
+        return config.manualMoves() ? target : target.withMembers(ringMembers(now));
     }
 
     /** Returns how many members on the ring are UP. */
@@ -226,14 +226,14 @@ public final class RingMembership {
                 .count();
     }
 
-    private String uncounted() {
+    private String manualMovesHint() {
         return config.manualMoves()
                 ? "; nodes that have joined are counted after kv rebalance start"
                 : "";
     }
 
     /** Handles {@code DRAIN --cancel node}: puts the node back on the ring. */
-    public Decision stay(String id) {
+    public Decision cancelLeaving(String id) {
         Member member = metadata.view().member(id);
         if (member == null || !metadata.target().leaving().containsKey(id)) {
             return Decision.refused("node " + id + " is not leaving; nothing was changed");
@@ -255,27 +255,27 @@ public final class RingMembership {
         if (!number.matches("[1-7]")) {
             return Decision.refused("the number of copies is 1 to 7, not " + number);
         }
-        int copies = Integer.parseInt(number);
+        int replicas = Integer.parseInt(number);
         if (!metadata.view().formed()) {
             return NOT_FORMED;
         }
-        Target target = counting(now);
+        Target target = currentTarget(now);
         long up = countUp(target);
-        if (copies > up) {
-            return Decision.refused(copies + " copies need as many nodes, and " + up
-                    + " are UP; start more nodes first" + uncounted());
+        if (replicas > up) {
+            return Decision.refused(replicas + " copies need as many nodes, and " + up
+                    + " are UP; start more nodes first" + manualMovesHint());
         }
-        boolean givesUp = metadata.view().shares().stream()
-                .anyMatch(share -> share.assignment().voters().size() > copies);
-        Target there = givesUp && !config.manualMoves() ? withoutTheDown(target) : target;
-        return new Decision(set(there.withReplicas(copies)), Reply.ok());
+        boolean shrinks = metadata.view().shares().stream()
+                .anyMatch(share -> share.assignment().voters().size() > replicas);
+        Target newTarget = shrinks && !config.manualMoves() ? withoutDownNodes(target) : target;
+        return new Decision(set(newTarget.withReplicas(replicas)), Reply.ok());
     }
 
     /**
      * Removes nodes that are DOWN from the ring, so that no live replica is dropped in favour of a missing one. Nodes
      * that return are added again.
      */
-    private Target withoutTheDown(Target target) {
+    private Target withoutDownNodes(Target target) {
         return target.withMembers(target.members().stream()
                 .filter(onRing -> isUp(metadata.view().member(onRing.id())))
                 .toList());

@@ -81,7 +81,7 @@ public class RingMembershipTest {
         for (int at = 0; at < 10; at++) {
             assertThat(manual.updateRing(at * SECOND)).isEmpty();
         }
-        assertThat(manual.counted(10 * SECOND)).extracting(RingMember::id).contains("n5");
+        assertThat(manual.ringMembers(10 * SECOND)).extracting(RingMember::id).contains("n5");
     }
 
     @Test
@@ -115,11 +115,11 @@ public class RingMembershipTest {
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
         settles(0, 20);
         assertThat(counted()).doesNotContain("n2");
-        apply(ringMembership.stay("n2"));
+        apply(ringMembership.cancelLeaving("n2"));
         assertThat(cluster.state("n2")).isEqualTo(MemberState.UP);
         settles(20, 25);
         assertThat(counted()).contains("n2");
-        assertThat(ringMembership.stay("n2").reply().text()).contains("is not leaving");
+        assertThat(ringMembership.cancelLeaving("n2").reply().text()).contains("is not leaving");
     }
 
     @Test
@@ -188,7 +188,7 @@ public class RingMembershipTest {
         apply(manual.drain(0, "n1"));
         assertThat(manual.drain(0, "n2").reply().text())
                 .contains("2 nodes for 3 copies", "kv rebalance start");
-        apply(manual.stay("n1"));
+        apply(manual.cancelLeaving("n1"));
         assertThat(counted()).contains("n1");
     }
 

@@ -20,52 +20,52 @@ import java.util.function.Predicate;
  * is busy while it receives its first slots, which slows down other processes on its machine. The limit is therefore
  * lower until the node has some slots.
  */
-public final class MoveRoom {
+public final class MoveLimiter {
     /** Enough to keep every node sending. */
-    private static final int MOST = 2_048;
+    private static final int MOVES_MAX = 2_048;
 
-    private static final int MOST_WITH_A_NEW_NODE = 512;
+    private static final int MOVES_WITH_NEW_NODE_MAX = 512;
 
     /**
      * The limit for slots that get no new replica. If the target changes during their moves, each of them needs another
      * term, so the number is limited.
      */
-    private static final int MOST_WITHOUT = 4_096;
+    private static final int MOVES_WITHOUT_TRANSFER_MAX = 4_096;
 
     /** A node is new if it has less than 1/8 of its future slots. A node with a replaced disk is new again. */
-    private static final int NEW_PART = 8;
+    private static final int NEW_NODE_DIVISOR = 8;
 
-    private final int most;
-    private final int mostWithNew;
+    private final int movesMax;
+    private final int movesWithNewNodeMax;
 
-    MoveRoom() {
-        this(MOST, MOST_WITH_A_NEW_NODE);
+    MoveLimiter() {
+        this(MOVES_MAX, MOVES_WITH_NEW_NODE_MAX);
     }
 
-    public MoveRoom(int most, int mostWithNew) {
-        this.most = most;
-        this.mostWithNew = mostWithNew;
+    public MoveLimiter(int movesMax, int movesWithNewNodeMax) {
+        this.movesMax = movesMax;
+        this.movesWithNewNodeMax = movesWithNewNodeMax;
     }
 
     /**
      * Returns the first of these slots that fit into their primaries' quotas. A primary gets new moves when half of the
      * previous ones are done.
      *
-     * @param copied slots that need a transfer to a new replica
+     * @param withTransfer slots that need a transfer to a new replica
      * @param others slots whose pending replica set has only current voters
-     * @param takesCopies whether a node has space for transfers
-     * @param isWell whether a node accepts all writes; slots without new replicas need nothing else
+     * @param acceptsTransfers whether a node has space for transfers
+     * @param isHealthy whether a node accepts all writes; slots without new replicas need nothing else
      */
-    SlotSet among(
-            SlotSet copied,
+    SlotSet select(
+            SlotSet withTransfer,
             SlotSet others,
             View view,
             PlacedSlots placed,
-            Predicate<String> takesCopies,
-            Predicate<String> isWell) {
-        int atOnce = hasNewNode(view, placed) ? mostWithNew : most;
-        return next(copied, atOnce, view, begun(view, true, takesCopies))
-                .union(next(others, MOST_WITHOUT, view, begun(view, false, isWell)));
+            Predicate<String> acceptsTransfers,
+            Predicate<String> isHealthy) {
+        int limit = hasNewNode(view, placed) ? movesWithNewNodeMax : movesMax;
+        return next(withTransfer, limit, view, countMoving(view, true, acceptsTransfers))
+                .union(next(others, MOVES_WITHOUT_TRANSFER_MAX, view, countMoving(view, false, isHealthy)));
     }
 
     /**
@@ -73,7 +73,7 @@ public final class MoveRoom {
      * block the others.
      */
     private static SlotSet next(
-            SlotSet waiting, int atOnce, View view, Map<String, Integer> begunByPrimary) {
+            SlotSet waiting, int limit, View view, Map<String, Integer> movingByPrimary) {
         Map<String, BitSet> slotsByPrimary = new TreeMap<>();
         view.shares()
                 .forEach(share -> share.slots()
@@ -81,14 +81,14 @@ public final class MoveRoom {
                                 share.assignment().primary(), node -> new BitSet(SlotSet.SLOTS))));
         slotsByPrimary.values().removeIf(slots -> !SlotSet.of(slots).intersects(waiting));
         Set<String> primaries = new TreeSet<>(slotsByPrimary.keySet());
-        primaries.addAll(begunByPrimary.keySet());
+        primaries.addAll(movingByPrimary.keySet());
         int parts = Math.max(1, primaries.size());
-        int each = (atOnce + parts - 1) / parts;
+        int quota = (limit + parts - 1) / parts;
         BitSet next = new BitSet(SlotSet.SLOTS);
         slotsByPrimary.forEach((node, slots) -> {
-            int room = each - begunByPrimary.getOrDefault(node, 0);
-            if (room >= each / 2) {
-                first(SlotSet.of(slots).intersection(waiting), room).addTo(next);
+            int available = quota - movingByPrimary.getOrDefault(node, 0);
+            if (available >= quota / 2) {
+                first(SlotSet.of(slots).intersection(waiting), available).addTo(next);
             }
         });
         return SlotSet.of(next);
@@ -107,34 +107,34 @@ public final class MoveRoom {
     }
 
     /** Counts the moving slots of each primary. Slots that wait for a node that is down or unhealthy do not count. */
-    private static Map<String, Integer> begun(View view, boolean copied, Predicate<String> isWell) {
+    private static Map<String, Integer> countMoving(View view, boolean withTransfer, Predicate<String> isHealthy) {
         Map<String, Integer> byPrimary = new TreeMap<>();
         view.shares().stream()
                 .filter(share -> !share.assignment().next().isEmpty()
-                        && share.assignment().learners().isEmpty() != copied
+                        && share.assignment().learners().isEmpty() != withTransfer
                         && !PrimarySelector.lacksPrimary(view, share.assignment())
                         && share.assignment().next().stream()
-                                .allMatch(voter -> view.isUp(voter) && isWell.test(voter.node())))
+                                .allMatch(voter -> view.isUp(voter) && isHealthy.test(voter.node())))
                 .forEach(share -> byPrimary.merge(
                         share.assignment().primary(), share.slots().size(), Integer::sum));
         return byPrimary;
     }
 
     private static boolean hasNewNode(View view, PlacedSlots placed) {
-        Map<String, Integer> has = new LinkedHashMap<>();
+        Map<String, Integer> currentSlots = new LinkedHashMap<>();
         for (View.Share share : view.shares()) {
             share.assignment().voters().stream()
                     .filter(view::isUp)
-                    .forEach(voter -> has.merge(voter.node(), share.slots().size(), Integer::sum));
+                    .forEach(voter -> currentSlots.merge(voter.node(), share.slots().size(), Integer::sum));
         }
-        Map<String, Integer> gets = new LinkedHashMap<>();
+        Map<String, Integer> targetSlots = new LinkedHashMap<>();
         placed.all()
                 .forEach((nodes, slots) ->
-                        nodes.forEach(node -> gets.merge(node, slots.size(), Integer::sum)));
+                        nodes.forEach(node -> targetSlots.merge(node, slots.size(), Integer::sum)));
         return view.members().stream()
                 .filter(member -> member.state() == MemberState.UP)
                 .map(Member::id)
                 .anyMatch(
-                        node -> has.getOrDefault(node, 0) < gets.getOrDefault(node, 0) / NEW_PART);
+                        node -> currentSlots.getOrDefault(node, 0) < targetSlots.getOrDefault(node, 0) / NEW_NODE_DIVISOR);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** Three nodes hold all slots, a fourth is added to the target ring, and the number of concurrent moves is limited. */
-class MoveRoomTest {
+class MoveLimiterTest {
     private static final Disk N4 = new Disk("n4", "d4");
 
     private final Cluster cluster = Cluster.formed(3, 3);
@@ -44,7 +44,7 @@ class MoveRoomTest {
 
     @Test
     void so_many_begin_at_once_and_more_when_half_of_a_primarys_are_done() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
+        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
         SlotSet first = cluster.moving()
@@ -68,7 +68,7 @@ class MoveRoomTest {
 
     @Test
     void few_slots_move_at_once_until_a_node_that_is_new_has_some() {
-        Moves careful = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(3_000, 900));
+        Moves careful = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(3_000, 900));
         for (int atOnce : new int[] {900, 900, 3_000}) {
             cluster.apply(careful.next());
             assertThat(cluster.moving().size()).isEqualTo(atOnce);
@@ -83,7 +83,7 @@ class MoveRoomTest {
         three.register(Cluster.registration("n1", 11, "new").build(), false);
         three.apply(three.membership.up("n1"));
         three.activateAllTerms();
-        Moves careful = new Moves(three.metadata, three.nodeStates, new MoveRoom(3_000, 900));
+        Moves careful = new Moves(three.metadata, three.nodeStates, new MoveLimiter(3_000, 900));
         three.apply(careful.next());
         assertThat(three.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(900);
     }
@@ -91,7 +91,7 @@ class MoveRoomTest {
     @Test
     void more_slots_at_once_give_copies_up_than_get_new_ones() {
         cluster.reduceToTwoReplicas();
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
+        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
         assertThat(cluster.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(90 + 4_098);
@@ -99,7 +99,7 @@ class MoveRoomTest {
 
     @Test
     void what_waits_for_a_node_that_is_away_takes_nobodys_room() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
+        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         cluster.apply(cluster.membership.down("n4"));
         cluster.join("n5");
@@ -112,7 +112,7 @@ class MoveRoomTest {
 
     @Test
     void what_waits_for_a_node_whose_disk_is_full_takes_nobodys_room() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
+        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
         cluster.join("n5");
@@ -126,7 +126,7 @@ class MoveRoomTest {
     /** That primary may be the only node that cannot reach the learner. */
     @Test
     void what_one_primary_does_not_get_done_takes_nobody_elses_room() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveRoom(90, 90));
+        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         for (int i = 0; i < 10; i++) {
             cluster.apply(few.next());
             SlotSet ofN1 = cluster.slotsWhere(a -> a.primary().equals("n1"));
@@ -148,7 +148,7 @@ class MoveRoomTest {
                 .filter(member -> member.id().equals("n3") || member.id().equals("n4"))
                 .toList();
         single.apply(List.of(new MetadataRecord.TargetSet(target.withMembers(stay))));
-        single.apply(new Moves(single.metadata, single.nodeStates, new MoveRoom(90, 90)).next());
+        single.apply(new Moves(single.metadata, single.nodeStates, new MoveLimiter(90, 90)).next());
         SlotSet moving = single.slotsWhere(a -> !a.next().isEmpty());
         assertThat(moving.size()).isEqualTo(90);
         assertThat(moving.intersection(single.primariesOf("n1")).isEmpty()).isTrue();
