@@ -24,7 +24,7 @@ class MoveLimiterTest {
     private final Cluster cluster = Cluster.formed(3, 3);
 
     @BeforeEach
-    void a_fourth_is_counted() {
+    void add_a_fourth_node_to_the_ring() {
         cluster.activateAllTerms();
         cluster.join("n4");
         cluster.addMembersToTarget();
@@ -43,7 +43,7 @@ class MoveLimiterTest {
     }
 
     @Test
-    void so_many_begin_at_once_and_more_when_half_of_a_primarys_are_done() {
+    void moves_start_up_to_the_limit_and_refill_when_half_of_a_primarys_are_done() {
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
@@ -89,7 +89,7 @@ class MoveLimiterTest {
     }
 
     @Test
-    void more_slots_at_once_give_copies_up_than_get_new_ones() {
+    void more_slots_may_drop_replicas_at_once_than_may_gain_them() {
         cluster.reduceToTwoReplicas();
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
@@ -98,7 +98,7 @@ class MoveLimiterTest {
     }
 
     @Test
-    void what_waits_for_a_node_that_is_away_takes_nobodys_room() {
+    void moves_to_a_down_node_do_not_count_against_the_limit() {
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         cluster.apply(cluster.membership.down("n4"));
@@ -111,7 +111,7 @@ class MoveLimiterTest {
     }
 
     @Test
-    void what_waits_for_a_node_whose_disk_is_full_takes_nobodys_room() {
+    void moves_to_a_node_with_a_full_disk_do_not_count_against_the_limit() {
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(few.next());
         cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
@@ -125,7 +125,7 @@ class MoveLimiterTest {
 
     /** That primary may be the only node that cannot reach the learner. */
     @Test
-    void what_one_primary_does_not_get_done_takes_nobody_elses_room() {
+    void stuck_moves_of_one_primary_do_not_block_other_primaries() {
         Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         for (int i = 0; i < 10; i++) {
             cluster.apply(few.next());
@@ -139,7 +139,7 @@ class MoveLimiterTest {
     }
 
     @Test
-    void slots_whose_primary_is_gone_take_nobodys_room() {
+    void slots_whose_primary_is_down_do_not_count_against_the_limit() {
         Cluster single = Cluster.formed(1, 4);
         single.activateAllTerms();
         single.apply(single.membership.down("n1"));

@@ -27,13 +27,13 @@ class MovesTest {
     private final Moves moves = cluster.moves;
 
     @BeforeEach
-    void a_fourth_is_counted() {
+    void add_a_fourth_node_to_the_ring() {
         cluster.activateAllTerms();
         cluster.join("n4");
         cluster.addMembersToTarget();
     }
 
-    private void begin() {
+    private void startMoves() {
         cluster.apply(moves.next());
     }
 
@@ -42,9 +42,9 @@ class MovesTest {
     }
 
     @Test
-    void its_share_of_the_slots_gets_another_list_in_the_same_term_and_once() {
+    void the_new_nodes_share_gets_a_pending_replica_set_once_and_in_the_same_term() {
         long term = cluster.assignment(0).term();
-        begin();
+        startMoves();
         SlotSet gets = cluster.slotsWhere(a -> a.learners().contains(N4));
         assertThat(gets.size()).isBetween(11_000, 13_600);
         assertThat(cluster.slotsWhere(a -> a.term() == term)).isEqualTo(SlotSet.ALL);
@@ -53,7 +53,7 @@ class MovesTest {
     }
 
     @Test
-    void no_copy_is_given_up_for_one_that_is_away() {
+    void no_replica_is_dropped_in_favour_of_a_down_node() {
         cluster.reduceToTwoReplicas();
         cluster.apply(cluster.membership.down("n1"));
         cluster.activateAllTerms();
@@ -66,7 +66,7 @@ class MovesTest {
 
     @Test
     void while_moves_are_paused_no_term_begins_for_them() {
-        begin();
+        startMoves();
         cluster.apply(List.of(new MetadataRecord.TargetSet(
                 cluster.metadata.target().withMode(Target.Mode.PAUSED))));
         assertThat(cluster.promote(aSlotThatN4Gets()).reply().isError()).isTrue();
@@ -74,7 +74,7 @@ class MovesTest {
 
     @Test
     void nothing_begins_before_the_last_change_is_active() {
-        begin();
+        startMoves();
         int slot = aSlotThatN4Gets();
         cluster.apply(cluster.promote(slot).records());
         cluster.apply(List.of(new MetadataRecord.TargetSet(
@@ -87,13 +87,13 @@ class MovesTest {
     }
 
     @Test
-    void the_primary_of_the_term_says_when() {
-        begin();
+    void only_the_primary_of_the_current_term_can_promote() {
+        startMoves();
         int slot = aSlotThatN4Gets();
         Assignment before = cluster.assignment(slot);
-        Decision notIts = moves.promote(
+        Decision notThePrimary = moves.promote(
                 "n4", 4, List.of(new SlotTerms.Entry(before.term(), SlotSet.parse("" + slot))));
-        assertThat(notIts.reply().isError()).isTrue();
+        assertThat(notThePrimary.reply().isError()).isTrue();
         cluster.apply(cluster.promote(slot).records());
         Assignment after = cluster.assignment(slot);
         assertThat(after.voters()).isEqualTo(before.next());
@@ -109,8 +109,8 @@ class MovesTest {
     }
 
     @Test
-    void a_new_node_leads_at_once_what_belongs_to_it_and_nothing_else() {
-        begin();
+    void a_new_node_becomes_primary_at_once_only_where_it_is_the_preferred_primary() {
+        startMoves();
         SlotSet preferred = cluster.slotsWhere(a -> a.next().indexOf(N4) == 0);
         cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
         int notNow = preferred.first();
@@ -129,8 +129,8 @@ class MovesTest {
     }
 
     @Test
-    void a_primary_that_moves_away_is_followed_by_a_sound_one() {
-        begin();
+    void a_primary_that_leaves_the_replica_set_is_succeeded_by_a_healthy_voter() {
+        startMoves();
         int slot = cluster.slotsWhere(a -> !a.next().isEmpty()
                         && a.next().stream().noneMatch(voter -> voter.node().equals(a.primary())))
                 .first();
@@ -141,8 +141,8 @@ class MovesTest {
     }
 
     @Test
-    void a_target_that_has_changed_gives_the_move_up_in_a_new_term() {
-        begin();
+    void a_changed_target_aborts_the_move_in_a_new_term() {
+        startMoves();
         int slot = aSlotThatN4Gets();
         Assignment before = cluster.assignment(slot);
         cluster.apply(List.of(new MetadataRecord.TargetSet(
@@ -155,8 +155,8 @@ class MovesTest {
     }
 
     @Test
-    void a_move_is_given_up_under_a_primary_that_still_has_its_disk() {
-        begin();
+    void a_move_is_aborted_under_a_primary_that_still_has_its_disk() {
+        startMoves();
         int slot = cluster.slotsWhere(
                         a -> a.learners().contains(N4) && a.primary().equals("n1"))
                 .first();
@@ -174,8 +174,8 @@ class MovesTest {
     }
 
     @Test
-    void a_learner_that_is_away_is_waited_for() {
-        begin();
+    void a_down_learner_is_waited_for() {
+        startMoves();
         SlotSet before = cluster.moving();
         cluster.apply(cluster.membership.down("n4"));
         assertThat(moves.next()).isEmpty();
@@ -183,31 +183,31 @@ class MovesTest {
     }
 
     @Test
-    void nobody_becomes_a_learner_while_it_is_away() {
+    void a_down_node_does_not_become_a_learner() {
         cluster.apply(cluster.membership.down("n4"));
-        begin();
+        startMoves();
         assertThat(cluster.slotsWhere(a -> a.next().contains(N4)).isEmpty()).isTrue();
         cluster.apply(cluster.membership.up("n4"));
-        begin();
+        startMoves();
         assertThat(cluster.slotsWhere(a -> a.next().contains(N4)).isEmpty()).isFalse();
     }
 
     @Test
-    void no_list_follows_most_of_which_is_away() {
+    void no_move_starts_to_a_replica_set_without_a_live_majority() {
         cluster.apply(cluster.membership.down("n1"));
         cluster.apply(cluster.membership.down("n4"));
         cluster.activateAllTerms();
         cluster.apply(
                 List.of(new MetadataRecord.TargetSet(cluster.metadata.target().withReplicas(2))));
-        begin();
+        startMoves();
         SlotSet lost = cluster.slotsWhere(
                 a -> a.next().size() == 2 && a.next().contains(new Disk("n1", "d1")));
         assertThat(lost.isEmpty()).as("n1 and one more would need n1").isTrue();
     }
 
     @Test
-    void a_list_whose_nodes_have_gone_meanwhile_is_not_promoted() {
-        begin();
+    void a_replica_set_that_has_lost_its_majority_meanwhile_is_not_promoted() {
+        startMoves();
         int slot = aSlotThatN4Gets();
         Assignment now = cluster.assignment(slot);
         now.next().stream()
@@ -218,13 +218,13 @@ class MovesTest {
     }
 
     @Test
-    void what_is_paused_begins_nothing_and_what_is_cancelled_ends_what_has_begun() {
+    void pausing_starts_no_moves_and_cancelling_aborts_running_ones() {
         cluster.apply(List.of(new MetadataRecord.TargetSet(
                 cluster.metadata.target().withMode(Target.Mode.PAUSED))));
         assertThat(moves.next()).isEmpty();
         cluster.apply(List.of(new MetadataRecord.TargetSet(
                 cluster.metadata.target().withMode(Target.Mode.RUNNING))));
-        begin();
+        startMoves();
         cluster.apply(List.of(new MetadataRecord.TargetSet(
                 cluster.metadata.target().withMode(Target.Mode.CANCELLED))));
         cluster.apply(moves.next());
@@ -233,16 +233,16 @@ class MovesTest {
     }
 
     @Test
-    void a_node_with_another_disk_takes_its_own_place() {
-        begin();
+    void a_node_with_a_new_disk_replaces_its_old_disk() {
+        startMoves();
         cluster.register(Cluster.registration("n1", 11, "new").build(), false);
         cluster.apply(cluster.membership.up("n1"));
         cluster.activateAllTerms();
         cluster.apply(moves.next());
         cluster.activateAllTerms();
         cluster.apply(moves.next());
-        Disk here = new Disk("n1", "new");
-        SlotSet places = cluster.slotsWhere(a -> a.next().contains(here));
+        Disk newDisk = new Disk("n1", "new");
+        SlotSet places = cluster.slotsWhere(a -> a.next().contains(newDisk));
         assertThat(places.size()).isGreaterThan(10_000);
     }
 
@@ -259,17 +259,17 @@ class MovesTest {
 
     @Test
     void a_disk_may_drop_a_slot_once_the_term_without_it_is_active() {
-        begin();
+        startMoves();
         int slot = aSlotThatN4Gets();
-        Disk leaves = cluster.assignment(slot).voters().stream()
+        Disk outgoing = cluster.assignment(slot).voters().stream()
                 .filter(voter -> !cluster.assignment(slot).next().contains(voter))
                 .findFirst()
                 .orElseThrow();
-        assertThat(released(leaves, slot)).as("it is a voter").isEqualTo(SlotSet.NONE);
+        assertThat(released(outgoing, slot)).as("it is a voter").isEqualTo(SlotSet.NONE);
         cluster.apply(cluster.promote(slot).records());
-        assertThat(released(leaves, slot)).as("a take-over may need it").isEqualTo(SlotSet.NONE);
+        assertThat(released(outgoing, slot)).as("a take-over may need it").isEqualTo(SlotSet.NONE);
         cluster.activateAllTerms();
-        assertThat(released(leaves, slot)).isEqualTo(SlotSet.parse("" + slot));
+        assertThat(released(outgoing, slot)).isEqualTo(SlotSet.parse("" + slot));
         assertThat(released(N4, slot)).isEqualTo(SlotSet.NONE);
         assertThat(moves.isNeeded(cluster.member("n4"))).isTrue();
     }

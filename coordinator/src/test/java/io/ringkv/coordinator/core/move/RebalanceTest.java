@@ -37,7 +37,7 @@ class RebalanceTest {
         return planned.reply();
     }
 
-    private static long goes(Reply plan, String node) {
+    private static long outgoingSlots(Reply plan, String node) {
         return plan.items().stream()
                 .filter(item -> item.word(1).equals(node))
                 .mapToLong((Item item) -> item.longField("goes", -1))
@@ -45,9 +45,9 @@ class RebalanceTest {
     }
 
     @Test
-    void a_drain_moves_what_the_node_has_and_leaves_one_failure_to_spare() {
+    void a_drain_moves_the_nodes_slots_and_still_tolerates_one_failure() {
         Reply plan = planned(ringMembership.drain(0, "n4"));
-        assertThat(goes(plan, "n4")).isEqualTo(plan.longField("copies", -1)).isGreaterThan(10_000);
+        assertThat(outgoingSlots(plan, "n4")).isEqualTo(plan.longField("copies", -1)).isGreaterThan(10_000);
         assertThat(plan.longField("survives", -1)).isEqualTo(1);
         assertThat(Double.parseDouble(String.valueOf(plan.field("balance")))).isBetween(1.0, 1.11);
     }
@@ -74,15 +74,15 @@ class RebalanceTest {
     }
 
     @Test
-    void fewer_copies_move_next_to_nothing_and_leave_none() {
+    void fewer_replicas_move_almost_nothing_and_tolerate_no_failure() {
         Reply plan = planned(ringMembership.setReplicas(0, "2"));
         assertThat(plan.longField("copies", -1)).isBetween(0L, 2_000L);
-        assertThat(goes(plan, "n1")).isPositive();
+        assertThat(outgoingSlots(plan, "n1")).isPositive();
         assertThat(plan.longField("survives", -1)).isZero();
     }
 
     @Test
-    void a_node_that_is_down_is_not_promised_to_spare() {
+    void a_down_node_reduces_the_tolerated_failures() {
         Request plan = Request.builder(Verb.REBALANCE).argument("PLAN").build();
         assertThat(rebalance.decide(plan).reply().longField("survives", -1)).isEqualTo(1);
         cluster.apply(cluster.membership.down("n1"));
@@ -90,12 +90,12 @@ class RebalanceTest {
     }
 
     @Test
-    void what_is_refused_is_refused_as_a_plan_too() {
+    void the_plan_of_a_refused_change_is_refused_too() {
         assertThat(planned(ringMembership.setReplicas(0, "5")).isError()).isTrue();
         assertThat(planned(ringMembership.drain(0, "n9")).text()).contains("there is no node n9");
     }
 
-    private Reply supposing(Option option, String value, String action) {
+    private Reply whatIf(Option option, String value, String action) {
         return rebalance
                 .decide(Request.builder(Verb.REBALANCE)
                         .option(Option.NODE, "n4")
@@ -105,7 +105,7 @@ class RebalanceTest {
                 .reply();
     }
 
-    private static long then(Reply plan, String node) {
+    private static long plannedPrimaries(Reply plan, String node) {
         return plan.items().stream()
                 .filter(item -> item.word(1).equals(node))
                 .mapToLong(item -> item.longField("primaries-then", -1))
@@ -113,26 +113,26 @@ class RebalanceTest {
     }
 
     @Test
-    void another_weight_or_zone_can_be_planned_and_is_given_to_the_node_itself() {
-        Reply heavier = supposing(Option.WEIGHT, "2", "PLAN");
-        assertThat((double) then(heavier, "n4") / then(heavier, "n1")).isBetween(1.7, 2.3);
+    void another_weight_or_zone_can_be_planned_but_is_set_on_the_node_itself() {
+        Reply heavier = whatIf(Option.WEIGHT, "2", "PLAN");
+        assertThat((double) plannedPrimaries(heavier, "n4") / plannedPrimaries(heavier, "n1")).isBetween(1.7, 2.3);
         assertThat(heavier.longField("copies", -1)).isPositive();
         assertThat(Double.parseDouble(String.valueOf(heavier.field("balance"))))
                 .isBetween(1.0, 1.15);
         // The other nodes have no zone, and each counts as a zone of its own.
-        assertThat(supposing(Option.ZONE, "b", "PLAN").longField("copies", -1)).isZero();
-        assertThat(supposing(Option.WEIGHT, "0", "PLAN").text()).contains("1 to 1000");
-        assertThat(supposing(Option.WEIGHT, "2", "START").text())
+        assertThat(whatIf(Option.ZONE, "b", "PLAN").longField("copies", -1)).isZero();
+        assertThat(whatIf(Option.WEIGHT, "0", "PLAN").text()).contains("1 to 1000");
+        assertThat(whatIf(Option.WEIGHT, "2", "START").text())
                 .contains("given to a node when it starts");
-        Request ofNobody = Request.builder(Verb.REBALANCE)
+        Request withoutNode = Request.builder(Verb.REBALANCE)
                 .option(Option.WEIGHT, 2)
                 .argument("PLAN")
                 .build();
-        assertThat(rebalance.decide(ofNobody).reply().text()).contains("names the node");
+        assertThat(rebalance.decide(withoutNode).reply().text()).contains("names the node");
     }
 
     @Test
-    void copies_that_share_a_zone_are_counted_where_there_are_more_zones() {
+    void replicas_that_share_a_zone_are_counted_when_there_are_several_zones() {
         List<RingMember> uneven = List.of(
                 new RingMember("n1", 1, "a"),
                 new RingMember("n2", 1, "a"),

@@ -48,7 +48,7 @@ public class RingMembershipTest {
     }
 
     /** Applies the coordinator's automatic ring updates over this period, polling twice a second. */
-    private void settles(double from, double to) {
+    private void runRingUpdates(double from, double to) {
         for (double at = from; at <= to; at += 0.5) {
             List<MetadataRecord> records = ringMembership.updateRing((long) (at * SECOND));
             if (!records.isEmpty()) {
@@ -63,19 +63,19 @@ public class RingMembershipTest {
     }
 
     @Test
-    void whoever_joins_is_counted_once_nobody_has_joined_for_a_while() {
-        settles(0, 5);
+    void new_nodes_enter_the_ring_once_no_node_has_joined_for_a_while() {
+        runRingUpdates(0, 5);
         cluster.join("n5");
-        settles(5.5, 6.5);
+        runRingUpdates(5.5, 6.5);
         cluster.join("n6");
-        settles(7, 8.5);
+        runRingUpdates(7, 8.5);
         assertThat(counted()).containsExactly("n1", "n2", "n3", "n4");
-        settles(9, 10);
+        runRingUpdates(9, 10);
         assertThat(counted()).containsExactly("n1", "n2", "n3", "n4", "n5", "n6");
     }
 
     @Test
-    void with_manual_moves_nobody_is_counted_unasked() {
+    void with_manual_moves_no_node_enters_the_ring_automatically() {
         cluster.join("n5");
         RingMembership manual = ringMembership(true);
         for (int at = 0; at < 10; at++) {
@@ -85,45 +85,45 @@ public class RingMembershipTest {
     }
 
     @Test
-    void a_node_that_is_away_too_long_gives_its_places_to_others_and_is_counted_when_it_is_back() {
-        settles(0, 5);
+    void a_node_that_is_down_too_long_leaves_the_ring_and_reenters_when_it_is_back() {
+        runRingUpdates(0, 5);
         cluster.apply(cluster.membership.down("n4"));
-        settles(10, 609);
+        runRingUpdates(10, 609);
         assertThat(counted()).contains("n4");
-        settles(609.5, 615);
+        runRingUpdates(609.5, 615);
         assertThat(counted()).containsExactly("n1", "n2", "n3");
         cluster.apply(cluster.membership.up("n4"));
-        settles(620, 625);
+        runRingUpdates(620, 625);
         assertThat(counted()).contains("n4");
     }
 
     @Test
-    void where_nobody_can_take_its_places_it_keeps_them() {
+    void a_down_node_stays_in_the_ring_if_no_node_can_replace_it() {
         cluster.apply(cluster.membership.down("n4"));
         cluster.apply(cluster.membership.down("n3"));
-        settles(0, 700);
+        runRingUpdates(0, 700);
         assertThat(counted()).containsExactly("n1", "n2", "n3", "n4");
     }
 
     @Test
-    void a_node_that_drains_is_not_counted_and_stays_a_member_also_when_it_restarts() {
+    void a_draining_node_leaves_the_ring_and_stays_a_member_across_restarts() {
         apply(ringMembership.drain(0, "n2"));
         assertThat(counted()).containsExactly("n1", "n3", "n4");
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
         cluster.apply(cluster.membership.down("n2"));
         cluster.apply(cluster.membership.up("n2"));
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
-        settles(0, 20);
+        runRingUpdates(0, 20);
         assertThat(counted()).doesNotContain("n2");
         apply(ringMembership.cancelLeaving("n2"));
         assertThat(cluster.state("n2")).isEqualTo(MemberState.UP);
-        settles(20, 25);
+        runRingUpdates(20, 25);
         assertThat(counted()).contains("n2");
         assertThat(ringMembership.cancelLeaving("n2").reply().text()).contains("is not leaving");
     }
 
     @Test
-    void a_removal_that_comes_late_leaves_alone_who_has_joined_anew() {
+    void a_late_removal_does_not_affect_a_node_that_rejoined_with_another_disk() {
         String disk = cluster.view().member("n2").dataId();
         Decision late = ringMembership.remove(0, "n2", disk + "-before");
         assertThat(late.records()).isEmpty();
@@ -132,9 +132,9 @@ public class RingMembershipTest {
     }
 
     @Test
-    void a_node_that_goes_is_removed_once_no_list_needs_it() {
+    void a_leaving_node_is_removed_once_no_replica_set_needs_it() {
         apply(ringMembership.remove(0, "n2", null));
-        settles(0, 5);
+        runRingUpdates(0, 5);
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
         cluster.join("n5");
         cluster.apply(List.of(Placing.assign(
@@ -143,19 +143,19 @@ public class RingMembershipTest {
                         .filter(member -> !member.id().equals("n2"))
                         .toList(),
                 SlotSet.ALL)));
-        settles(5, 6);
+        runRingUpdates(5, 6);
         assertThat(cluster.state("n2"))
                 .as("a take-over may need it")
                 .isEqualTo(MemberState.DRAINING);
         cluster.activateAllTerms();
-        settles(6, 7);
+        runRingUpdates(6, 7);
         assertThat(cluster.state("n2")).isEqualTo(MemberState.REMOVED);
         assertThat(cluster.metadata.target().leaving()).isEmpty();
         assertThat(ringMembership.remove(0, "n2", null).reply().isOk()).isTrue();
     }
 
     @Test
-    void nobody_leaves_who_cannot_be_spared() {
+    void a_node_cannot_leave_if_too_few_would_remain() {
         apply(ringMembership.drain(0, "n1"));
         Decision refused = ringMembership.drain(0, "n2");
         assertThat(refused.records()).isEmpty();
@@ -169,18 +169,18 @@ public class RingMembershipTest {
         Cluster two = Cluster.formed(1, 1);
         two.activateAllTerms();
         two.join("n2");
-        RingMembership young = new RingMembership(config(false), two.metadata, two.moves);
-        two.apply(young.drain(0, "n1").records());
+        RingMembership newCluster = new RingMembership(config(false), two.metadata, two.moves);
+        two.apply(newCluster.drain(0, "n1").records());
         assertThat(two.metadata.target().members())
                 .extracting(RingMember::id)
                 .containsExactly("n2");
-        assertThat(young.drain(0, "n2").records()).as("nobody would be left").isEmpty();
+        assertThat(newCluster.drain(0, "n2").records()).as("nobody would be left").isEmpty();
         two.apply(two.moves.next());
         assertThat(two.assignment(0).next()).extracting(Disk::node).containsExactly("n2");
     }
 
     @Test
-    void with_manual_moves_whoever_is_not_counted_takes_no_place() {
+    void with_manual_moves_a_node_outside_the_ring_is_no_replacement() {
         cluster.join("n5");
         RingMembership manual = ringMembership(true);
         assertThat(manual.setReplicas(0, "5").reply().text())
@@ -193,7 +193,7 @@ public class RingMembershipTest {
     }
 
     @Test
-    void there_are_no_more_copies_than_nodes() {
+    void there_are_no_more_replicas_than_nodes() {
         assertThat(ringMembership.setReplicas(0, "5").reply().text()).contains("4 are UP");
         assertThat(ringMembership.setReplicas(0, "0").reply().text()).contains("1 to 7");
         assertThat(ringMembership.setReplicas(0, "two").reply().isError()).isTrue();
@@ -203,9 +203,9 @@ public class RingMembershipTest {
 
     @Test
     void before_the_cluster_has_formed_nobody_leaves_it() {
-        Cluster young = Cluster.created(3);
-        young.join("n1");
-        RingMembership early = new RingMembership(config(false), young.metadata, young.moves);
+        Cluster newCluster = Cluster.created(3);
+        newCluster.join("n1");
+        RingMembership early = new RingMembership(config(false), newCluster.metadata, newCluster.moves);
         for (Decision decision : List.of(early.drain(0, "n1"), early.remove(0, "n1", null))) {
             assertThat(decision.records()).isEmpty();
             assertThat(decision.reply().text()).contains("has not formed yet");
@@ -213,30 +213,30 @@ public class RingMembershipTest {
     }
 
     @Test
-    void a_newcomer_that_comes_and_goes_keeps_nobody_else_from_being_counted() {
-        settles(0, 5);
+    void a_flapping_new_node_does_not_keep_others_out_of_the_ring() {
+        runRingUpdates(0, 5);
         cluster.join("n5");
         cluster.join("n6");
         for (int at = 6; at < 30; at++) {
             cluster.apply(
                     at % 2 == 0 ? cluster.membership.down("n5") : cluster.membership.up("n5"));
-            settles(at, at + 0.5);
+            runRingUpdates(at, at + 0.5);
         }
         assertThat(counted()).contains("n6");
     }
 
     @Test
-    void who_is_down_keeps_no_copy_when_there_are_to_be_fewer_and_is_counted_when_it_is_back() {
+    void reducing_replicas_excludes_a_down_node_until_it_is_back() {
         cluster.apply(cluster.membership.down("n4"));
         apply(ringMembership.setReplicas(SECOND, "2"));
         assertThat(counted()).containsExactly("n1", "n2", "n3");
         cluster.apply(cluster.membership.up("n4"));
-        settles(2, 5);
+        runRingUpdates(2, 5);
         assertThat(counted()).contains("n4");
     }
 
     @Test
-    void a_node_that_is_being_removed_is_not_drained_to_stay() {
+    void a_node_that_is_being_removed_cannot_be_drained() {
         apply(ringMembership.remove(SECOND, "n4", null));
         Decision drain = ringMembership.drain(SECOND, "n4");
         assertThat(drain.records()).isEmpty();
@@ -244,7 +244,7 @@ public class RingMembershipTest {
     }
 
     @Test
-    void who_dies_while_copies_are_given_up_is_left_out_by_the_same_command_again() {
+    void repeating_the_command_excludes_a_node_that_failed_while_replicas_were_dropped() {
         apply(ringMembership.setReplicas(SECOND, "2"));
         cluster.apply(cluster.membership.down("n4"));
         apply(ringMembership.setReplicas(2 * SECOND, "2"));
@@ -252,7 +252,7 @@ public class RingMembershipTest {
     }
 
     @Test
-    void with_manual_moves_who_is_down_stays_counted() {
+    void with_manual_moves_a_down_node_stays_in_the_ring() {
         cluster.apply(cluster.membership.down("n4"));
         apply(ringMembership(true).setReplicas(SECOND, "2"));
         assertThat(counted()).contains("n4");
