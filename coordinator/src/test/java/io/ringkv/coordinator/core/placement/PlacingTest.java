@@ -39,7 +39,7 @@ class PlacingTest {
     }
 
     @Test
-    void lists_name_the_disk_and_not_only_the_node() {
+    void replica_sets_name_the_disk_and_not_only_the_node() {
         assertThat(assign(3, 3).groups())
                 .allSatisfy(list -> assertThat(list.voters())
                         .containsExactlyInAnyOrder(
@@ -47,7 +47,7 @@ class PlacingTest {
     }
 
     @Test
-    void slots_on_the_same_list_are_one_entry_and_the_same_nodes_give_the_same_record() {
+    void slots_with_the_same_replica_set_are_one_entry_and_placement_is_deterministic() {
         List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> lists = assign(3, 4).groups();
         assertThat(lists)
                 .extracting(MetadataRecord.SlotsAssigned.ReplicaSetSlots::voters)
