@@ -7,7 +7,7 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
-import io.ringkv.coordinator.core.placement.Placing;
+import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -255,7 +255,7 @@ public final class Membership {
                 ? List.of()
                 : List.of(
                         new MetadataRecord.TargetSet(target),
-                        Placing.assign(metadata.view(), up, slots));
+                        InitialPlacement.assign(metadata.view(), up, slots));
     }
 
     /**
@@ -271,7 +271,7 @@ public final class Membership {
                 .toList();
         return missing.isEmpty() || eligible.isEmpty()
                 ? List.of()
-                : List.of(Placing.assign(view, eligible, missing));
+                : List.of(InitialPlacement.assign(view, eligible, missing));
     }
 
     /** Handles {@code ACTIVE}. A repeated report changes nothing. */

@@ -8,7 +8,7 @@ import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.PlacementSummary;
 import io.ringkv.coordinator.core.placement.Plan;
-import io.ringkv.coordinator.core.placement.SupposedSite;
+import io.ringkv.coordinator.core.placement.PlanOverride;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -53,7 +53,7 @@ public final class Rebalance {
             target = target.withBytesPerSecond(request.longOption(Option.THROTTLE, 0));
         }
         String action = request.argument(0).toUpperCase(Locale.ROOT);
-        if (SupposedSite.isGiven(request) && !action.equals("PLAN")) {
+        if (PlanOverride.isGiven(request) && !action.equals("PLAN")) {
             return Decision.refused(
                     "a weight and a zone are given to a node when it starts; --node,"
                             + " --weight and --zone go with PLAN, which says what that would move");
@@ -90,10 +90,10 @@ public final class Rebalance {
 
     private Decision plan(Request request, Target target) {
         List<RingMember> ringMembers = ringMembership.ringMembers(now.getAsLong());
-        String problem = SupposedSite.wrong(request, ringMembers);
+        String problem = PlanOverride.problem(request, ringMembers);
         return problem == null
                 ? Decision.replyOnly(
-                        plan(Reply.ok(), target.withMembers(SupposedSite.among(ringMembers, request))))
+                        plan(Reply.ok(), target.withMembers(PlanOverride.applyTo(ringMembers, request))))
                 : Decision.refused(problem);
     }
 

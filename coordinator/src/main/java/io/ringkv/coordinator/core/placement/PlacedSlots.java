@@ -16,30 +16,30 @@ import java.util.Map;
 /** The placement of all slots on the ring of some members. Slots with the same replica set are grouped. */
 public final class PlacedSlots {
     /** The distinct replica sets, and the index of each slot's set. */
-    private final List<List<String>> lists;
+    private final List<List<String>> replicaSets;
 
-    private final int[] numberOf = new int[SlotSet.SLOTS];
+    private final int[] setIndexOf = new int[SlotSet.SLOTS];
     private final Map<List<String>, SlotSet> slotsOf;
 
     private PlacedSlots(Placement placement) {
         Map<List<String>, Integer> numbers = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             int next = numbers.size();
-            numberOf[slot] = numbers.computeIfAbsent(placement.replicasOf(slot), list -> next);
+            setIndexOf[slot] = numbers.computeIfAbsent(placement.replicasOf(slot), replicaSet -> next);
         }
-        this.lists = List.copyOf(numbers.keySet());
+        this.replicaSets = List.copyOf(numbers.keySet());
         this.slotsOf = grouped(SlotSet.ALL);
     }
 
     public static PlacedSlots compute(List<RingMember> members, int replicas, int virtualNodes) {
         return new PlacedSlots(Placement.compute(
                 members,
-                new RingSettings(Math.max(1, replicas), virtualNodes, Placing.LOAD_BOUND)));
+                new RingSettings(Math.max(1, replicas), virtualNodes, InitialPlacement.LOAD_BOUND)));
     }
 
     /** Returns the nodes of a slot, the preferred primary first. */
     public List<String> of(int slot) {
-        return lists.get(numberOf[slot]);
+        return replicaSets.get(setIndexOf[slot]);
     }
 
     /** Returns all slots, grouped by their nodes, with the preferred primary first. */
@@ -53,11 +53,11 @@ public final class PlacedSlots {
      * @param expected the probable nodes of most of them, which speeds up the search
      */
     public Map<List<String>, SlotSet> of(SlotSet slots, List<String> expected) {
-        SlotSet there = slotsOf.getOrDefault(expected, SlotSet.NONE);
-        SlotSet elsewhere = slots.without(there);
+        SlotSet inExpected = slotsOf.getOrDefault(expected, SlotSet.NONE);
+        SlotSet elsewhere = slots.without(inExpected);
         Map<List<String>, SlotSet> placed =
                 elsewhere.isEmpty() ? new LinkedHashMap<>() : grouped(elsewhere);
-        SlotSet asExpected = elsewhere.isEmpty() ? slots : slots.intersection(there);
+        SlotSet asExpected = elsewhere.isEmpty() ? slots : slots.intersection(inExpected);
         if (!asExpected.isEmpty()) {
             placed.put(expected, asExpected);
         }
@@ -69,23 +69,23 @@ public final class PlacedSlots {
      * a list for each slot would take most of the time.
      */
     Map<List<String>, SlotSet> grouped(SlotSet slots) {
-        @Nullable BitSet[] gathered = new @Nullable BitSet[lists.size()];
+        @Nullable BitSet[] slotsBySetIndex = new @Nullable BitSet[replicaSets.size()];
         List<Integer> found = new ArrayList<>();
         slots.forEach(slot -> {
-            int number = numberOf[slot];
-            BitSet theirs = gathered[number];
-            if (theirs == null) {
-                theirs = new BitSet(SlotSet.SLOTS);
-                gathered[number] = theirs;
+            int number = setIndexOf[slot];
+            BitSet slotBits = slotsBySetIndex[number];
+            if (slotBits == null) {
+                slotBits = new BitSet(SlotSet.SLOTS);
+                slotsBySetIndex[number] = slotBits;
                 found.add(number);
             }
-            theirs.set(slot);
+            slotBits.set(slot);
         });
         Map<List<String>, SlotSet> grouped = new LinkedHashMap<>();
         for (int number : found) {
-            BitSet theirs = gathered[number];
-            if (theirs != null) {
-                grouped.put(lists.get(number), SlotSet.of(theirs));
+            BitSet slotBits = slotsBySetIndex[number];
+            if (slotBits != null) {
+                grouped.put(replicaSets.get(number), SlotSet.of(slotBits));
             }
         }
         return grouped;

@@ -19,11 +19,11 @@ public final class PlacementSummary {
     private final Map<String, String> zones = new TreeMap<>();
     private final Map<String, Integer> primaries = new TreeMap<>();
     private int slotsInOneZone;
-    private int fewestToSpare = Integer.MAX_VALUE;
+    private int failuresTolerated = Integer.MAX_VALUE;
 
-    /** @param isAway whether a node cannot serve now */
+    /** @param isDown whether a node cannot serve now */
     public PlacementSummary(
-            List<RingMember> members, PlacedSlots placed, Predicate<String> isAway) {
+            List<RingMember> members, PlacedSlots placed, Predicate<String> isDown) {
         this.members = members;
         members.forEach(member -> {
             zones.put(member.id(), member.zone());
@@ -33,8 +33,8 @@ public final class PlacementSummary {
         placed.all().forEach((nodes, slots) -> {
             long distinct = nodes.stream().map(zones::get).distinct().count();
             slotsInOneZone += distinct < Math.min(zoneCount, nodes.size()) ? slots.size() : 0;
-            int here = (int) nodes.stream().filter(isAway.negate()).count();
-            fewestToSpare = Math.min(fewestToSpare, here - Majority.of(nodes.size()));
+            int upCount = (int) nodes.stream().filter(isDown.negate()).count();
+            failuresTolerated = Math.min(failuresTolerated, upCount - Majority.of(nodes.size()));
             primaries.merge(nodes.get(0), slots.size(), Integer::sum);
         });
     }
@@ -44,7 +44,7 @@ public final class PlacementSummary {
      * {@code survives} counts nodes.
      */
     public Reply addedTo(Reply reply) {
-        int survives = primaries.isEmpty() ? 0 : Math.max(0, fewestToSpare);
+        int survives = primaries.isEmpty() ? 0 : Math.max(0, failuresTolerated);
         return reply.with("balance", String.format(Locale.ROOT, "%.2f", balance()))
                 .with("same-zone", slotsInOneZone)
                 .with("survives", survives);

@@ -20,16 +20,16 @@ public final class Plan {
     /** The slot counts of one node. */
     private static final class Share {
         int now;
-        int then;
-        int primariesThen;
-        int comes;
-        int goes;
+        int planned;
+        int plannedPrimaries;
+        int incoming;
+        int outgoing;
     }
 
     private final Map<String, Share> shares = new TreeMap<>();
     private final long bytesPerSecond;
     private int slots;
-    private int copies;
+    private int transfers;
     private long bytes;
 
     /** @param slotBytes the approximate size of one replica of each slot */
@@ -38,9 +38,9 @@ public final class Plan {
         view.members().forEach(member -> shareOf(member.id()));
         for (View.Share share : view.shares()) {
             Assignment now = share.assignment();
-            placed.of(share.slots(), Disk.nodes(now.voters())).forEach((then, alike) -> {
-                int coming = add(view, now, then, alike.size());
-                alike.forEach(slot -> bytes += coming * slotBytes[slot]);
+            placed.of(share.slots(), Disk.nodes(now.voters())).forEach((planned, group) -> {
+                int newReplicas = add(view, now, planned, group.size());
+                group.forEach(slot -> bytes += newReplicas * slotBytes[slot]);
             });
         }
     }
@@ -50,44 +50,44 @@ public final class Plan {
     }
 
     /** Counts slots with the same assignment. Returns how many new replicas each of them gets. */
-    private int add(View view, Assignment now, List<String> then, int slotCount) {
-        int coming = 0;
-        for (String id : then) {
+    private int add(View view, Assignment now, List<String> planned, int slotCount) {
+        int newReplicas = 0;
+        for (String id : planned) {
             Share share = shareOf(id);
             Member member = view.member(id);
-            share.then += slotCount;
-            boolean has = member != null && now.voters().contains(new Disk(id, member.dataId()));
-            share.comes += has ? 0 : slotCount;
-            coming += has ? 0 : 1;
+            share.planned += slotCount;
+            boolean alreadyHolds = member != null && now.voters().contains(new Disk(id, member.dataId()));
+            share.incoming += alreadyHolds ? 0 : slotCount;
+            newReplicas += alreadyHolds ? 0 : 1;
         }
-        if (!then.isEmpty()) {
-            shareOf(then.get(0)).primariesThen += slotCount;
+        if (!planned.isEmpty()) {
+            shareOf(planned.get(0)).plannedPrimaries += slotCount;
         }
         for (Disk voter : now.voters()) {
             Share share = shareOf(voter.node());
             share.now += slotCount;
-            share.goes += then.contains(voter.node()) ? 0 : slotCount;
+            share.outgoing += planned.contains(voter.node()) ? 0 : slotCount;
         }
-        slots += coming > 0 ? slotCount : 0;
-        copies += coming * slotCount;
-        return coming;
+        slots += newReplicas > 0 ? slotCount : 0;
+        transfers += newReplicas * slotCount;
+        return newReplicas;
     }
 
     /**
-     * @param needing returns how many slots need a node, which must not be shut down permanently while there are any
+     * @param slotsNeeding returns how many slots need a node, which must not be shut down permanently while there are any
      */
-    public Reply addedTo(Reply reply, ToIntFunction<String> needing) {
+    public Reply addedTo(Reply reply, ToIntFunction<String> slotsNeeding) {
         for (Map.Entry<String, Share> entry : shares.entrySet()) {
             Share share = entry.getValue();
             reply = reply.withItem(Item.of("NODE", entry.getKey())
                     .with("slots", share.now)
-                    .with("comes", share.comes)
-                    .with("goes", share.goes)
-                    .with("needed", needing.applyAsInt(entry.getKey()))
-                    .with("then", share.then)
-                    .with("primaries-then", share.primariesThen));
+                    .with("comes", share.incoming)
+                    .with("goes", share.outgoing)
+                    .with("needed", slotsNeeding.applyAsInt(entry.getKey()))
+                    .with("then", share.planned)
+                    .with("primaries-then", share.plannedPrimaries));
         }
-        Reply told = reply.with("slots", slots).with("copies", copies).with("bytes", bytes);
-        return bytesPerSecond == 0 ? told : told.with("seconds", bytes / bytesPerSecond);
+        Reply withTotals = reply.with("slots", slots).with("copies", transfers).with("bytes", bytes);
+        return bytesPerSecond == 0 ? withTotals : withTotals.with("seconds", bytes / bytesPerSecond);
     }
 }

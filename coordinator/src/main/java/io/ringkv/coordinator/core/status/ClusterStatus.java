@@ -4,7 +4,7 @@ import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.loss.LossReport;
 import io.ringkv.coordinator.core.loss.LostMajorities;
 import io.ringkv.coordinator.core.metadata.Metadata;
-import io.ringkv.coordinator.core.placement.Placing;
+import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.Ring;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -174,7 +174,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     private Ring ring(View view) {
         Ring known = ring;
         if (known == null || ringEpoch != view.epoch()) {
-            known = Ring.of(metadata.target().members(), Placing.settings(view));
+            known = Ring.of(metadata.target().members(), InitialPlacement.settings(view));
             ring = known;
             ringEpoch = view.epoch();
         }

@@ -6,7 +6,7 @@ import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.coordinator.core.placement.Placing;
+import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.MemberState;
@@ -137,7 +137,7 @@ public class RingMembershipTest {
         runRingUpdates(0, 5);
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
         cluster.join("n5");
-        cluster.apply(List.of(Placing.assign(
+        cluster.apply(List.of(InitialPlacement.assign(
                 cluster.view(),
                 cluster.view().members().stream()
                         .filter(member -> !member.id().equals("n2"))

@@ -13,15 +13,15 @@ import java.util.List;
  * The what-if options of {@code REBALANCE PLAN} for one node: another weight or another zone. A node gets both only at
  * its start, so they can be planned but not changed by a request.
  */
-public final class SupposedSite {
-    private SupposedSite() {}
+public final class PlanOverride {
+    private PlanOverride() {}
 
     public static boolean isGiven(Request request) {
         return request.has(Option.NODE) || request.has(Option.WEIGHT) || request.has(Option.ZONE);
     }
 
     /** Returns why the options are invalid; null if they are valid. */
-    public static @Nullable String wrong(Request request, List<RingMember> counted) {
+    public static @Nullable String problem(Request request, List<RingMember> members) {
         if (!isGiven(request)) {
             return null;
         }
@@ -30,21 +30,21 @@ public final class SupposedSite {
             return "a plan for another weight or zone names the node and at least one of the two:"
                     + " REBALANCE --node=n2 --weight=2 PLAN";
         }
-        return counted.stream().anyMatch(member -> member.id().equals(node))
+        return members.stream().anyMatch(member -> member.id().equals(node))
                 ? RegistrationValidator.zoneOrWeightProblem(request)
                 : "there is no node " + node + " on the ring; kv nodes lists all";
     }
 
     /** Returns the members with the override applied. */
-    public static List<RingMember> among(List<RingMember> counted, Request request) {
-        return counted.stream()
+    public static List<RingMember> applyTo(List<RingMember> members, Request request) {
+        return members.stream()
                 .map(member -> member.id().equals(request.option(Option.NODE))
-                        ? supposed(member, request)
+                        ? overridden(member, request)
                         : member)
                 .toList();
     }
 
-    private static RingMember supposed(RingMember member, Request request) {
+    private static RingMember overridden(RingMember member, Request request) {
         String zone = request.option(Option.ZONE);
         return new RingMember(
                 member.id(),

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.BitSet;
 import java.util.List;
 
-class PlacingTest {
+class InitialPlacementTest {
     private static MetadataRecord.SlotsAssigned assign(int replicas, int nodes) {
         Cluster cluster = Cluster.formed(replicas, nodes);
         return (MetadataRecord.SlotsAssigned)
-                Placing.assign(cluster.view(), cluster.view().members(), SlotSet.ALL);
+                InitialPlacement.assign(cluster.view(), cluster.view().members(), SlotSet.ALL);
     }
 
     @ParameterizedTest

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Turns a placement into records when the cluster forms, or forms again while it has no data. */
-public final class Placing {
+public final class InitialPlacement {
     static final double LOAD_BOUND = 0.10;
 
-    private Placing() {}
+    private InitialPlacement() {}
 
     public static RingSettings settings(View view) {
         return new RingSettings(view.replicas(), view.virtualNodes(), LOAD_BOUND);
@@ -29,14 +29,14 @@ public final class Placing {
                 Target.ringMembers(nodes), view.replicas(), view.virtualNodes());
         Map<String, String> dataIds = new LinkedHashMap<>();
         nodes.forEach(node -> dataIds.put(node.id(), node.dataId()));
-        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> lists = new ArrayList<>();
-        placed.grouped(slots).forEach((ids, theirs) -> {
+        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> groups = new ArrayList<>();
+        placed.grouped(slots).forEach((ids, slotSet) -> {
             List<Disk> voters = ids.stream()
                     .map(id -> new Disk(id, dataIds.getOrDefault(id, "")))
                     .toList();
-            lists.add(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
-                    voters, voters.get(0).node(), theirs));
+            groups.add(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
+                    voters, voters.get(0).node(), slotSet));
         });
-        return new MetadataRecord.SlotsAssigned(lists);
+        return new MetadataRecord.SlotsAssigned(groups);
     }
 }
