@@ -26,10 +26,10 @@ class ClusterStatusTest {
     private static final Request EXPLAIN =
             Request.builder(Verb.EXPLAIN).argument("user:alice").build();
 
-    private final Cluster cluster = active(Cluster.formed(3, 3));
+    private final Cluster cluster = activateAllTerms(Cluster.formed(3, 3));
 
     /** Reports the current term of every slot as active. */
-    private static Cluster active(Cluster cluster) {
+    private static Cluster activateAllTerms(Cluster cluster) {
         SlotTerms terms = new SlotTerms();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             terms.add(slot, cluster.assignment(slot).term());
@@ -43,21 +43,21 @@ class ClusterStatusTest {
     }
 
     private static ClusterStatus after(long seconds, Cluster cluster) {
-        TakeOvers takeOvers = new TakeOvers(cluster.metadata);
-        takeOvers.tick(0);
-        takeOvers.tick(seconds * 1_000_000_000L);
+        TakeOvers recoveries = new TakeOvers(cluster.metadata);
+        recoveries.tick(0);
+        recoveries.tick(seconds * 1_000_000_000L);
         return new ClusterStatus(
                 cluster.metadata,
                 cluster.nodeStates,
                 new LossReport(cluster.metadata),
                 new LostMajorities(cluster.metadata),
-                takeOvers,
+                recoveries,
                 List::of,
                 () -> false);
     }
 
     @Test
-    void a_cluster_with_everybody_there_is_healthy() {
+    void a_cluster_with_all_nodes_up_is_healthy() {
         Reply status = of(cluster).status();
         assertThat(status.field("health")).isEqualTo("HEALTHY");
         assertThat(status.items()).isEmpty();
@@ -65,7 +65,7 @@ class ClusterStatusTest {
 
     @Test
     void fewer_nodes_than_replicas_are_noted_and_healthy() {
-        Reply status = of(active(Cluster.formed(3, 2))).status();
+        Reply status = of(activateAllTerms(Cluster.formed(3, 2))).status();
         assertThat(status.field("health")).isEqualTo("HEALTHY");
         assertThat(status.items())
                 .singleElement()
@@ -76,9 +76,9 @@ class ClusterStatusTest {
 
     @Test
     void one_replica_on_several_nodes_is_noted() {
-        assertThat(of(active(Cluster.formed(1, 1))).status().items()).isEmpty();
+        assertThat(of(activateAllTerms(Cluster.formed(1, 1))).status().items()).isEmpty();
 
-        Reply status = of(active(Cluster.formed(1, 3))).status();
+        Reply status = of(activateAllTerms(Cluster.formed(1, 3))).status();
 
         assertThat(status.field("health")).isEqualTo("HEALTHY");
         assertThat(status.items())
@@ -89,8 +89,8 @@ class ClusterStatusTest {
     }
 
     @Test
-    void a_slot_with_fewer_copies_than_are_wanted_has_too_few_whatever_its_list_says() {
-        Cluster four = active(Cluster.formed(3, 4));
+    void a_slot_with_fewer_replicas_than_the_target_is_under_replicated() {
+        Cluster four = activateAllTerms(Cluster.formed(3, 4));
         four.apply(List.of(new MetadataRecord.TargetSet(four.metadata.target().withReplicas(4))));
         Reply status = of(four).status();
         assertThat(status.field("health")).isEqualTo("DEGRADED");
@@ -103,7 +103,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void one_node_away_degrades_and_two_make_unavailable() {
+    void one_down_node_degrades_the_cluster_and_two_make_it_unavailable() {
         cluster.apply(cluster.membership.down("n1"));
         assertThat(of(cluster).status().field("health")).isEqualTo("DEGRADED");
         assertThat(of(cluster).status().toString()).contains("n1");
@@ -112,7 +112,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void a_node_that_takes_over_for_longer_than_a_moment_is_named() {
+    void a_node_with_a_slow_term_recovery_is_named() {
         int slots = cluster.primariesOf("n2").size();
         cluster.register(Cluster.registration("n2", 12, "d2").build(), false);
         assertThat(of(cluster).status().toString()).contains("n2", "is not connected");
@@ -122,7 +122,7 @@ class ClusterStatusTest {
         assertThat(of(cluster).status().field("health")).isEqualTo("DEGRADED");
         assertThat(of(cluster).status().toString())
                 .contains("n2", "taking over " + slots + " slots");
-        active(cluster);
+        activateAllTerms(cluster);
         assertThat(of(cluster).status().items()).isEmpty();
     }
 
@@ -155,7 +155,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void nobody_is_said_to_take_over_what_lacks_a_majority() {
+    void slots_without_a_majority_are_not_reported_as_in_term_recovery() {
         cluster.register(Cluster.registration("n2", 12, "d2").build(), false);
         cluster.connect("n2");
         cluster.apply(cluster.membership.up("n2"));
@@ -166,7 +166,7 @@ class ClusterStatusTest {
                 .doesNotContain("taking over");
     }
 
-    private Member registeredAnew(String id, long incarnation) {
+    private Member withIncarnation(String id, long incarnation) {
         Member m = cluster.member(id);
         return new Member(
                 id,
@@ -183,7 +183,7 @@ class ClusterStatusTest {
 
     @Test
     void slots_without_a_live_primary_are_unavailable() {
-        cluster.apply(List.of(new MetadataRecord.MemberRegistered(registeredAnew("n2", 12))));
+        cluster.apply(List.of(new MetadataRecord.MemberRegistered(withIncarnation("n2", 12))));
         Reply status = of(cluster).status();
         assertThat(status.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(status.longField("unavailable", 0))
@@ -199,7 +199,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void slots_whose_primary_reaches_no_majority_are_unavailable_and_it_says_to_whom() {
+    void slots_whose_primary_reaches_no_majority_are_unavailable_and_the_peers_are_named() {
         cluster.nodeStates.of("n2").unconnectedPeers.report(List.of("n1", "n3"));
         cluster.nodeStates.of("n2").unconnectedPeers.report(List.of("n1", "n3"));
         Reply status = of(cluster).status();
@@ -210,7 +210,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void what_a_node_said_of_itself_ends_with_it() {
+    void the_self_reported_state_of_a_node_is_dropped_when_it_goes_down() {
         cluster.nodeStates.of("n2").unhealthyReason = "leaving";
         assertThat(of(cluster).status().toString()).contains("n2", "it is stopping");
         cluster.apply(cluster.membership.down("n2"));
@@ -234,7 +234,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void before_the_cluster_has_formed_a_key_is_answered_with_what_to_do() {
+    void before_the_cluster_has_formed_explain_replies_with_advice() {
         Reply reply = of(Cluster.created(3)).explain(EXPLAIN);
         assertThat(reply.isError(ErrorCode.UNAVAILABLE)).isTrue();
         assertThat(reply.text()).contains("has not formed yet", "start more nodes");

@@ -45,7 +45,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void with_another_store_in_doubt_or_behind_they_are_as_well() {
+    void with_another_store_suspect_or_lagging_the_shared_slots_are_at_risk() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", true)));
         assertThat(atRisk("n1")).isEqualTo(slotsOf("n1", "n3"));
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", false)));
@@ -55,7 +55,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void a_node_that_alone_holds_two_others_together_may_not_be_stopped() {
+    void a_node_that_is_the_only_link_between_two_others_may_not_be_stopped() {
         for (int i = 0; i < 2; i++) {
             cluster.nodeStates.of("n2").unconnectedPeers.report(List.of("n3"));
             cluster.nodeStates.of("n3").unconnectedPeers.report(List.of("n2"));
@@ -67,7 +67,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void a_node_that_there_is_not_is_refused() {
+    void an_unknown_node_is_refused() {
         assertThat(Objects.requireNonNull(safeToStop.answer("n9").text()))
                 .contains("there is no node n9");
     }

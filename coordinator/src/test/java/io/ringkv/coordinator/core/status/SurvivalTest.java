@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The forecast for slot 0 if each of its nodes fails. Three nodes, three replicas. */
 class SurvivalTest {
     private final Cluster cluster = Cluster.formed(3, 3);
-    private final Survival survival = new Survival(cluster.metadata, cluster.nodeStates);
+    private final Survival forecast = new Survival(cluster.metadata, cluster.nodeStates);
     private final String primary = primary();
 
     private String primary() {
@@ -19,33 +19,33 @@ class SurvivalTest {
     }
 
     private Item ifDies(String node) {
-        return survival.of(0).stream()
+        return forecast.of(0).stream()
                 .filter(item -> item.word(1).equals(node))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private String another(String... than) {
+    private String nodeOtherThan(String... excluded) {
         return java.util.stream.Stream.of("n1", "n2", "n3")
-                .filter(node -> !java.util.List.of(than).contains(node))
+                .filter(node -> !java.util.List.of(excluded).contains(node))
                 .findFirst()
                 .orElseThrow();
     }
 
     @Test
     void when_the_primary_dies_another_serves_and_no_more_may_fail() {
-        assertThat(survival.of(0)).hasSize(3);
+        assertThat(forecast.of(0)).hasSize(3);
         assertThat(ifDies(primary).field("primary")).isIn("n1", "n2", "n3").isNotEqualTo(primary);
         assertThat(ifDies(primary).longField("more", -1)).isZero();
     }
 
     @Test
-    void when_a_replica_dies_the_primary_serves_on() {
-        assertThat(ifDies(another(primary)).field("primary")).isEqualTo(primary);
+    void when_a_replica_dies_the_primary_keeps_serving() {
+        assertThat(ifDies(nodeOtherThan(primary)).field("primary")).isEqualTo(primary);
     }
 
     @Test
-    void the_heir_is_whom_the_succession_would_choose() {
+    void the_forecast_names_the_primary_that_a_failover_would_choose() {
         String behind = String.valueOf(ifDies(primary).field("primary"));
         cluster.nodeStates.of(behind).laggingSlots = SlotSet.parse("0");
         assertThat(ifDies(primary).field("primary")).isNull();
@@ -53,11 +53,11 @@ class SurvivalTest {
     }
 
     @Test
-    void with_one_away_already_the_slot_would_wait_for_both() {
-        String away = another(primary);
-        cluster.apply(cluster.membership.down(away));
+    void with_one_node_down_already_the_slot_would_wait_for_both() {
+        String down = nodeOtherThan(primary);
+        cluster.apply(cluster.membership.down(down));
         assertThat(ifDies(primary).field("awaits").split(",", -1))
-                .containsExactlyInAnyOrder(primary, away);
-        assertThat(ifDies(away).longField("more", -1)).as("it is gone already").isZero();
+                .containsExactlyInAnyOrder(primary, down);
+        assertThat(ifDies(down).longField("more", -1)).as("it is gone already").isZero();
     }
 }
