@@ -32,7 +32,7 @@ import io.ringkv.coordinator.core.move.Rebalance;
 import io.ringkv.coordinator.core.move.RingMembership;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
-import io.ringkv.coordinator.core.status.TakeOvers;
+import io.ringkv.coordinator.core.status.SlowRecoveries;
 import io.ringkv.coordinator.core.users.EnforcedUsers;
 import io.ringkv.coordinator.core.users.OpenDoor;
 import io.ringkv.coordinator.core.users.Spreading;
@@ -56,7 +56,7 @@ final class CoordinatorParts {
     final NodeStates nodeStates = new NodeStates();
     final Membership membership = new Membership(metadata, nodeStates);
     final Moves moves = new Moves(metadata, nodeStates);
-    final TakeOvers recoveries = new TakeOvers(metadata);
+    final SlowRecoveries recoveries = new SlowRecoveries(metadata);
     final PauseDetector pauseDetector = new PauseDetector();
     final OutboundConnections outbound = new OutboundConnections();
     final CoordinatorGroup group;

@@ -45,7 +45,7 @@ final class Queries {
 
     /** The part of {@code EXPLAIN} that needs no leader. */
     Reply placement(Request request) {
-        return status.place(request);
+        return status.placement(request);
     }
 
     Reply handle(Request request) {
@@ -57,7 +57,7 @@ final class Queries {
             case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
             case STATUS -> accessWarnings.addedTo(versions.addedTo(waiting.addedTo(status.status())));
             case EXPLAIN -> status.explain(request);
-            case SAFE_TO_STOP -> safeToStop.answer(request.argument(0));
+            case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();
             default ->
                 request.verb().isData()

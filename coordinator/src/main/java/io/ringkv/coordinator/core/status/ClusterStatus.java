@@ -33,35 +33,35 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     private final NodeStates nodeStates;
     private final LossReport losses;
     private final LostMajorities lost;
-    private final TakeOvers takeOvers;
-    private final Supplier<List<Item>> coordinatorsAway;
-    private final BooleanSupplier hasJustBegun;
-    private final Survival survival;
-    private BlockedTakeOvers blockedTakeOvers = BlockedTakeOvers.NOTHING;
+    private final SlowRecoveries recoveries;
+    private final Supplier<List<Item>> unreachableCoordinators;
+    private final BooleanSupplier isInGracePeriod;
+    private final FailureForecast failureForecast;
+    private BlockedRecoveries blockedRecoveries = BlockedRecoveries.NONE;
     private long countedVersion = -1;
     private @Nullable Ring ring;
     private long ringEpoch;
 
     /**
-     * @param coordinatorsAway returns a reason for each unreachable coordinator
-     * @param hasJustBegun whether this coordinator leads but has not had the time to hear from all live nodes
+     * @param unreachableCoordinators returns a reason for each unreachable coordinator
+     * @param isInGracePeriod whether this coordinator leads but has not had the time to hear from all live nodes
      */
     public ClusterStatus(
             Metadata metadata,
             NodeStates nodeStates,
             LossReport losses,
             LostMajorities lost,
-            TakeOvers takeOvers,
-            Supplier<List<Item>> coordinatorsAway,
-            BooleanSupplier hasJustBegun) {
+            SlowRecoveries recoveries,
+            Supplier<List<Item>> unreachableCoordinators,
+            BooleanSupplier isInGracePeriod) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.losses = losses;
         this.lost = lost;
-        this.takeOvers = takeOvers;
-        this.coordinatorsAway = coordinatorsAway;
-        this.hasJustBegun = hasJustBegun;
-        this.survival = new Survival(metadata, nodeStates);
+        this.recoveries = recoveries;
+        this.unreachableCoordinators = unreachableCoordinators;
+        this.isInGracePeriod = isInGracePeriod;
+        this.failureForecast = new FailureForecast(metadata, nodeStates);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     private Reply health() {
         if (countedVersion != metadata.version()) {
             countedVersion = metadata.version();
-            blockedTakeOvers = BlockedTakeOvers.of(metadata);
+            blockedRecoveries = BlockedRecoveries.of(metadata);
         }
         return ViewStatus.of(metadata.view(), this);
     }
@@ -86,7 +86,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
      */
     @Override
     public boolean reaches(Member member) {
-        return isHeard(member) || hasJustBegun.getAsBoolean();
+        return isRegistered(member) || isInGracePeriod.getAsBoolean();
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
                 metadata.view(), assignment.voters(), assignment.primary());
     }
 
-    private boolean isHeard(Member member) {
+    private boolean isRegistered(Member member) {
         return nodeStates.of(member.id()).isRegistered(member.incarnation());
     }
 
@@ -114,27 +114,27 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
             // Its last report is outdated.
             return null;
         }
-        if (member.isUp() && !isHeard(member)) {
-            return unheard();
+        if (member.isUp() && !isRegistered(member)) {
+            return unregisteredText();
         }
         if (node.stalled()) {
             return STALLED;
         }
         if (node.unhealthyReason != null) {
-            return ailment(node.unhealthyReason);
+            return unhealthyText(node.unhealthyReason);
         }
         return node.unconnectedPeers.hasAny()
                 ? "has no connection to " + node.unconnectedPeers
                         + ", though each of them is UP; look at the network between them"
-                : underWay(takeOvers.lasting(member.id()));
+                : recoveringText(recoveries.overdueSlots(member.id()));
     }
 
-    private String unheard() {
+    private String unregisteredText() {
         if (nodeStates.isolated()) {
             return "has sent no heartbeat for a while, nor has any other node: this coordinator may be cut"
                     + " off from them, and they may serve";
         }
-        return hasJustBegun.getAsBoolean()
+        return isInGracePeriod.getAsBoolean()
                 ? "was UP when this coordinator began to lead, a moment ago, and has not been"
                         + " heard yet"
                 : "is not connected to this coordinator; it is DOWN if it stays so";
@@ -142,31 +142,31 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
 
     @Override
     public List<Item> otherReasons() {
-        List<Item> more = new ArrayList<>();
-        if (!blockedTakeOvers.nodes().isEmpty()) {
-            more.add(Item.of("REASON")
-                    .with("slots", blockedTakeOvers.slots())
+        List<Item> reasons = new ArrayList<>();
+        if (!blockedRecoveries.nodes().isEmpty()) {
+            reasons.add(Item.of("REASON")
+                    .with("slots", blockedRecoveries.slots())
                     .withText("their failover needs stores that are away: "
-                            + String.join(", ", blockedTakeOvers.nodes()) + "; start them"));
+                            + String.join(", ", blockedRecoveries.nodes()) + "; start them"));
         }
-        more.addAll(coordinatorsAway.get());
-        return more;
+        reasons.addAll(unreachableCoordinators.get());
+        return reasons;
     }
 
     @Override
     public int blockedSlots() {
-        return blockedTakeOvers.slots();
+        return blockedRecoveries.slots();
     }
 
-    private static @Nullable String underWay(int slots) {
+    private static @Nullable String recoveringText(int slots) {
         return slots == 0 ? null : "it is taking over " + slots + " slots; requests to them wait";
     }
 
-    private static String ailment(String sick) {
-        return switch (sick) {
+    private static String unhealthyText(String reason) {
+        return switch (reason) {
             case "disk-full" -> "its store is full; puts to its slots are refused";
             case "leaving" -> "it is stopping, and hands its slots over";
-            default -> "it says that it is " + sick;
+            default -> "it says that it is " + reason;
         };
     }
 
@@ -182,12 +182,12 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     /**
-     * Handles {@code EXPLAIN key}. Only the leader can add the effects of a failure of each replica to {@link #place}.
+     * Handles {@code EXPLAIN key}. Only the leader can add the effects of a failure of each replica to {@link #placement}.
      */
     public Reply explain(Request request) {
-        Reply reply = place(request);
+        Reply reply = placement(request);
         if (reply.isOk()) {
-            for (Item item : survival.of(request.slot())) {
+            for (Item item : failureForecast.of(request.slot())) {
                 reply = reply.withItem(item);
             }
         }
@@ -197,7 +197,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     /**
      * Returns a key's slot, its replicas, and the steps on the ring that led to them. The log alone suffices for this.
      */
-    public Reply place(Request request) {
+    public Reply placement(Request request) {
         View view = metadata.view();
         int slot = request.slot();
         Reply reply = ViewReplies.nodesFor(view, slot);

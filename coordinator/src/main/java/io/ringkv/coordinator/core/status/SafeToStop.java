@@ -27,7 +27,7 @@ public final class SafeToStop {
         this.nodeStates = nodeStates;
     }
 
-    public Reply answer(String id) {
+    public Reply check(String id) {
         Member member = metadata.view().member(id);
         if (member == null) {
             return Reply.error(
@@ -45,37 +45,37 @@ public final class SafeToStop {
     }
 
     private SlotSet atRisk(String id) {
-        SlotSet without = metadata.where(state -> names(state, id)
-                && state.replicaSets().stream().anyMatch(list -> !hasMajority(list, id)));
+        SlotSet without = metadata.where(state -> involves(state, id)
+                && state.replicaSets().stream().anyMatch(replicaSet -> !hasMajority(replicaSet, id)));
         // A replica that is lagging in a slot counts there only after it has caught up.
-        SlotSet late = SlotSet.NONE;
+        SlotSet lagging = SlotSet.NONE;
         for (Member other : metadata.view().members()) {
             if (!other.id().equals(id)) {
-                SlotSet behind = nodeStates.of(other.id()).laggingSlots;
-                late = late.union(behind.intersection(
-                        metadata.where(state -> names(state, id) && names(state, other.id()))));
+                SlotSet laggingSlots = nodeStates.of(other.id()).laggingSlots;
+                lagging = lagging.union(laggingSlots.intersection(
+                        metadata.where(state -> involves(state, id) && involves(state, other.id()))));
             }
         }
-        return without.union(late);
+        return without.union(lagging);
     }
 
-    private boolean hasMajority(List<Disk> list, String without) {
-        List<Disk> left = list.stream()
+    private boolean hasMajority(List<Disk> replicaSet, String without) {
+        List<Disk> remaining = replicaSet.stream()
                 .filter(voter ->
                         !voter.node().equals(without) && nodeStates.isPresentAndIntact(metadata.view(), voter))
                 .toList();
-        int enough = Majority.of(list.size());
-        return left.size() >= enough
-                && left.stream()
+        int enough = Majority.of(replicaSet.size());
+        return remaining.size() >= enough
+                && remaining.stream()
                         .anyMatch(voter ->
-                                nodeStates.connectedVoters(metadata.view(), left, voter.node()) >= enough);
+                                nodeStates.connectedVoters(metadata.view(), remaining, voter.node()) >= enough);
     }
 
-    private static boolean names(SlotState state, String id) {
-        return state.replicaSets().stream().anyMatch(list -> isIn(list, id));
+    private static boolean involves(SlotState state, String id) {
+        return state.replicaSets().stream().anyMatch(replicaSet -> isIn(replicaSet, id));
     }
 
-    private static boolean isIn(List<Disk> list, String id) {
-        return list.stream().anyMatch(voter -> voter.node().equals(id));
+    private static boolean isIn(List<Disk> replicaSet, String id) {
+        return replicaSet.stream().anyMatch(voter -> voter.node().equals(id));
     }
 }

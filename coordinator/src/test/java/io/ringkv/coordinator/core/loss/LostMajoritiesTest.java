@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.coordinator.core.status.BlockedTakeOvers;
+import io.ringkv.coordinator.core.status.BlockedRecoveries;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -83,8 +83,8 @@ class LostMajoritiesTest {
         assertThat(cluster.metadata.loss().slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(lost.slots().isEmpty()).isTrue();
         cluster.apply(cluster.membership.down("n3"));
-        assertThat(BlockedTakeOvers.of(cluster.metadata))
-                .isEqualTo(new BlockedTakeOvers(SlotSet.SLOTS, Set.of("n3")));
+        assertThat(BlockedRecoveries.of(cluster.metadata))
+                .isEqualTo(new BlockedRecoveries(SlotSet.SLOTS, Set.of("n3")));
         assertThat(cluster.assignment(7).primary()).isNotEqualTo("n3");
         assertThat(cluster.assignment(7).priorLists())
                 .extracting(TermList::voters)
@@ -145,9 +145,9 @@ class LostMajoritiesTest {
         rejoin("n2", 12, "e2");
         accept();
         rejoin("n3", 13, "e3");
-        assertThat(BlockedTakeOvers.of(cluster.metadata))
+        assertThat(BlockedRecoveries.of(cluster.metadata))
                 .as("it is here, and nothing that could be started has what is missing")
-                .isEqualTo(new BlockedTakeOvers(SlotSet.SLOTS, Set.of()));
+                .isEqualTo(new BlockedRecoveries(SlotSet.SLOTS, Set.of()));
         assertThat(lost.slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(accept().isOk()).isTrue();
         assertThat(cluster.assignment(7).priorLists())

@@ -43,7 +43,7 @@ class ClusterStatusTest {
     }
 
     private static ClusterStatus after(long seconds, Cluster cluster) {
-        TakeOvers recoveries = new TakeOvers(cluster.metadata);
+        SlowRecoveries recoveries = new SlowRecoveries(cluster.metadata);
         recoveries.tick(0);
         recoveries.tick(seconds * 1_000_000_000L);
         return new ClusterStatus(

@@ -19,7 +19,7 @@ class SafeToStopTest {
     private final SafeToStop safeToStop = new SafeToStop(cluster.metadata, cluster.nodeStates);
 
     private SlotSet atRisk(String id) {
-        Reply reply = safeToStop.answer(id);
+        Reply reply = safeToStop.check(id);
         assertThat(reply.isOk()).isTrue();
         byte[] block = reply.block();
         assertThat(reply.field("safe")).isEqualTo(block == null ? "yes" : "no");
@@ -68,7 +68,7 @@ class SafeToStopTest {
 
     @Test
     void an_unknown_node_is_refused() {
-        assertThat(Objects.requireNonNull(safeToStop.answer("n9").text()))
+        assertThat(Objects.requireNonNull(safeToStop.check("n9").text()))
                 .contains("there is no node n9");
     }
 }

@@ -20,10 +20,10 @@ import java.util.TreeSet;
  *
  * @param nodes missing nodes of those sets that may return with the data; nodes with a lost disk cannot
  */
-public record BlockedTakeOvers(int slots, Set<String> nodes) {
-    static final BlockedTakeOvers NOTHING = new BlockedTakeOvers(0, new TreeSet<>());
+public record BlockedRecoveries(int slots, Set<String> nodes) {
+    static final BlockedRecoveries NONE = new BlockedRecoveries(0, new TreeSet<>());
 
-    public static BlockedTakeOvers of(Metadata metadata) {
+    public static BlockedRecoveries of(Metadata metadata) {
         int slots = 0;
         Set<String> nodes = new TreeSet<>();
         View view = metadata.view();
@@ -38,15 +38,15 @@ public record BlockedTakeOvers(int slots, Set<String> nodes) {
                         .forEach(nodes::add);
             }
         }
-        return new BlockedTakeOvers(slots, nodes);
+        return new BlockedRecoveries(slots, nodes);
     }
 
     private static Set<Disk> missing(View view, SlotHistory history, List<Disk> voters) {
         Set<Disk> missing = new LinkedHashSet<>();
         if (Majority.of(voters, view::isUp)) {
-            for (TermList list : history.othersThan(voters)) {
-                if (!Majority.of(list.voters(), view::isUp)) {
-                    list.voters().stream().filter(voter -> !view.isUp(voter)).forEach(missing::add);
+            for (TermList replicaSet : history.othersThan(voters)) {
+                if (!Majority.of(replicaSet.voters(), view::isUp)) {
+                    replicaSet.voters().stream().filter(voter -> !view.isUp(voter)).forEach(missing::add);
                 }
             }
         }

@@ -20,42 +20,42 @@ import java.util.Set;
  * Predicts the effect of each node's failure on one slot: the next primary and the number of further failures that the
  * slot survives, or the nodes for which it would wait. {@code EXPLAIN} shows this, and no decision depends on it.
  */
-final class Survival {
+final class FailureForecast {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final PrimarySelector succession;
+    private final PrimarySelector selector;
 
-    Survival(Metadata metadata, NodeStates nodeStates) {
+    FailureForecast(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.succession = new PrimarySelector(nodeStates);
+        this.selector = new PrimarySelector(nodeStates);
     }
 
     /** Returns an item for each node in any replica set of the slot. */
     List<Item> of(int slot) {
         Set<String> nodes = new LinkedHashSet<>();
-        metadata.replicaSets(slot).forEach(list -> list.forEach(voter -> nodes.add(voter.node())));
+        metadata.replicaSets(slot).forEach(replicaSet -> replicaSet.forEach(voter -> nodes.add(voter.node())));
         return nodes.stream().map(node -> without(slot, node)).toList();
     }
 
     private Item without(int slot, String node) {
-        int more = Integer.MAX_VALUE;
+        int furtherFailures = Integer.MAX_VALUE;
         Set<String> awaited = new LinkedHashSet<>();
-        for (List<Disk> list : metadata.replicaSets(slot)) {
+        for (List<Disk> replicaSet : metadata.replicaSets(slot)) {
             List<String> missing = new ArrayList<>();
-            for (Disk voter : list) {
+            for (Disk voter : replicaSet) {
                 if (voter.node().equals(node) || !counts(slot, voter)) {
                     missing.add(voter.node());
                 }
             }
-            int spare = list.size() - missing.size() - Majority.of(list.size());
-            more = Math.min(more, spare);
+            int spare = replicaSet.size() - missing.size() - Majority.of(replicaSet.size());
+            furtherFailures = Math.min(furtherFailures, spare);
             awaited.addAll(spare < 0 ? missing : List.of());
         }
         Item item = Item.of("IF_DIES", node);
-        return more < 0
+        return furtherFailures < 0
                 ? item.with("awaits", String.join(",", awaited))
-                : item.with("primary", heir(slot, node)).with("more", more);
+                : item.with("primary", nextPrimary(slot, node)).with("more", furtherFailures);
     }
 
     private boolean counts(int slot, Disk voter) {
@@ -64,10 +64,10 @@ final class Survival {
     }
 
     /** Returns the next primary as a failover would choose it. A primary that is not affected stays. */
-    private String heir(int slot, String node) {
+    private String nextPrimary(int slot, String node) {
         View view = metadata.view();
         SlotSet only = SlotSet.parse(Integer.toString(slot));
-        return succession
+        return selector
                 .successors(
                         view,
                         share -> share.assignment().primary().equals(node)

@@ -10,11 +10,11 @@ import java.util.TreeMap;
  * operators need not see. Slots therefore count only if their node has been recovering slots for longer than a
  * threshold.
  */
-public final class TakeOvers {
-    private static final long MOMENT_NANOS = 1_000_000_000L;
+public final class SlowRecoveries {
+    private static final long THRESHOLD_NANOS = 1_000_000_000L;
 
     /** While slots move, new terms are planned, and follow each other closely. */
-    private static final long MOVING_NANOS = 10_000_000_000L;
+    private static final long THRESHOLD_WHILE_MOVING_NANOS = 10_000_000_000L;
 
     private final Metadata metadata;
     private final Map<String, Long> since = new TreeMap<>();
@@ -24,7 +24,7 @@ public final class TakeOvers {
     private boolean moving;
     private long movingUntil = Long.MIN_VALUE;
 
-    public TakeOvers(Metadata metadata) {
+    public SlowRecoveries(Metadata metadata) {
         this.metadata = metadata;
     }
 
@@ -42,14 +42,14 @@ public final class TakeOvers {
                     .anyMatch(share -> !share.assignment().next().isEmpty());
         }
         if (moving) {
-            movingUntil = now + MOVING_NANOS;
+            movingUntil = now + THRESHOLD_WHILE_MOVING_NANOS;
         }
     }
 
     /** Returns how many slots this node is recovering; 0 until the threshold has passed. */
-    int lasting(String node) {
-        Long began = since.get(node);
-        long moment = now < movingUntil ? MOVING_NANOS : MOMENT_NANOS;
-        return began == null || now - began < moment ? 0 : slots.getOrDefault(node, 0);
+    int overdueSlots(String node) {
+        Long startedAt = since.get(node);
+        long threshold = now < movingUntil ? THRESHOLD_WHILE_MOVING_NANOS : THRESHOLD_NANOS;
+        return startedAt == null || now - startedAt < threshold ? 0 : slots.getOrDefault(node, 0);
     }
 }

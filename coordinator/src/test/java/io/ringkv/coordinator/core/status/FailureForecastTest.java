@@ -9,9 +9,9 @@ import io.ringkv.protocol.view.SlotSet;
 import org.junit.jupiter.api.Test;
 
 /** The forecast for slot 0 if each of its nodes fails. Three nodes, three replicas. */
-class SurvivalTest {
+class FailureForecastTest {
     private final Cluster cluster = Cluster.formed(3, 3);
-    private final Survival forecast = new Survival(cluster.metadata, cluster.nodeStates);
+    private final FailureForecast forecast = new FailureForecast(cluster.metadata, cluster.nodeStates);
     private final String primary = primary();
 
     private String primary() {
