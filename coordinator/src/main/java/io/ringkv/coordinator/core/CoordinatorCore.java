@@ -227,7 +227,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.maintenance.becameLeader();
             parts.versions.becameLeader();
             parts.ringMembership.becameLeader();
-            if (parts.accessWarnings.isOpen()) {
+            if (parts.accessWarnings.isUnrestricted()) {
                 parts.journal.accept(Users.NOTICE_OF_NONE);
             }
             if (parts.rebuildRequested() && parts.metadata.created()) {

@@ -34,8 +34,8 @@ import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.status.SlowRecoveries;
 import io.ringkv.coordinator.core.users.EnforcedUsers;
-import io.ringkv.coordinator.core.users.OpenDoor;
-import io.ringkv.coordinator.core.users.Spreading;
+import io.ringkv.coordinator.core.users.AccessWarnings;
+import io.ringkv.coordinator.core.users.UserPropagation;
 import io.ringkv.coordinator.core.users.UserChanges;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.actor.Network;
@@ -73,9 +73,9 @@ final class CoordinatorParts {
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
-    final Spreading userPropagation = new Spreading(metadata, nodeStates);
+    final UserPropagation userPropagation = new UserPropagation(metadata, nodeStates);
     final UserChanges userChanges;
-    final OpenDoor accessWarnings;
+    final AccessWarnings accessWarnings;
     final EnforcedUsers enforced;
     /** The time of the event that is being handled. */
     long now;
@@ -96,7 +96,7 @@ final class CoordinatorParts {
         this.waiting = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
-        this.accessWarnings = new OpenDoor(metadata, config.secret());
+        this.accessWarnings = new AccessWarnings(metadata, config.secret());
         this.enforced = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
         Probing probing = new Probing(network, config.secret());

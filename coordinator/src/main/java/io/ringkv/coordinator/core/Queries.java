@@ -6,7 +6,7 @@ import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
-import io.ringkv.coordinator.core.users.OpenDoor;
+import io.ringkv.coordinator.core.users.AccessWarnings;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -24,7 +24,7 @@ final class Queries {
     private final CoordinatorHandshakes handshakes;
     private final FormatUpgrade versions;
     private final WaitingCoordinators waiting;
-    private final OpenDoor accessWarnings;
+    private final AccessWarnings accessWarnings;
 
     Queries(
             Metadata metadata,
@@ -33,7 +33,7 @@ final class Queries {
             CoordinatorHandshakes handshakes,
             FormatUpgrade versions,
             WaitingCoordinators waiting,
-            OpenDoor accessWarnings) {
+            AccessWarnings accessWarnings) {
         this.waiting = waiting;
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;

@@ -27,7 +27,7 @@ public final class EnforcedUsers implements ConnectionOwner {
     private final Metadata metadata;
     private final Supplier<LogGroup> group;
     private Users users = Users.UNKNOWN;
-    private long link = -1;
+    private long leaderConnection = -1;
     private long retryAt = Long.MIN_VALUE;
 
     public EnforcedUsers(
@@ -69,20 +69,20 @@ public final class EnforcedUsers implements ConnectionOwner {
         if (leader != null) {
             close();
             retryAt = now + RETRY_NANOS;
-            link = network.connect(leader.host(), leader.port());
+            leaderConnection = network.connect(leader.host(), leader.port());
         }
     }
 
     @Override
     public boolean owns(long connection) {
-        return link >= 0 && connection == link;
+        return leaderConnection >= 0 && connection == leaderConnection;
     }
 
     @Override
     public void connected(long connection) {
         network.request(
-                link, CoordinatorHello.with(secret, metadata).tag("hello").build());
-        network.request(link, Request.builder(Verb.GET_USERS).tag(TAG).build());
+                leaderConnection, CoordinatorHello.with(secret, metadata).tag("hello").build());
+        network.request(leaderConnection, Request.builder(Verb.GET_USERS).tag(TAG).build());
     }
 
     @Override
@@ -103,13 +103,13 @@ public final class EnforcedUsers implements ConnectionOwner {
 
     @Override
     public void disconnected(long connection) {
-        link = -1;
+        leaderConnection = -1;
     }
 
     private void close() {
-        if (link >= 0) {
-            network.close(link);
-            link = -1;
+        if (leaderConnection >= 0) {
+            network.close(leaderConnection);
+            leaderConnection = -1;
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Changes the users at the leader. The reply waits until the nodes enforce the change, see {@link Spreading}. */
+/** Changes the users at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
 public final class UserChanges {
     /** Earlier formats do not support users. */
     private static final int FORMAT = 2;
@@ -25,39 +25,39 @@ public final class UserChanges {
     private final Metadata metadata;
     private final Proposals proposals;
     private final FormatUpgrade versions;
-    private final Spreading spreading;
-    private final OpenDoor openDoor;
+    private final UserPropagation propagation;
+    private final AccessWarnings accessWarnings;
 
     public UserChanges(
             Metadata metadata,
             Proposals proposals,
             FormatUpgrade versions,
-            Spreading spreading,
-            OpenDoor openDoor) {
-        this.openDoor = openDoor;
+            UserPropagation propagation,
+            AccessWarnings accessWarnings) {
+        this.accessWarnings = accessWarnings;
         this.metadata = metadata;
         this.proposals = proposals;
         this.versions = versions;
-        this.spreading = spreading;
+        this.propagation = propagation;
     }
 
-    public void change(long now, Request request, Consumer<Reply> answer) {
+    public void change(long now, Request request, Consumer<Reply> onReply) {
         proposals.submit(
-                () -> metadata.view().format() < FORMAT ? tooEarly("users") : decide(request),
+                () -> metadata.view().format() < FORMAT ? upgradePending("users") : decide(request),
                 reply -> {
                     if (reply.isOk()) {
-                        spreading.await(now, reply.longField("users", 0), reply, answer);
+                        propagation.await(now, reply.longField("users", 0), reply, onReply);
                     } else {
-                        answer.accept(reply);
+                        onReply.accept(reply);
                     }
                 });
     }
 
-    private Decision tooEarly(String what) {
+    private Decision upgradePending(String feature) {
         List<String> older = versions.outdatedMembers();
         return Decision.replyOnly(Reply.error(
                 ErrorCode.UNAVAILABLE,
-                "there can be " + what
+                "there can be " + feature
                         + " once every member runs this version; nothing was changed. "
                         + (older.isEmpty()
                                 ? "Try again soon"
@@ -65,12 +65,12 @@ public final class UserChanges {
     }
 
     private Decision decide(Request request) {
-        List<String> words = IntStream.range(0, request.arguments().size())
+        List<String> arguments = IntStream.range(0, request.arguments().size())
                 .mapToObj(request::argument)
                 .toList();
         return request.verb() == Verb.SET_USER
-                ? set(words.get(0), words.subList(1, words.size()))
-                : delete(words);
+                ? set(arguments.get(0), arguments.subList(1, arguments.size()))
+                : delete(arguments);
     }
 
     private Decision set(String name, List<String> rules) {
@@ -99,7 +99,7 @@ public final class UserChanges {
     private Decision changed(Users users, Reply reply) {
         if (users.all().stream()
                 .anyMatch(user -> user.format() > metadata.view().format())) {
-            return tooEarly("rules about commands that RingKV lacks");
+            return upgradePending("rules about commands that RingKV lacks");
         }
         if (metadata.users().canBeChanged() && !users.canBeChanged()) {
             return Decision.refused(
@@ -109,6 +109,6 @@ public final class UserChanges {
         Reply done = reply.with("users", users.version());
         return new Decision(
                 List.of(new MetadataRecord.UsersChanged(users)),
-                openDoor.canBeBypassed(users) ? done.with("secret", "none") : done);
+                accessWarnings.canBeBypassed(users) ? done.with("secret", "none") : done);
     }
 }

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
  * Warns operators while access is unrestricted, which matters less if all ports are on loopback; and while access
  * control can be bypassed because there is no cluster secret.
  */
-public final class OpenDoor {
+public final class AccessWarnings {
     private final Metadata metadata;
     private final boolean hasSecret;
 
-    public OpenDoor(Metadata metadata, String secret) {
+    public AccessWarnings(Metadata metadata, String secret) {
         this.metadata = metadata;
         this.hasSecret = !secret.isEmpty();
     }
@@ -27,7 +27,7 @@ public final class OpenDoor {
         return !hasSecret && !users.letAnybodyIn();
     }
 
-    public boolean isOpen() {
+    public boolean isUnrestricted() {
         return metadata.users().letAnybodyIn();
     }
 
@@ -35,16 +35,16 @@ public final class OpenDoor {
         if (canBeBypassed(metadata.users())) {
             return status.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NO_SECRET));
         }
-        if (!isOpen()) {
+        if (!isUnrestricted()) {
             return status;
         }
-        Reply told = status.with("access", "anybody");
+        Reply withAccess = status.with("access", "anybody");
         return Stream.concat(
                                 metadata.view().members().stream().map(Member::host),
                                 metadata.view().coordinators().stream().map(Coordinator::host))
-                        .allMatch(OpenDoor::isLoopback)
-                ? told
-                : told.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NONE));
+                        .allMatch(AccessWarnings::isLoopback)
+                ? withAccess
+                : withAccess.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NONE));
     }
 
     private static boolean isLoopback(String host) {

@@ -15,40 +15,40 @@ import java.util.function.Consumer;
  * has a new version, and their next heartbeat confirms it. After a timeout, the reply names the nodes that have not
  * confirmed.
  */
-public final class Spreading {
-    private static final long PATIENCE_NANOS = 1_500_000_000L;
+public final class UserPropagation {
+    private static final long TIMEOUT_NANOS = 1_500_000_000L;
 
-    private record Waiting(long version, Reply reply, Consumer<Reply> answer, long deadline) {}
+    private record Waiting(long version, Reply reply, Consumer<Reply> onReply, long deadline) {}
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private List<Waiting> all = new ArrayList<>();
+    private List<Waiting> pending = new ArrayList<>();
 
-    public Spreading(Metadata metadata, NodeStates nodeStates) {
+    public UserPropagation(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
     }
 
-    void await(long now, long version, Reply reply, Consumer<Reply> answer) {
-        all.add(new Waiting(version, reply, answer, now + PATIENCE_NANOS));
+    void await(long now, long version, Reply reply, Consumer<Reply> onReply) {
+        pending.add(new Waiting(version, reply, onReply, now + TIMEOUT_NANOS));
     }
 
     public void tick(long now) {
-        if (all.isEmpty()) {
+        if (pending.isEmpty()) {
             return;
         }
-        List<Waiting> left = new ArrayList<>();
-        for (Waiting one : all) {
-            List<String> missing = missing(one.version);
+        List<Waiting> stillPending = new ArrayList<>();
+        for (Waiting change : pending) {
+            List<String> missing = missing(change.version);
             if (missing.isEmpty()) {
-                one.answer.accept(one.reply);
-            } else if (one.deadline <= now) {
-                one.answer.accept(one.reply.with("missing", String.join(",", missing)));
+                change.onReply.accept(change.reply);
+            } else if (change.deadline <= now) {
+                change.onReply.accept(change.reply.with("missing", String.join(",", missing)));
             } else {
-                left.add(one);
+                stillPending.add(change);
             }
         }
-        all = left;
+        pending = stillPending;
     }
 
     /** Returns the nodes that may still enforce earlier users. */
