@@ -33,7 +33,7 @@ class DamagedLogTest {
     private static final int SECTOR_BYTES = 512;
     private static final int LARGE = 20_000;
     private static final int SNAPSHOT_ENTRIES = 1_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -44,7 +44,7 @@ class DamagedLogTest {
     private byte[] bytes;
 
     @BeforeEach
-    void leaveALog() throws Exception {
+    void writeLog() throws Exception {
         run(
                 core -> core.state().size() == 4,
                 "first",
@@ -66,40 +66,40 @@ class DamagedLogTest {
                 ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace)) {
             LogMember self =
                     new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
-            LogPlace place = new LogPlace(
+            LogPlace config = new LogPlace(
                     directory, self, "127.0.0.1", List.of(self), null, "", SNAPSHOT_ENTRIES);
-            try (RatisLog log = RatisLog.open(place, loop, Throwable::printStackTrace)) {
+            try (RatisLog log = RatisLog.open(config, loop, Throwable::printStackTrace)) {
                 loop.run(core);
                 log.start();
                 assertThat(log.awaitLeading(60)).isTrue();
-                for (String entry : entries) {
-                    log.append(entry.getBytes(StandardCharsets.UTF_8));
+                for (String entryAt : entries) {
+                    log.append(entryAt.getBytes(StandardCharsets.UTF_8));
                 }
                 await().dontCatchUncaughtExceptions()
-                        .atMost(PATIENCE)
+                        .atMost(TIMEOUT)
                         .until(() -> until.test(core));
             }
         }
-        return core.state().stream().map(entry -> entry.substring(0, 1)).toList();
+        return core.state().stream().map(entryAt -> entryAt.substring(0, 1)).toList();
     }
 
     /** Returns the offset of the entry with this text. */
-    private int entry(String text) {
+    private int entryAt(String text) {
         int at = "RaftLog1".length();
         while (true) {
-            int behind = at;
+            int payloadAt = at;
             int length = 0;
             for (int shift = 0; ; shift += 7) {
-                byte part = bytes[behind++];
+                byte part = bytes[payloadAt++];
                 length |= (part & 0x7f) << shift;
                 if (part >= 0) {
                     break;
                 }
             }
-            if (new String(bytes, behind, length, StandardCharsets.ISO_8859_1).contains(text)) {
+            if (new String(bytes, payloadAt, length, StandardCharsets.ISO_8859_1).contains(text)) {
                 return at;
             }
-            at = behind + length + Integer.BYTES;
+            at = payloadAt + length + Integer.BYTES;
         }
     }
 
@@ -107,17 +107,17 @@ class DamagedLogTest {
         return (at / SECTOR_BYTES + 1) * SECTOR_BYTES;
     }
 
-    private void neverWrite(int from, int to) {
+    private void zeroRange(int from, int to) {
         Arrays.fill(bytes, from, to, (byte) 0);
     }
 
     /** Restarts on the modified file, and appends one more entry to show that the log still works. */
-    private List<String> entriesLeft(int count) throws Exception {
+    private List<String> entriesAfterRestart(int count) throws Exception {
         Files.write(file, bytes);
         return run(core -> core.state().size() == count + 1, "new");
     }
 
-    private void assertRefusedAsItIs() throws Exception {
+    private void assertRefusedAndUnchanged() throws Exception {
         Files.write(file, bytes);
         assertThatThrownBy(() -> run(core -> true))
                 .isInstanceOf(IOException.class)
@@ -129,49 +129,49 @@ class DamagedLogTest {
     }
 
     @Test
-    void an_entry_of_which_only_the_beginning_was_written_is_cut_off() throws Exception {
-        neverWrite(nextSector(entry("bbb")) + 4 * SECTOR_BYTES, bytes.length);
-        assertThat(entriesLeft(2)).containsExactly("f", "a", "n");
+    void an_entry_of_which_only_the_start_was_written_is_truncated() throws Exception {
+        zeroRange(nextSector(entryAt("bbb")) + 4 * SECTOR_BYTES, bytes.length);
+        assertThat(entriesAfterRestart(2)).containsExactly("f", "a", "n");
     }
 
     @Test
-    void a_short_entry_whose_second_half_is_missing_is_cut_off() throws Exception {
-        int begin = entry("ccc");
-        neverWrite(begin + 30, bytes.length);
-        assertThat(entriesLeft(3)).containsExactly("f", "a", "b", "n");
+    void a_short_entry_whose_second_half_is_missing_is_truncated() throws Exception {
+        int begin = entryAt("ccc");
+        zeroRange(begin + 30, bytes.length);
+        assertThat(entriesAfterRestart(3)).containsExactly("f", "a", "b", "n");
     }
 
     @Test
-    void an_entry_of_which_only_the_end_was_written_is_cut_off() throws Exception {
-        int begin = entry("bbb");
-        neverWrite(begin, nextSector(begin));
-        assertThat(entriesLeft(2)).containsExactly("f", "a", "n");
+    void an_entry_of_which_only_the_end_was_written_is_truncated() throws Exception {
+        int begin = entryAt("bbb");
+        zeroRange(begin, nextSector(begin));
+        assertThat(entriesAfterRestart(2)).containsExactly("f", "a", "n");
     }
 
     /** None of these entries was synced: a sync would have written that sector. */
     @Test
-    void an_entry_with_a_hole_takes_those_behind_it_along() throws Exception {
-        int hole = nextSector(entry("aaa")) + 8 * SECTOR_BYTES;
-        neverWrite(hole, hole + SECTOR_BYTES);
-        assertThat(entriesLeft(1)).containsExactly("f", "n");
+    void an_entry_with_a_hole_is_truncated_with_all_later_entries() throws Exception {
+        int hole = nextSector(entryAt("aaa")) + 8 * SECTOR_BYTES;
+        zeroRange(hole, hole + SECTOR_BYTES);
+        assertThat(entriesAfterRestart(1)).containsExactly("f", "n");
     }
 
     @Test
-    void a_whole_log_with_zeros_behind_it_stays_whole() throws Exception {
-        assertThat(entriesLeft(4)).containsExactly("f", "a", "b", "c", "n");
+    void an_intact_log_followed_by_zeros_stays_intact() throws Exception {
+        assertThat(entriesAfterRestart(4)).containsExactly("f", "a", "b", "c", "n");
     }
 
     @Test
-    void an_entry_that_was_changed_later_is_damage_and_said_with_what_to_do() throws Exception {
-        bytes[nextSector(entry("aaa"))] ^= 4;
-        assertRefusedAsItIs();
+    void a_corrupted_entry_is_refused_with_advice() throws Exception {
+        bytes[nextSector(entryAt("aaa"))] ^= 4;
+        assertRefusedAndUnchanged();
     }
 
     @Test
-    void a_length_that_was_changed_later_is_damage_whatever_it_seems_to_reach() throws Exception {
-        bytes[entry("first") + 1] ^= 64;
-        assertRefusedAsItIs();
-        bytes[entry("first")] ^= 64;
-        assertRefusedAsItIs();
+    void a_corrupted_length_is_refused_wherever_it_points() throws Exception {
+        bytes[entryAt("first") + 1] ^= 64;
+        assertRefusedAndUnchanged();
+        bytes[entryAt("first")] ^= 64;
+        assertRefusedAndUnchanged();
     }
 }

@@ -87,7 +87,7 @@ class RatisLogTest extends MetadataLogContract {
 
     /** A power cut can leave the first snapshot empty; the log still has all of its entries. */
     @Test
-    void aSnapshotThatIsNotWholeIsNoSnapshot() throws Exception {
+    void aTruncatedSnapshotIsDiscarded() throws Exception {
         Process first = start();
         awaitState(first, 0);
         first.log().append("entry".getBytes(StandardCharsets.UTF_8));

@@ -48,10 +48,10 @@ class SentSnapshotTest {
                 ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
         private final RatisLog log;
 
-        Running(LogMember self, List<LogMember> begins, @Nullable String group) throws IOException {
+        Running(LogMember self, List<LogMember> initialMembers, @Nullable String group) throws IOException {
             Path home = directory.resolve(self.id());
             log = RatisLog.open(
-                    new LogPlace(home, self, "127.0.0.1", begins, group, "", SNAPSHOT_ENTRIES),
+                    new LogPlace(home, self, "127.0.0.1", initialMembers, group, "", SNAPSHOT_ENTRIES),
                     loop,
                     Throwable::printStackTrace);
             loop.run(core);
@@ -80,11 +80,11 @@ class SentSnapshotTest {
         AtomicInteger attempts = new AtomicInteger();
         await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(2)).until(() -> {
             int number = attempts.getAndIncrement();
-            Running asked = members[number % members.length];
+            Running target = members[number % members.length];
             String outcome = "members " + number + " ";
-            asked.log.add(number, second);
-            asked.waitFor(core -> core.events().stream().anyMatch(told -> told.startsWith(outcome)));
-            return asked.core.events().contains(outcome);
+            target.log.add(number, second);
+            target.waitFor(core -> core.events().stream().anyMatch(told -> told.startsWith(outcome)));
+            return target.core.events().contains(outcome);
         });
     }
 
