@@ -10,14 +10,14 @@ final class LogProblems {
 
     private LogProblems() {}
 
-    static void requireFreePort(LogPlace place) throws IOException {
-        int port = place.self().logPort();
+    static void requireFreePort(RatisLogConfig config) throws IOException {
+        int port = config.self().logPort();
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(place.bindHost(), port));
+            probe.bind(new InetSocketAddress(config.bindHost(), port));
         } catch (IOException e) {
             throw new IOException(
-                    "the metadata log cannot listen on " + place.bindHost() + ":" + port
+                    "the metadata log cannot listen on " + config.bindHost() + ":" + port
                             + ": another process listens there, or this user may not ("
                             + e.getMessage() + "); stop it, or choose another --log-port",
                     e);
@@ -25,14 +25,14 @@ final class LogProblems {
     }
 
     /** Uses the message of the root cause, which has the actual reason. */
-    static IOException unreadable(Path home, Throwable failure) {
+    static IOException unreadable(Path dataDir, Throwable failure) {
         Throwable reason = failure;
         while (reason.getCause() != null) {
             reason = reason.getCause();
         }
         return new IOException(
-                "the metadata log in " + home + " cannot be opened, and was left as it is: "
-                        + reason.getMessage() + ". Where its files are damaged, move " + home
+                "the metadata log in " + dataDir + " cannot be opened, and was left as it is: "
+                        + reason.getMessage() + ". Where its files are damaged, move " + dataDir
                         + " away and start this coordinator again: it joins the others again; a"
                         + " single one needs --rebuild, which takes the metadata from the nodes",
                 failure);

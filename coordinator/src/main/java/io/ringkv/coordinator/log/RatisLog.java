@@ -38,47 +38,47 @@ import java.util.logging.Logger;
 
 /**
  * The metadata log, as a member of a Ratis group inside the coordinator process. Appends run on a thread of their own,
- * because the core's thread must not wait for a disk. Committed entries return through {@link DeliveringMachine}.
+ * because the core's thread must not wait for a disk. Committed entries return through {@link RatisStateMachine}.
  */
 public final class RatisLog implements MetadataLog, AutoCloseable {
-    private static final long LEAD_MILLIS_MAX = 2_000;
+    private static final long LEADERSHIP_TRANSFER_MILLIS = 2_000;
 
     /**
      * This logger writes normal events to the terminal. The reference keeps the logger alive, which would otherwise
      * lose its level.
      */
-    private static final Logger CHATTY =
+    private static final Logger NOISY_LOGGER =
             Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.netty.TcpMetrics");
 
     static {
-        CHATTY.setLevel(Level.WARNING);
+        NOISY_LOGGER.setLevel(Level.WARNING);
     }
 
-    private final Path home;
+    private final Path dataDir;
     private final ActorLoop loop;
-    private final DeliveringMachine machine;
+    private final RatisStateMachine machine;
     private final RaftServer server;
     private final RaftGroup group;
     private final RatisMembers members;
-    private final FreshChannels channels;
+    private final ChannelResetter channels;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final ExecutorService appends =
             Executors.newSingleThreadExecutor(work -> new Thread(work, "log-append"));
 
     private RatisLog(
-            LogPlace place,
+            RatisLogConfig config,
             ActorLoop loop,
-            DeliveringMachine machine,
+            RatisStateMachine machine,
             RaftServer server,
             RaftGroup group) {
-        this.home = place.home();
+        this.dataDir = config.dataDir();
         this.loop = loop;
         this.machine = machine;
         this.server = server;
         this.group = group;
-        this.members = new RatisMembers(server, group.getGroupId(), place.self());
-        this.channels = new FreshChannels(server, group.getGroupId());
+        this.members = new RatisMembers(server, group.getGroupId(), config.self());
+        this.channels = new ChannelResetter(server, group.getGroupId());
     }
 
     /**
@@ -86,40 +86,40 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
      *
      * @param onFailure receives a disk error, after which no entry is appended
      */
-    public static RatisLog open(LogPlace place, ActorLoop loop, Consumer<Throwable> onFailure)
+    public static RatisLog open(RatisLogConfig config, ActorLoop loop, Consumer<Throwable> onFailure)
             throws IOException {
-        LogProblems.requireFreePort(place);
-        Groups.requireSamePlace(place);
-        DeliveringMachine machine = new DeliveringMachine(loop, place.home(), onFailure);
-        UUID known = Groups.known(place.directory());
+        LogProblems.requireFreePort(config);
+        RaftGroups.requireSameAddress(config);
+        RatisStateMachine machine = new RatisStateMachine(loop, config.dataDir(), onFailure);
+        UUID known = RaftGroups.known(config.directory());
         if (known != null) {
-            UnfinishedEntry.cutOff(place.directory().resolve(known.toString()));
+            TornEntry.cutOff(config.directory().resolve(known.toString()));
         }
-        RaftGroup group = Groups.of(place);
+        RaftGroup group = RaftGroups.of(config);
         RaftServer server = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(place.self().memberId()))
+                .setServerId(RaftPeerId.valueOf(config.self().memberId()))
                 .setGroup(group)
                 .setStateMachine(machine)
-                .setProperties(RatisSettings.of(place))
-                .setParameters(parameters(place))
+                .setProperties(RatisSettings.of(config))
+                .setParameters(parameters(config))
                 .setOption(
                         known != null
                                 ? RaftStorage.StartupOption.RECOVER
                                 : RaftStorage.StartupOption.FORMAT)
                 .build();
-        return new RatisLog(place, loop, machine, server, group);
+        return new RatisLog(config, loop, machine, server, group);
     }
 
     /** Returns the number of members that the log in this data directory has saved, without opening it. */
-    public static int savedMembers(Path home) throws IOException {
-        return Groups.members(LogPlace.directoryIn(home)).size();
+    public static int savedMembers(Path dataDir) throws IOException {
+        return RaftGroups.members(RatisLogConfig.directoryIn(dataDir)).size();
     }
 
-    private static Parameters parameters(LogPlace place) throws IOException {
+    private static Parameters parameters(RatisLogConfig config) throws IOException {
         Parameters parameters = new Parameters();
-        if (!place.secret().isEmpty()) {
-            ClusterAuthority authority = ClusterAuthority.of(place.secret());
-            Identity own = authority.issue(place.self().coordinator().host());
+        if (!config.secret().isEmpty()) {
+            ClusterAuthority authority = ClusterAuthority.of(config.secret());
+            Identity own = authority.issue(config.self().coordinator().host());
             GrpcConfigKeys.TLS.setConf(
                     parameters,
                     new GrpcTlsConfig(
@@ -136,7 +136,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         } catch (UncheckedIOException e) {
             throw new IOException("the metadata log cannot start: " + e.getMessage(), e);
         } catch (CompletionException | IllegalStateException e) {
-            throw LogProblems.unreadable(home, e);
+            throw LogProblems.unreadable(dataDir, e);
         }
     }
 
@@ -180,9 +180,9 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
                     } catch (IOException | RuntimeException e) {
                         problem = String.valueOf(e.getMessage());
                     }
-                    String told = problem;
+                    String result = problem;
                     loop.execute(
-                            actor -> ((LogEvents) actor).membersChanged(loop.now(), number, told));
+                            actor -> ((LogEvents) actor).membersChanged(loop.now(), number, result));
                 },
                 "log-members");
         changing.setDaemon(true);
@@ -192,14 +192,14 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
     @Override
     public void handLeadOver() {
         change(0, () -> {
-            members.handLeadOver(LEAD_MILLIS_MAX);
+            members.transferLeadership(LEADERSHIP_TRANSFER_MILLIS);
             return "";
         });
     }
 
     /** Transfers leadership before a planned stop, if another member can lead. Waits no longer than this. */
-    public void leaveLead(long millisMax) {
-        members.leaveLead(millisMax);
+    public void stepDownForShutdown(long millisMax) {
+        members.stepDownForShutdown(millisMax);
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         try {
             appends.execute(() -> submit(entry));
         } catch (RejectedExecutionException closed) {
-            answered(null, closed);
+            onAppendReply(null, closed);
         }
     }
 
@@ -218,9 +218,9 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         }
         try {
             var unused =
-                    server.submitClientRequestAsync(request(entry)).whenComplete(this::answered);
+                    server.submitClientRequestAsync(request(entry)).whenComplete(this::onAppendReply);
         } catch (IOException | RuntimeException e) {
-            answered(null, e);
+            onAppendReply(null, e);
         }
     }
 
@@ -235,7 +235,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
                 .build();
     }
 
-    private void answered(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
+    private void onAppendReply(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
         if (failure != null || reply == null || !reply.isSuccess()) {
             loop.execute(actor -> ((LogEvents) actor).appendFailed(loop.now()));
         }

@@ -33,7 +33,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class RatisMembers {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMembers.class);
-    private static final long AWAY_MILLIS = 2_000;
+    private static final long UNREACHABLE_MILLIS = 2_000;
 
     /**
      * Three heartbeats. Choosing a dead member as the successor costs an election, and waiting for one that has just
@@ -41,8 +41,8 @@ final class RatisMembers {
      */
     private static final long SILENT_MILLIS = 600;
 
-    private static final long VOTER_NANOS_MAX = 5_000_000_000L;
-    private static final long LOOK_NANOS = 20_000_000L;
+    private static final long VOTER_TIMEOUT_NANOS = 5_000_000_000L;
+    private static final long POLL_NANOS = 20_000_000L;
     private static final long FIRST_CALL = 1L << 32;
 
     private final RaftServer server;
@@ -61,12 +61,12 @@ final class RatisMembers {
         try {
             RaftServer.Division division = server.getDivision(group);
             RaftPeerId leader = division.getInfo().getLeaderId();
-            boolean isLed = leader != null && !isReplaced();
+            boolean hasLeader = leader != null && !isReplaced();
             return new LogGroup(
                     self.id(),
-                    isLed ? LogMember.idOf(leader.toString()) : "",
+                    hasLeader ? LogMember.idOf(leader.toString()) : "",
                     members(),
-                    away(division, AWAY_MILLIS),
+                    unreachable(division, UNREACHABLE_MILLIS),
                     disks());
         } catch (IOException e) {
             // The log is being opened or closed.
@@ -78,10 +78,10 @@ final class RatisMembers {
         List<Coordinator> members = new ArrayList<>();
         for (RaftPeer peer : peers()) {
             boolean isSelf = peer.getId().equals(server.getId());
-            Coordinator one = isSelf ? self.coordinator() : coordinator(peer);
+            Coordinator member = isSelf ? self.coordinator() : coordinator(peer);
             // A port that the system will choose is useless to others.
-            if (one.port() > 0) {
-                members.add(one);
+            if (member.port() > 0) {
+                members.add(member);
             }
         }
         members.sort(Comparator.comparing(Coordinator::id));
@@ -127,27 +127,27 @@ final class RatisMembers {
      * Returns the members from which this leader has not heard recently. A leader elected during the removal of a
      * member keeps tracking it, so only current members count. Another one may have its id by now.
      */
-    private List<String> away(RaftServer.Division division, long silentMillis) throws IOException {
-        List<String> away = new ArrayList<>();
+    private List<String> unreachable(RaftServer.Division division, long silentMillis) throws IOException {
+        List<String> unreachable = new ArrayList<>();
         if (division.getInfo().isLeader()) {
             List<RaftPeerId> members = peers().stream().map(RaftPeer::getId).toList();
             for (ServerRpcProto follower :
                     division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
                 RaftPeerId id = RaftPeerId.valueOf(follower.getId().getId());
                 if (follower.getLastRpcElapsedTimeMs() > silentMillis && members.contains(id)) {
-                    away.add(LogMember.idOf(id.toString()));
+                    unreachable.add(LogMember.idOf(id.toString()));
                 }
             }
         }
-        return away;
+        return unreachable;
     }
 
     // Changes
 
     String add(LogMember member) throws IOException {
-        List<RaftPeer> wanted = known();
+        List<RaftPeer> wanted = currentPeers();
         wanted.removeIf(peer -> id(peer).equals(member.id()));
-        wanted.add(Groups.peer(member));
+        wanted.add(RaftGroups.peer(member));
         String problem = set(wanted);
         if (problem.isEmpty()) {
             awaitVoter(member.memberId());
@@ -161,12 +161,12 @@ final class RatisMembers {
      */
     private void awaitVoter(String memberId) throws IOException {
         RaftServer.Division division = server.getDivision(group);
-        long agreedAt = division.getRaftConf().getLogEntryIndex();
-        long deadline = System.nanoTime() + VOTER_NANOS_MAX;
-        while (committed(division, memberId) < agreedAt && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(LOOK_NANOS);
+        long configIndex = division.getRaftConf().getLogEntryIndex();
+        long deadline = System.nanoTime() + VOTER_TIMEOUT_NANOS;
+        while (committed(division, memberId) < configIndex && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_NANOS);
         }
-        if (committed(division, memberId) < agreedAt) {
+        if (committed(division, memberId) < configIndex) {
             LOG.warn("{} is a coordinator now, but does not know it yet", LogMember.idOf(memberId));
         }
     }
@@ -181,17 +181,17 @@ final class RatisMembers {
     }
 
     String remove(String id) throws IOException {
-        List<RaftPeer> wanted = known();
+        List<RaftPeer> wanted = currentPeers();
         wanted.removeIf(peer -> id(peer).equals(id));
         return set(wanted);
     }
 
     /** Returns the other members as the group has them, and this one with its current address. */
-    private List<RaftPeer> known() throws IOException {
-        List<RaftPeer> known = peers();
-        known.removeIf(peer -> peer.getId().equals(server.getId()));
-        known.add(Groups.peer(self));
-        return known;
+    private List<RaftPeer> currentPeers() throws IOException {
+        List<RaftPeer> currentPeers = peers();
+        currentPeers.removeIf(peer -> peer.getId().equals(server.getId()));
+        currentPeers.add(RaftGroups.peer(self));
+        return currentPeers;
     }
 
     private String set(List<RaftPeer> wanted) throws IOException {
@@ -204,10 +204,10 @@ final class RatisMembers {
      * Transfers leadership before this member shuts down. With less than a majority left, no other member could lead,
      * so this one stays the leader.
      */
-    void leaveLead(long millisMax) {
+    void stepDownForShutdown(long millisMax) {
         try {
-            if (heirs().size() > peers().size() / 2) {
-                handLeadOver(millisMax);
+            if (successors().size() > peers().size() / 2) {
+                transferLeadership(millisMax);
             }
         } catch (IOException e) {
             LOG.warn("this coordinator stops without transferring its leadership: {}", e.getMessage());
@@ -215,13 +215,13 @@ final class RatisMembers {
     }
 
     /** Ratis refuses at once while a change of the group is not committed, so this retries until the timeout. */
-    void handLeadOver(long millisMax) {
+    void transferLeadership(long millisMax) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         try {
-            String problem = handLeadOver(heirs(), millisMax);
+            String problem = transferLeadership(successors(), millisMax);
             while (!problem.isEmpty() && leads() && System.nanoTime() < deadline) {
-                LockSupport.parkNanos(LOOK_NANOS);
-                problem = handLeadOver(heirs(), millisMax);
+                LockSupport.parkNanos(POLL_NANOS);
+                problem = transferLeadership(successors(), millisMax);
             }
             if (!problem.isEmpty() && leads()) {
                 LOG.warn("the leadership transfer failed: {}", problem);
@@ -232,11 +232,11 @@ final class RatisMembers {
     }
 
     /** Returns the other members that have responded recently. Only the leader knows them. */
-    private List<RaftPeer> heirs() throws IOException {
-        List<String> silent = away(server.getDivision(group), SILENT_MILLIS);
-        List<RaftPeer> heirs = peers();
-        heirs.removeIf(peer -> peer.getId().equals(server.getId()) || silent.contains(id(peer)));
-        return heirs;
+    private List<RaftPeer> successors() throws IOException {
+        List<String> silent = unreachable(server.getDivision(group), SILENT_MILLIS);
+        List<RaftPeer> successors = peers();
+        successors.removeIf(peer -> peer.getId().equals(server.getId()) || silent.contains(id(peer)));
+        return successors;
     }
 
     private boolean leads() throws IOException {
@@ -244,18 +244,18 @@ final class RatisMembers {
     }
 
     /** Returns why the transfer failed for all of them; empty if it succeeded, or if the list is empty. */
-    private String handLeadOver(List<RaftPeer> heirs, long millisMax) throws IOException {
+    private String transferLeadership(List<RaftPeer> successors, long millisMax) throws IOException {
         String problem = "";
-        for (RaftPeer heir : heirs) {
+        for (RaftPeer successor : successors) {
             RaftClientReply reply = server.transferLeadership(new TransferLeadershipRequest(
                     client,
                     server.getId(),
                     group,
                     calls.incrementAndGet(),
-                    heir.getId(),
+                    successor.getId(),
                     millisMax));
             if (reply.isSuccess()) {
-                LOG.info("{} leads from now on", id(heir));
+                LOG.info("{} leads from now on", id(successor));
                 return "";
             }
             problem = problem(reply);

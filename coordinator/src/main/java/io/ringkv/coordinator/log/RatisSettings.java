@@ -31,16 +31,16 @@ final class RatisSettings {
      * The interval for retrying a lost member. By default it grows to five seconds, and a returning member then waits
      * for that long.
      */
-    private static final String TRY_AGAIN = "10ms,10,300ms,1000000";
+    private static final String RETRY_POLICY = "10ms,10,300ms,1000000";
 
     private RatisSettings() {}
 
-    static RaftProperties of(LogPlace place) {
-        int snapshotEntries = place.snapshotEntries();
+    static RaftProperties of(RatisLogConfig config) {
+        int snapshotEntries = config.snapshotEntries();
         RaftProperties properties = new RaftProperties();
-        RaftServerConfigKeys.setStorageDir(properties, List.of(place.directory().toFile()));
-        GrpcConfigKeys.Server.setHost(properties, place.bindHost());
-        GrpcConfigKeys.Server.setPort(properties, place.self().logPort());
+        RaftServerConfigKeys.setStorageDir(properties, List.of(config.directory().toFile()));
+        GrpcConfigKeys.Server.setHost(properties, config.bindHost());
+        GrpcConfigKeys.Server.setPort(properties, config.self().logPort());
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, snapshotEntries);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, SNAPSHOTS_KEPT);
@@ -51,12 +51,12 @@ final class RatisSettings {
                 properties, SizeInBytes.valueOf(SEGMENT_BYTES_MAX));
         RaftServerConfigKeys.Log.setPreallocatedSize(
                 properties, SizeInBytes.valueOf(PREALLOCATED_BYTES));
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, TRY_AGAIN);
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, RETRY_POLICY);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
                 properties, SizeInBytes.valueOf(ENTRY_BYTES_MAX + ENVELOPE_BYTES_MAX));
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(ENTRY_BYTES_MAX + 2 * ENVELOPE_BYTES_MAX));
-        elections(properties, place.begins().size() == 1);
+        elections(properties, config.initialMembers().size() == 1);
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
         return properties;
     }

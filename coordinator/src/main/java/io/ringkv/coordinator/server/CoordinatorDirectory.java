@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.server;
 
-import io.ringkv.coordinator.log.LogPlace;
+import io.ringkv.coordinator.log.RatisLogConfig;
 import io.ringkv.transport.process.AtomicFile;
 import io.ringkv.transport.process.DirectoryLock;
 import io.ringkv.transport.process.ServerDirectory;
@@ -195,7 +195,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     }
 
     private static boolean hasLog(Path directory) {
-        return Files.isDirectory(LogPlace.directoryIn(directory));
+        return Files.isDirectory(RatisLogConfig.directoryIn(directory));
     }
 
     @Override

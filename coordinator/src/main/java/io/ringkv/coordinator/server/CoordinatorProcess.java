@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.core.CoordinatorCore;
-import io.ringkv.coordinator.log.LogPlace;
+import io.ringkv.coordinator.log.RatisLogConfig;
 import io.ringkv.coordinator.log.RatisLog;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
@@ -180,7 +180,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     private RatisLog open(List<LogMember> begins, @Nullable String groupId) throws IOException {
-        LogPlace place = new LogPlace(
+        RatisLogConfig place = new RatisLogConfig(
                 settings.listen().dataDir(),
                 self(),
                 settings.logHost(),
@@ -264,7 +264,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         watch.close();
         RatisLog opened = log.opened();
         if (opened != null) {
-            opened.leaveLead(HAND_OVER_MILLIS_MAX);
+            opened.stepDownForShutdown(HAND_OVER_MILLIS_MAX);
             try {
                 opened.close();
             } catch (IOException e) {

@@ -66,7 +66,7 @@ class DamagedLogTest {
                 ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace)) {
             LogMember self =
                     new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
-            LogPlace config = new LogPlace(
+            RatisLogConfig config = new RatisLogConfig(
                     directory, self, "127.0.0.1", List.of(self), null, "", SNAPSHOT_ENTRIES);
             try (RatisLog log = RatisLog.open(config, loop, Throwable::printStackTrace)) {
                 loop.run(core);

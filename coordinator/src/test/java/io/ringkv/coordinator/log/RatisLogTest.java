@@ -38,7 +38,7 @@ class RatisLogTest extends MetadataLogContract {
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
         LogMember self = new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
         RatisLog log = RatisLog.open(
-                new LogPlace(
+                new RatisLogConfig(
                         directory, self, "127.0.0.1", List.of(self), null, "", SNAPSHOT_ENTRIES),
                 loop,
                 Throwable::printStackTrace);

@@ -51,7 +51,7 @@ class SentSnapshotTest {
         Running(LogMember self, List<LogMember> initialMembers, @Nullable String group) throws IOException {
             Path home = directory.resolve(self.id());
             log = RatisLog.open(
-                    new LogPlace(home, self, "127.0.0.1", initialMembers, group, "", SNAPSHOT_ENTRIES),
+                    new RatisLogConfig(home, self, "127.0.0.1", initialMembers, group, "", SNAPSHOT_ENTRIES),
                     loop,
                     Throwable::printStackTrace);
             loop.run(core);

@@ -44,32 +44,32 @@ import java.util.function.Function;
  * state is the core's. A snapshot requests the core's state after all delivered entries, so it matches exactly the last
  * of them.
  */
-final class DeliveringMachine extends BaseStateMachine {
+final class RatisStateMachine extends BaseStateMachine {
     private static final long SNAPSHOT_SECONDS_MAX = 10;
 
     private final ActorLoop loop;
-    private final Path home;
+    private final Path dataDir;
     private final Consumer<Throwable> onFailure;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
-    private final CountDownLatch led = new CountDownLatch(1);
+    private final CountDownLatch becameLeader = new CountDownLatch(1);
     /** Ratis stores files from other members here; the directory is missing until the first one arrives. */
     private Path received = Path.of("");
     /** This future never completes normally. It fails when the log closes, which ends the wait for a snapshot. */
     private final CompletableFuture<byte[]> closing = new CompletableFuture<>();
 
-    /** @param home the coordinator's data directory, for messages */
-    DeliveringMachine(ActorLoop loop, Path home, Consumer<Throwable> onFailure) {
+    /** @param dataDir the coordinator's data directory, for messages */
+    RatisStateMachine(ActorLoop loop, Path dataDir, Consumer<Throwable> onFailure) {
         this.loop = loop;
-        this.home = home;
+        this.dataDir = dataDir;
         this.onFailure = onFailure;
     }
 
-    private void tell(Consumer<LogEvents> event) {
+    private void notifyCore(Consumer<LogEvents> event) {
         loop.execute(actor -> event.accept((LogEvents) actor));
     }
 
     boolean awaitLeading(long seconds) throws InterruptedException {
-        return led.await(seconds, TimeUnit.SECONDS);
+        return becameLeader.await(seconds, TimeUnit.SECONDS);
     }
 
     // Snapshots
@@ -136,7 +136,7 @@ final class DeliveringMachine extends BaseStateMachine {
         }
         byte[] bytes = Files.readAllBytes(file.toPath());
         setLastAppliedTermIndex(snapshot.getTermIndex());
-        tell(core -> core.restored(loop.now(), bytes));
+        notifyCore(core -> core.restored(loop.now(), bytes));
     }
 
     @Override
@@ -153,7 +153,7 @@ final class DeliveringMachine extends BaseStateMachine {
     public long takeSnapshot() throws IOException {
         TermIndex last = getLastAppliedTermIndex();
         CompletableFuture<byte[]> state = new CompletableFuture<>();
-        tell(core -> state.complete(core.snapshot()));
+        notifyCore(core -> state.complete(core.snapshot()));
         File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
         try {
             write(
@@ -196,7 +196,7 @@ final class DeliveringMachine extends BaseStateMachine {
         LogEntryProto entry = transaction.getLogEntry();
         byte[] bytes = entry.getStateMachineLogEntry().getLogData().toByteArray();
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-        tell(core -> core.committed(loop.now(), bytes));
+        notifyCore(core -> core.committed(loop.now(), bytes));
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
@@ -205,13 +205,13 @@ final class DeliveringMachine extends BaseStateMachine {
     /** Ratis calls this once all entries of earlier terms are applied. */
     @Override
     public void notifyLeaderReady() {
-        tell(core -> core.leading(loop.now(), true));
-        led.countDown();
+        notifyCore(core -> core.leading(loop.now(), true));
+        becameLeader.countDown();
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
-        tell(core -> core.leading(loop.now(), false));
+        notifyCore(core -> core.leading(loop.now(), false));
     }
 
     /**
@@ -227,7 +227,7 @@ final class DeliveringMachine extends BaseStateMachine {
     public void notifyServerShutdown(RoleInfoProto role, boolean all) {
         if (!closing.isDone()) {
             onFailure.accept(new IOException("the other coordinators have removed this one, or its"
-                    + " log has failed; to bring it back, remove " + home
+                    + " log has failed; to bring it back, remove " + dataDir
                     + ", start it, and: kv coordinators add"));
         }
     }

@@ -23,16 +23,16 @@ import java.util.stream.Stream;
  * Finds or creates the log of a directory. The id of a log is made from its first members and never changes. It keeps
  * the members of different logs apart.
  */
-final class Groups {
+final class RaftGroups {
     /** This file belongs to Ratis. */
     private static final Path MEMBERS_FILE = Path.of("current", "raft-meta.conf");
 
-    private Groups() {}
+    private RaftGroups() {}
 
-    static RaftGroup of(LogPlace place) throws IOException {
-        UUID known = known(place.directory());
-        RaftGroupId id = RaftGroupId.valueOf(known == null ? begun(place) : known);
-        return RaftGroup.valueOf(id, place.begins().stream().map(Groups::peer).toList());
+    static RaftGroup of(RatisLogConfig config) throws IOException {
+        UUID known = known(config.directory());
+        RaftGroupId id = RaftGroupId.valueOf(known == null ? newGroupId(config) : known);
+        return RaftGroup.valueOf(id, config.initialMembers().stream().map(RaftGroups::peer).toList());
     }
 
     /** Returns the id of the log in this directory; null if there is none. */
@@ -60,17 +60,17 @@ final class Groups {
      *
      * @throws IOException if the address differs
      */
-    static void requireSamePlace(LogPlace place) throws IOException {
-        List<RaftPeerProto> members = members(place.directory());
+    static void requireSameAddress(RatisLogConfig config) throws IOException {
+        List<RaftPeerProto> members = members(config.directory());
         for (RaftPeerProto member : members) {
-            boolean isSelf = member.getId().toStringUtf8().equals(place.self().memberId());
-            if (isSelf && members.size() > 1 && !isAt(place.self(), member)) {
+            boolean isSelf = member.getId().toStringUtf8().equals(config.self().memberId());
+            if (isSelf && members.size() > 1 && !isAt(config.self(), member)) {
                 throw new IOException("the others know coordinator "
-                        + place.self().id() + " at "
+                        + config.self().id() + " at "
                         + member.getClientAddress() + ", its log at " + member.getAddress()
                         + ", but it is configured at "
-                        + place.self().coordinator().address() + ", its log at "
-                        + place.self().logAddress() + ". Start it where it was. To move it, "
+                        + config.self().coordinator().address() + ", its log at "
+                        + config.self().logAddress() + ". Start it where it was. To move it, "
                         + Coordinator.MOVING);
             }
         }
@@ -82,9 +82,9 @@ final class Groups {
     }
 
     /** Whether two addresses are the same. Port 0 stands for a port chosen by the system, so it is compared as text. */
-    private static boolean isSame(String known, String here) {
-        return known.equals(here)
-                || !known.endsWith(":0") && Address.parse(known).isSameAs(Address.parse(here));
+    private static boolean isSame(String known, String configured) {
+        return known.equals(configured)
+                || !known.endsWith(":0") && Address.parse(known).isSameAs(Address.parse(configured));
     }
 
     /** Returns the members in the log of this directory; none if there is no log or it has no members yet. */
@@ -99,12 +99,12 @@ final class Groups {
                 .getPeersList();
     }
 
-    private static UUID begun(LogPlace place) {
-        String given = place.groupId();
+    private static UUID newGroupId(RatisLogConfig config) {
+        String given = config.groupId();
         return given != null
                 ? UUID.fromString(given)
                 : UUID.nameUUIDFromBytes(
-                        ("ringkv metadata of " + place.begins()).getBytes(StandardCharsets.UTF_8));
+                        ("ringkv metadata of " + config.initialMembers()).getBytes(StandardCharsets.UTF_8));
     }
 
     static RaftPeer peer(LogMember member) {

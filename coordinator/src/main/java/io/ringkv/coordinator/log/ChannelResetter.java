@@ -20,36 +20,36 @@ import java.util.concurrent.TimeUnit;
  * running coordinators could be without a leader for that long. Channels are reset while there is no leader, and when
  * another member becomes the leader. They are not in use at these times. Ratis itself maintains a leader's channels.
  */
-final class FreshChannels implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FreshChannels.class);
-    private static final long LOOK_MILLIS = 500;
+final class ChannelResetter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ChannelResetter.class);
+    private static final long CHECK_INTERVAL_MILLIS = 500;
 
     private final RaftServer server;
     private final RaftGroupId group;
-    private final ChannelAge age = new ChannelAge();
-    private final ScheduledExecutorService looks =
+    private final ChannelResetPolicy policy = new ChannelResetPolicy();
+    private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(work -> {
                 Thread thread = new Thread(work, "log-channels");
                 thread.setDaemon(true);
                 return thread;
             });
 
-    FreshChannels(RaftServer server, RaftGroupId group) {
+    ChannelResetter(RaftServer server, RaftGroupId group) {
         this.server = server;
         this.group = group;
     }
 
     void start() {
-        var unused = looks.scheduleWithFixedDelay(
-                this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(
+                this::check, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void check() {
         try {
             RaftServer.Division division = server.getDivision(group);
-            if (age.observe(System.nanoTime(), lead(division.getInfo()))) {
+            if (policy.observe(System.nanoTime(), leadership(division.getInfo()))) {
                 for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
-                    makeAnew(peer);
+                    resetChannel(peer);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -58,14 +58,14 @@ final class FreshChannels implements AutoCloseable {
         }
     }
 
-    private static ChannelAge.Lead lead(DivisionInfo info) {
+    private static ChannelResetPolicy.Leadership leadership(DivisionInfo info) {
         if (info.isLeader()) {
-            return ChannelAge.Lead.OURS;
+            return ChannelResetPolicy.Leadership.OURS;
         }
-        return info.getLeaderId() == null ? ChannelAge.Lead.NOBODYS : ChannelAge.Lead.ANOTHERS;
+        return info.getLeaderId() == null ? ChannelResetPolicy.Leadership.NOBODYS : ChannelResetPolicy.Leadership.ANOTHERS;
     }
 
-    private void makeAnew(RaftPeer peer) {
+    private void resetChannel(RaftPeer peer) {
         RaftServerRpc rpc = server.getServerRpc();
         if (!peer.getId().equals(server.getId())
                 && rpc instanceof RaftServerRpcWithProxy<?, ?> ratis) {
@@ -75,6 +75,6 @@ final class FreshChannels implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  *
  * <p>A file is "RaftLog1" and entries of [length as a varint][bytes][checksum of both 4], up to the first zero.
  */
-final class UnfinishedEntry {
+final class TornEntry {
     private static final String OPEN_FILE = "log_inprogress_";
     private static final int HEADER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 4;
@@ -27,7 +27,7 @@ final class UnfinishedEntry {
     private final byte[] file;
     private final CRC32C crc = new CRC32C();
 
-    private UnfinishedEntry(byte[] file) {
+    private TornEntry(byte[] file) {
         this.file = file;
     }
 
@@ -43,7 +43,7 @@ final class UnfinishedEntry {
                     .toList();
             for (Path file : open) {
                 byte[] bytes = Files.readAllBytes(file);
-                int end = new UnfinishedEntry(bytes).end();
+                int end = new TornEntry(bytes).end();
                 if (end < bytes.length) {
                     truncate(file, end);
                 }
@@ -62,25 +62,25 @@ final class UnfinishedEntry {
     private int end() {
         int at = HEADER_BYTES;
         while (at < file.length) {
-            int behind = behind(at);
-            if (behind < 0) {
-                return isUnfinished(at) ? at : file.length;
+            int entryEnd = entryEnd(at);
+            if (entryEnd < 0) {
+                return isTorn(at) ? at : file.length;
             }
-            at = behind;
+            at = entryEnd;
         }
         return file.length;
     }
 
     /** Returns the end of the entry that starts here; -1 if there is none or it is damaged. */
-    private int behind(int from) {
+    private int entryEnd(int from) {
         int bytes = from + claimedBytes(from);
-        int behind = bytes + CHECKSUM_BYTES;
-        if (file[from] == 0 || bytes < from || behind > file.length || behind < 0) {
+        int entryEnd = bytes + CHECKSUM_BYTES;
+        if (file[from] == 0 || bytes < from || entryEnd > file.length || entryEnd < 0) {
             return -1;
         }
         crc.reset();
         crc.update(file, from, bytes - from);
-        return ByteBuffer.wrap(file).getInt(bytes) == (int) crc.getValue() ? behind : -1;
+        return ByteBuffer.wrap(file).getInt(bytes) == (int) crc.getValue() ? entryEnd : -1;
     }
 
     /** Returns the size of the length field plus the length that it states. */
@@ -96,8 +96,8 @@ final class UnfinishedEntry {
     }
 
     /** Whether the entry is incomplete. No complete entry may lie between its start and the unwritten part. */
-    private boolean isUnfinished(int from) {
-        int unwritten = Math.min(zerosToTheEnd(), unwrittenSector(from));
+    private boolean isTorn(int from) {
+        int unwritten = Math.min(trailingZerosStart(), unwrittenSector(from));
         boolean isOfThisEntry = file[from] == 0
                 ? unwritten == from
                 : unwritten < (long) from + claimedBytes(from) + CHECKSUM_BYTES;
@@ -105,7 +105,7 @@ final class UnfinishedEntry {
             return false;
         }
         for (int at = from + 1; at < unwritten; at++) {
-            if (behind(at) > 0) {
+            if (entryEnd(at) > 0) {
                 return false;
             }
         }
@@ -113,7 +113,7 @@ final class UnfinishedEntry {
     }
 
     /** Returns the start of the zeros at the end of the file. The first of them may still belong to a checksum. */
-    private int zerosToTheEnd() {
+    private int trailingZerosStart() {
         int zeros = file.length;
         while (zeros > 0 && file[zeros - 1] == 0) {
             zeros--;
