@@ -11,14 +11,14 @@ class LogMemberTest {
             new LogMember(new Coordinator("c1", "10.0.0.1", 5000), 6000);
 
     @Test
-    void the_log_knows_those_it_began_with_by_their_ids_alone() {
+    void an_initial_member_is_identified_by_its_id_alone() {
         assertThat(FIRST.memberId()).isEqualTo("c1");
         assertThat(LogMember.idOf("c1")).isEqualTo("c1");
         assertThat(LogMember.diskOf("c1")).isEmpty();
     }
 
     @Test
-    void and_one_that_came_later_by_its_directory_as_well() {
+    void a_member_added_later_is_also_identified_by_its_data_directory() {
         String memberId = FIRST.withDisk("7f").memberId();
         assertThat(memberId).isNotEqualTo(FIRST.memberId());
         assertThat(LogMember.idOf(memberId)).isEqualTo("c1");
