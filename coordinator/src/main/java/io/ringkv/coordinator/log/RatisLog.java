@@ -190,7 +190,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
     }
 
     @Override
-    public void handLeadOver() {
+    public void transferLeadership() {
         change(0, () -> {
             members.transferLeadership(LEADERSHIP_TRANSFER_MILLIS);
             return "";

@@ -10,7 +10,7 @@ import io.ringkv.protocol.view.Coordinator;
  */
 public record LogMember(Coordinator coordinator, int logPort, String disk) {
     /** Ids never have this character. */
-    private static final char BEHIND_ID = '~';
+    private static final char DISK_SEPARATOR = '~';
 
     /** Creates an initial member of the log. */
     public LogMember(Coordinator coordinator, int logPort) {
@@ -21,8 +21,8 @@ public record LogMember(Coordinator coordinator, int logPort, String disk) {
         return coordinator.id();
     }
 
-    public LogMember withDisk(String itsDisk) {
-        return new LogMember(coordinator, logPort, itsDisk);
+    public LogMember withDisk(String newDisk) {
+        return new LogMember(coordinator, logPort, newDisk);
     }
 
     /**
@@ -30,13 +30,13 @@ public record LogMember(Coordinator coordinator, int logPort, String disk) {
      * acknowledgements of another. A directory that replaces another one under the same id is a new member.
      */
     public String memberId() {
-        return disk.isEmpty() ? id() : id() + BEHIND_ID + disk;
+        return disk.isEmpty() ? id() : id() + DISK_SEPARATOR + disk;
     }
 
     /** Returns the coordinator's id in a member id. */
     public static String idOf(String memberId) {
-        int behind = memberId.indexOf(BEHIND_ID);
-        return behind < 0 ? memberId : memberId.substring(0, behind);
+        int separator = memberId.indexOf(DISK_SEPARATOR);
+        return separator < 0 ? memberId : memberId.substring(0, separator);
     }
 
     /** Returns the disk name in a member id; empty for an initial member of the log. */

@@ -24,7 +24,7 @@ public interface MetadataLog {
     void remove(long number, String id);
 
     /** Transfers leadership to another member, if one can lead. No event reports the result. */
-    void handLeadOver();
+    void transferLeadership();
 
     /** Returns the id of this log, which a joining member needs. */
     String id();

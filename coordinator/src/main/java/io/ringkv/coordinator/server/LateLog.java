@@ -57,10 +57,10 @@ final class LateLog implements MetadataLog {
     }
 
     @Override
-    public void handLeadOver() {
+    public void transferLeadership() {
         RatisLog opened = log;
         if (opened != null) {
-            opened.handLeadOver();
+            opened.transferLeadership();
         }
     }
 

@@ -39,7 +39,7 @@ public final class ScriptedLog implements MetadataLog {
     }
 
     @Override
-    public void handLeadOver() {
+    public void transferLeadership() {
         changes.add("hand over");
     }
 

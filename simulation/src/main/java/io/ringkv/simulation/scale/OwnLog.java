@@ -55,7 +55,7 @@ final class OwnLog implements MetadataLog {
     }
 
     @Override
-    public void handLeadOver() {
+    public void transferLeadership() {
         throw new IllegalStateException("this log has no other leader");
     }
 }

@@ -205,7 +205,7 @@ public final class SimLogMember implements MetadataLog {
     }
 
     @Override
-    public void handLeadOver() {
+    public void transferLeadership() {
         log.loseLeader();
     }
 

@@ -61,11 +61,11 @@ public final class Forwarding implements ConnectionOwner {
     }
 
     public boolean knowsLeader() {
-        return group.get().leaderElsewhere() != null;
+        return group.get().remoteLeader() != null;
     }
 
     public void forward(long now, long connection, long sequence, Request request) {
-        Coordinator leader = group.get().leaderElsewhere();
+        Coordinator leader = group.get().remoteLeader();
         if (leader == null || inFlight.size() >= IN_FLIGHT_MAX) {
             network.answer(connection, sequence, noLeader());
             return;
@@ -157,7 +157,7 @@ public final class Forwarding implements ConnectionOwner {
     /** Fails the requests that have timed out. Later replies to them are ignored. */
     @Override
     public void tick(long now) {
-        Coordinator leader = group.get().leaderElsewhere();
+        Coordinator leader = group.get().remoteLeader();
         if (leaderConnection >= 0 && (leader == null || !leader.address().equals(leaderAddress))) {
             closeConnection();
         }

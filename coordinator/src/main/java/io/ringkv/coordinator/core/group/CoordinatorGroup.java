@@ -73,7 +73,7 @@ public final class CoordinatorGroup {
 
     /** Redirects a node to the leader. The reply has no address while the leader is unknown. */
     public Reply redirect() {
-        Coordinator leader = group.get().leaderElsewhere();
+        Coordinator leader = group.get().remoteLeader();
         Reply reply = Reply.error(
                 ErrorCode.NOT_LEADER,
                 leader == null
@@ -100,7 +100,7 @@ public final class CoordinatorGroup {
         LogGroup now = group.get();
         List<Item> reasons = new ArrayList<>();
         for (Coordinator member : now.members()) {
-            if (now.away().contains(member.id())) {
+            if (now.unreachable().contains(member.id())) {
                 reasons.add(Item.of("REASON")
                         .with("coordinator", member.id())
                         .withText("coordinator " + member.id() + " at " + member.address()
@@ -112,7 +112,7 @@ public final class CoordinatorGroup {
 
     private static String quorumSummary(LogGroup group) {
         int members = group.members().size();
-        int reachable = members - group.away().size();
+        int reachable = members - group.unreachable().size();
         int spare = reachable - (members / 2 + 1);
         return reachable + " of " + members + " coordinators are reachable, "
                 + (spare > 0

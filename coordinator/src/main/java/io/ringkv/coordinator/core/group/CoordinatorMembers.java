@@ -83,7 +83,7 @@ public final class CoordinatorMembers {
         if (!group.hasLeader()) {
             return id.equals(group.self()) ? "follower" : "unknown";
         }
-        return group.away().contains(id)
+        return group.unreachable().contains(id)
                 ? "away"
                 : id.equals(group.leader()) ? "leader" : "follower";
     }
@@ -181,7 +181,7 @@ public final class CoordinatorMembers {
             return refused(id + " is the only coordinator, and a cluster needs one; add another one"
                     + " first");
         }
-        int reachable = remaining - group.away().size() + (group.away().contains(id) ? 1 : 0);
+        int reachable = remaining - group.unreachable().size() + (group.unreachable().contains(id) ? 1 : 0);
         if (reachable <= remaining / 2) {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
@@ -189,7 +189,7 @@ public final class CoordinatorMembers {
                             + " coordinators would be reachable, and none could lead; nothing was"
                             + " changed. Start those that are away first, or remove them");
         }
-        boolean hostsNeededNode = !group.away().contains(id)
+        boolean hostsNeededNode = !group.unreachable().contains(id)
                 && group.members().stream()
                         .anyMatch(one -> one.id().equals(id) && hasNeededNode(one));
         if (hostsNeededNode) {
@@ -199,7 +199,7 @@ public final class CoordinatorMembers {
                             + " changed. Empty it first: kv drain " + id);
         }
         if (id.equals(group.self())) {
-            log.handLeadOver();
+            log.transferLeadership();
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
                     id + " leads, and transfers its leadership first; nothing was changed yet. Try"

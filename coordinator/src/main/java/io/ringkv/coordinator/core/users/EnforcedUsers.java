@@ -65,7 +65,7 @@ public final class EnforcedUsers implements ConnectionOwner {
         if (users.areKnown() || now < retryAt) {
             return;
         }
-        Coordinator leader = group.get().leaderElsewhere();
+        Coordinator leader = group.get().remoteLeader();
         if (leader != null) {
             close();
             retryAt = now + RETRY_NANOS;
