@@ -81,7 +81,7 @@ public final class BothRolesCommand implements ServerCommand {
                 process.dataDir(),
                 coordinator.read(
                         problems,
-                        new CoordinatorOptions.Place(id, all, process, beside, copies(all.size()))),
+                        new CoordinatorOptions.ProcessIdentity(id, all, process, beside, copies(all.size()))),
                 node.read(
                         problems,
                         id,

@@ -24,10 +24,10 @@ final class CoordinatorDirectory implements AutoCloseable {
     private static final String IDENTITY = "coordinator.properties";
     private static final String FORMAT = "1";
     private static final String ID = "id";
-    private static final String DRAWN = "cluster-id";
+    private static final String NEW_CLUSTER_ID = "cluster-id";
     private static final String CLUSTER = "cluster";
     private static final String DISK = "disk";
-    private static final String RETURNS = "returns";
+    private static final String REJOINING = "returns";
     private static final String STANDALONE = "standalone";
     /** The id in directories from before clusters had several coordinators. */
     private static final String FIRST_ID = "c1";
@@ -36,12 +36,12 @@ final class CoordinatorDirectory implements AutoCloseable {
     private final DirectoryLock lock;
     private final Properties identity;
 
-    private final String createdHere;
+    private final String newlyCreated;
 
     private CoordinatorDirectory(
             Path directory, DirectoryLock lock, Properties identity, boolean isNew) {
         this.directory = directory;
-        this.createdHere = createdHere(directory.toAbsolutePath().normalize(), isNew);
+        this.newlyCreated = newlyCreated(directory.toAbsolutePath().normalize(), isNew);
         this.lock = lock;
         this.identity = identity;
     }
@@ -69,13 +69,13 @@ final class CoordinatorDirectory implements AutoCloseable {
             }
             found.setProperty(ID, id);
             found.setProperty(
-                    DRAWN, Long.toHexString(new SecureRandom().nextLong(1L << 60, 1L << 62)));
+                    NEW_CLUSTER_ID, Long.toHexString(new SecureRandom().nextLong(1L << 60, 1L << 62)));
             write(file, found);
             return found;
         }
         found.load(new StringReader(Files.readString(file)));
         if (!FORMAT.equals(found.getProperty("format"))
-                || found.getProperty(DRAWN, "").isEmpty()) {
+                || found.getProperty(NEW_CLUSTER_ID, "").isEmpty()) {
             throw new IOException(file + " is damaged or belongs to a newer program: its format is "
                     + found.getProperty("format", "missing") + ", and this program knows "
                     + FORMAT);
@@ -90,7 +90,7 @@ final class CoordinatorDirectory implements AutoCloseable {
 
     private static void write(Path file, Properties identity) throws IOException {
         StringBuilder text = new StringBuilder("format=" + FORMAT + "\n");
-        for (String name : List.of(ID, DRAWN, CLUSTER, DISK, RETURNS, STANDALONE)) {
+        for (String name : List.of(ID, NEW_CLUSTER_ID, CLUSTER, DISK, REJOINING, STANDALONE)) {
             if (identity.containsKey(name)) {
                 text.append(name).append('=').append(identity.getProperty(name)).append('\n');
             }
@@ -98,7 +98,7 @@ final class CoordinatorDirectory implements AutoCloseable {
         AtomicFile.write(file, text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String createdHere(Path directory, boolean isNew) {
+    private static String newlyCreated(Path directory, boolean isNew) {
         if (isNew) {
             return "a new, empty directory " + directory;
         }
@@ -109,13 +109,13 @@ final class CoordinatorDirectory implements AutoCloseable {
      * Names the new directory or log that this start has created; empty if the coordinator continues an old one. The
      * operator should see it, because a mistyped path or an unmounted disk also looks new.
      */
-    String createdHere() {
-        return createdHere;
+    String newlyCreated() {
+        return newlyCreated;
     }
 
     /** Returns the random id that a cluster gets if this coordinator creates it. */
-    String drawnId() {
-        return identity.getProperty(DRAWN, "");
+    String newClusterId() {
+        return identity.getProperty(NEW_CLUSTER_ID, "");
     }
 
     /** Returns the cluster of this directory; empty while it is unknown. */
@@ -124,7 +124,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     }
 
     /** Binds the directory to a cluster. */
-    synchronized void belongsTo(String cluster) {
+    synchronized void bindToCluster(String cluster) {
         if (!cluster().isEmpty() && !cluster.equals(cluster())) {
             throw new ServerMain.Explained(
                     "the data directory " + directory + " belongs to cluster " + cluster()
@@ -153,7 +153,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     /** Gives the directory a permanent name before it joins an existing log. */
     synchronized void nameDisk() throws IOException {
         if (disk().isEmpty()) {
-            identity.setProperty(DISK, drawnId());
+            identity.setProperty(DISK, newClusterId());
             write(directory.resolve(IDENTITY), identity);
         }
     }
@@ -162,12 +162,12 @@ final class CoordinatorDirectory implements AutoCloseable {
      * Whether this directory is replacing the coordinator's earlier one. The earlier one is removed from the group
      * first. Until this one is added, only this mark shows that it belongs to the group.
      */
-    boolean returns() {
-        return identity.containsKey(RETURNS);
+    boolean rejoining() {
+        return identity.containsKey(REJOINING);
     }
 
-    void returns(boolean now) throws IOException {
-        mark(RETURNS, now);
+    void rejoining(boolean value) throws IOException {
+        mark(REJOINING, value);
     }
 
     /** Whether this coordinator was started without peers, and has been the only member since. */
@@ -175,13 +175,13 @@ final class CoordinatorDirectory implements AutoCloseable {
         return identity.containsKey(STANDALONE);
     }
 
-    void standalone(boolean now) throws IOException {
-        mark(STANDALONE, now);
+    void standalone(boolean value) throws IOException {
+        mark(STANDALONE, value);
     }
 
-    private synchronized void mark(String name, boolean now) throws IOException {
-        if (now != identity.containsKey(name)) {
-            if (now) {
+    private synchronized void mark(String name, boolean value) throws IOException {
+        if (value != identity.containsKey(name)) {
+            if (value) {
                 identity.setProperty(name, "yes");
             } else {
                 identity.remove(name);

@@ -26,7 +26,7 @@ final class CoordinatorMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         return loop.ask(Request.of(Verb.INFO))
-                .thenCombine(timesLed(), (info, times) -> {
+                .thenCombine(leaderTerms(), (info, times) -> {
                     String leader = info.field("leader");
                     boolean hasLeader = leader != null && !leader.equals("-");
                     Metrics own = new Metrics()
@@ -45,7 +45,7 @@ final class CoordinatorMetrics implements MetricSource {
                 .thenCompose(stage -> stage);
     }
 
-    private CompletionStage<Long> timesLed() {
+    private CompletionStage<Long> leaderTerms() {
         CompletableFuture<Long> times = new CompletableFuture<>();
         loop.execute(actor -> times.complete(((CoordinatorCore) actor).leaderTerms()));
         return times;
@@ -67,7 +67,7 @@ final class CoordinatorMetrics implements MetricSource {
                                         status.longField("under-replicated", 0)))
                 .thenCombine(
                         loop.ask(moves()),
-                        (told, plan) -> told.gauge(
+                        (withStatus, plan) -> withStatus.gauge(
                                 "slots_moving",
                                 "Slots that still have to move to other nodes.",
                                 plan.longField("slots", 0)));

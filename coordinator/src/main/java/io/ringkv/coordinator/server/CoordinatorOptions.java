@@ -116,10 +116,10 @@ public final class CoordinatorOptions {
     /**
      * Returns all of {@code --peers}, sorted by id; empty without the option.
      *
-     * @param behind the offset from the given ports to the coordinators' ports
+     * @param portOffset the offset from the given ports to the coordinators' ports
      */
-    public List<Peer> peers(Problems problems, int behind) {
-        return new PeerOptions(problems, behind).read(peers);
+    public List<Peer> peers(Problems problems, int portOffset) {
+        return new PeerOptions(problems, portOffset).read(peers);
     }
 
     /** Returns the peer with this id; null if there are no peers. */
@@ -145,7 +145,7 @@ public final class CoordinatorOptions {
      * @param coordinator the address of its coordinator, which may be the same
      * @param replicas the default for a new cluster
      */
-    public record Place(
+    public record ProcessIdentity(
             String id, List<Peer> peers, Listen process, Listen coordinator, int replicas) {
         boolean bothRoles() {
             return !process.equals(coordinator);
@@ -153,48 +153,48 @@ public final class CoordinatorOptions {
     }
 
     /** Reads and checks the options. */
-    public CoordinatorSettings read(Problems problems, Place place) {
-        Listen where = place.coordinator();
-        CoordinatorConfig config = config(problems, place);
-        Peer listed = listed(new Problems(), place.peers(), place.id());
-        LogMember self = listed == null ? alone(problems, place) : listed.member();
+    public CoordinatorSettings read(Problems problems, ProcessIdentity identity) {
+        Listen where = identity.coordinator();
+        CoordinatorConfig config = config(problems, identity);
+        Peer listed = listed(new Problems(), identity.peers(), identity.id());
+        LogMember self = listed == null ? singleMember(problems, identity) : listed.member();
         if (listed != null) {
-            new PeerOptions(problems, 0).checkSelf(listed, place.process());
+            new PeerOptions(problems, 0).checkSelf(listed, identity.process());
             listed.checkPort(problems, "--log-port", logPort);
         }
         return new CoordinatorSettings(
                 where,
                 self,
                 listed == null ? Address.LOOPBACK : where.host(),
-                place.peers().stream().map(Peer::member).toList(),
+                identity.peers().stream().map(Peer::member).toList(),
                 config,
                 rebuild,
-                without(problems));
+                lostNodes(problems));
     }
 
-    private CoordinatorConfig config(Problems problems, Place place) {
+    private CoordinatorConfig config(Problems problems, ProcessIdentity identity) {
         String name = problems.name("--cluster", cluster);
         return new CoordinatorConfig(
                 "",
                 name == null ? "" : name,
-                replicas == null ? place.replicas() : problems.number("--replicas", replicas, 1, 7),
+                replicas == null ? identity.replicas() : problems.number("--replicas", replicas, 1, 7),
                 problems.number("--virtual-nodes", virtualNodes, 1, 10_000),
                 problems.nanos("--form-after", formAfter),
                 nodeTimeout(problems),
                 problems.nanos("--restart-wait", restartWait),
                 problems.nanos("--remove-after", removeAfter),
                 manualMoves,
-                place.coordinator().secret(),
+                identity.coordinator().secret(),
                 0,
                 SlotSet.ALL);
     }
 
-    private LogMember alone(Problems problems, Place place) {
-        Listen where = place.coordinator();
-        Address reached = where.reachedAt(where.port());
+    private LogMember singleMember(Problems problems, ProcessIdentity identity) {
+        Listen where = identity.coordinator();
+        Address advertised = where.reachedAt(where.port());
         return new LogMember(
-                new Coordinator(place.id(), reached.host(), reached.port()),
-                logPort(problems, place));
+                new Coordinator(identity.id(), advertised.host(), advertised.port()),
+                logPort(problems, identity));
     }
 
     private long nodeTimeout(Problems problems) {
@@ -208,7 +208,7 @@ public final class CoordinatorOptions {
         return nanos;
     }
 
-    private Set<String> without(Problems problems) {
+    private Set<String> lostNodes(Problems problems) {
         Set<String> ids = new TreeSet<>();
         if (rebuildWithout != null) {
             for (String id : rebuildWithout.split(",", -1)) {
@@ -222,13 +222,13 @@ public final class CoordinatorOptions {
         return ids;
     }
 
-    private int logPort(Problems problems, Place place) {
-        int port = place.coordinator().port();
+    private int logPort(Problems problems, ProcessIdentity identity) {
+        int port = identity.coordinator().port();
         if (logPort != null) {
             int given = problems.number("--log-port", logPort, 1, Port.MAX);
-            if (given == port || given == place.process().port()) {
+            if (given == port || given == identity.process().port()) {
                 problems.add("--log-port=" + given + " is also the "
-                        + (given == place.process().port() ? "--port" : COORDINATOR_PORT)
+                        + (given == identity.process().port() ? "--port" : COORDINATOR_PORT)
                         + "; choose another");
             }
             return given;
@@ -236,7 +236,7 @@ public final class CoordinatorOptions {
         boolean portIsGood = problems.none() || port != 0;
         if (portIsGood && (port == 0 || port + Port.LOG_BEHIND > Port.MAX)) {
             problems.add("--log-port is missing: with "
-                    + (place.bothRoles() ? COORDINATOR_PORT : "--port") + "=" + port
+                    + (identity.bothRoles() ? COORDINATOR_PORT : "--port") + "=" + port
                     + " there is no port " + Port.LOG_BEHIND + " above it; give one");
         }
         return Math.min(port + Port.LOG_BEHIND, Port.MAX);

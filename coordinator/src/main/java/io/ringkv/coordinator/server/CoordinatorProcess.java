@@ -43,8 +43,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorProcess.class);
     private static final Logger JOURNAL = LoggerFactory.getLogger("io.ringkv.coordinator");
     private static final int SNAPSHOT_ENTRIES = 1_000;
-    private static final long LEAD_SECONDS_MAX = 30;
-    private static final long HAND_OVER_MILLIS_MAX = 3_000;
+    private static final long ELECTION_TIMEOUT_SECONDS = 30;
+    private static final long LEADERSHIP_TRANSFER_MILLIS = 3_000;
 
     private final CoordinatorSettings settings;
     private final Consumer<Throwable> onFailure;
@@ -52,8 +52,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final ActorLoop loop;
     private final EventsEndpoint events;
     private final ServerTls tls;
-    private final LateLog log;
-    private final StillMember stillMember;
+    private final DeferredLog log;
+    private final MembershipCheck membershipCheck;
     private final Joining joining;
     private final ProcessWatch watch;
     private @Nullable HttpPort http;
@@ -66,19 +66,19 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         Standalone.check(settings, directory);
         DirectoryInUse inUse = DirectoryInUse.of(settings.listen().dataDir());
         this.onFailure = failure -> reportFailure.accept(inUse.explain(failure));
-        if (!directory.createdHere().isEmpty()) {
-            LOG.info("{} begins with {}", settings.self().id(), directory.createdHere());
+        if (!directory.newlyCreated().isEmpty()) {
+            LOG.info("{} begins with {}", settings.self().id(), directory.newlyCreated());
         }
         this.loop = ActorLoop.create(
                 "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);
         this.events = new EventsEndpoint(loop);
         this.tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
         loop.protectBy(tls);
-        this.log = new LateLog(settings.self(), settings.peers());
-        this.stillMember = new StillMember(
+        this.log = new DeferredLog(settings.self(), settings.peers());
+        this.membershipCheck = new MembershipCheck(
                 settings.self().coordinator(), directory, settings.listen().dataDir(), access());
         this.joining = new Joining(settings.self(), settings.peers(), access());
-        this.watch = new ProcessWatch(settings, directory, log, stillMember, joining, onFailure);
+        this.watch = new ProcessWatch(settings, directory, log, membershipCheck, joining, onFailure);
     }
 
     public static CoordinatorProcess start(
@@ -91,24 +91,24 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     private void start() throws IOException, InterruptedException {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         boolean hasLog =
-                directory.hasLog() && !directory.cluster().isEmpty() && !directory.returns();
+                directory.hasLog() && !directory.cluster().isEmpty() && !directory.rejoining();
         if (!directory.cluster().isEmpty()) {
             joining.refuseForeign(directory.cluster());
         }
-        if (!directory.cluster().isEmpty() && !directory.returns()) {
-            stillMember.require(peers(), directory.cluster());
+        if (!directory.cluster().isEmpty() && !directory.rejoining()) {
+            membershipCheck.require(peers(), directory.cluster());
         }
         if (settings.alone() || hasLog) {
-            RatisLog opened = open(begins(), groupOfOne());
+            RatisLog opened = open(initialMembers(), singleMemberGroupId());
             loop.run(core());
             opened.start();
             if (isAloneIn(opened.group())) {
-                awaitLead(opened);
+                awaitLeadership(opened);
             }
             bind();
-            LOG.info("answers after {} ms", (System.nanoTime() - began) / 1_000_000);
+            LOG.info("answers after {} ms", (System.nanoTime() - startedAt) / 1_000_000);
         } else {
             bind();
             loop.run(core());
@@ -118,8 +118,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         warnOfEvenCount();
     }
 
-    private OtherCoordinator.Access access() {
-        return new OtherCoordinator.Access(settings.listen().secret(), tls);
+    private CoordinatorClient.Access access() {
+        return new CoordinatorClient.Access(settings.listen().secret(), tls);
     }
 
     private boolean isAloneIn(LogGroup group) {
@@ -132,7 +132,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     private void warnOfEvenCount() {
-        String advice = Coordinator.adviceOn(begins().size());
+        String advice = Coordinator.adviceOn(initialMembers().size());
         if (!advice.isEmpty()) {
             LOG.warn(advice);
         }
@@ -140,7 +140,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     private CoordinatorCore core() {
         CoordinatorCore core = new CoordinatorCore(
-                settings.inCluster(directory.drawnId()),
+                settings.inCluster(directory.newClusterId()),
                 loop.network(),
                 log,
                 System::currentTimeMillis,
@@ -149,7 +149,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                     events.add(event);
                 });
         core.setSavedCluster(directory.cluster());
-        core.whenCreated(directory::belongsTo);
+        core.whenCreated(directory::bindToCluster);
         if (settings.rebuild()) {
             core.rebuild(settings.rebuildWithout());
         }
@@ -160,7 +160,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         return settings.self().withDisk(directory.disk());
     }
 
-    private List<LogMember> begins() {
+    private List<LogMember> initialMembers() {
         return settings.alone()
                 ? List.of(self())
                 : settings.peers().stream()
@@ -172,30 +172,30 @@ public final class CoordinatorProcess implements ServerCommand.Running {
      * Returns the id for the log of a single coordinator. It derives from the cluster id, which distinguishes it from
      * other logs.
      */
-    private @Nullable String groupOfOne() {
+    private @Nullable String singleMemberGroupId() {
         return settings.alone()
-                ? UUID.nameUUIDFromBytes(directory.drawnId().getBytes(StandardCharsets.US_ASCII))
+                ? UUID.nameUUIDFromBytes(directory.newClusterId().getBytes(StandardCharsets.US_ASCII))
                         .toString()
                 : null;
     }
 
-    private RatisLog open(List<LogMember> begins, @Nullable String groupId) throws IOException {
-        RatisLogConfig place = new RatisLogConfig(
+    private RatisLog open(List<LogMember> initialMembers, @Nullable String groupId) throws IOException {
+        RatisLogConfig logConfig = new RatisLogConfig(
                 settings.listen().dataDir(),
                 self(),
                 settings.logHost(),
-                begins,
+                initialMembers,
                 groupId,
                 settings.listen().secret(),
                 SNAPSHOT_ENTRIES);
-        RatisLog opened = RatisLog.open(place, loop, onFailure);
+        RatisLog opened = RatisLog.open(logConfig, loop, onFailure);
         log.use(opened);
         return opened;
     }
 
-    private void awaitLead(RatisLog opened) throws IOException, InterruptedException {
-        if (!opened.awaitLeading(LEAD_SECONDS_MAX)) {
-            throw new IOException("the metadata log did not come up within " + LEAD_SECONDS_MAX
+    private void awaitLeadership(RatisLog opened) throws IOException, InterruptedException {
+        if (!opened.awaitLeading(ELECTION_TIMEOUT_SECONDS)) {
+            throw new IOException("the metadata log did not come up within " + ELECTION_TIMEOUT_SECONDS
                     + " s; is its port " + settings.self().logPort() + " free?");
         }
     }
@@ -218,31 +218,31 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */
     private void join() {
         try {
-            Joining.Found found = joining.find();
+            Joining.Discovery found = joining.find();
             if (found.log() == null) {
-                open(begins(), null).start();
+                open(initialMembers(), null).start();
                 return;
             }
-            boolean hasPast = directory.hasLog();
-            if (found.listed() && hasPast && !directory.returns()) {
+            boolean hadLog = directory.hasLog();
+            if (found.listed() && hadLog && !directory.rejoining()) {
                 // This coordinator is already a member of the log. It has only not learnt its
                 // cluster yet.
-                open(begins(), found.log()).start();
+                open(initialMembers(), found.log()).start();
                 return;
             }
-            if (found.listed() && !hasPast) {
-                directory.returns(true);
-                joining.leaveFirst();
+            if (found.listed() && !hadLog) {
+                directory.rejoining(true);
+                joining.removeOldMembership();
             }
             directory.nameDisk();
             open(List.of(), found.log()).start();
-            if (directory.returns()) {
-                joining.enter();
-                directory.returns(false);
+            if (directory.rejoining()) {
+                joining.addSelf();
+                directory.rejoining(false);
                 JOURNAL.info(
                         "{} is one of the coordinators again", settings.self().id());
             } else {
-                joining.waitsToBeAdded();
+                joining.markWaiting();
             }
         } catch (IOException | RuntimeException e) {
             onFailure.accept(e);
@@ -252,7 +252,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     @Override
     public String ready() {
         return "ready coordinator on " + new Address(settings.listen().host(), loop.boundPort())
-                + (directory.createdHere().isEmpty() ? "" : " with " + directory.createdHere());
+                + (directory.newlyCreated().isEmpty() ? "" : " with " + directory.newlyCreated());
     }
 
     /** Transfers leadership first. Then it closes the log, while the event loop still takes the last entries. */
@@ -264,7 +264,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         watch.close();
         RatisLog opened = log.opened();
         if (opened != null) {
-            opened.stepDownForShutdown(HAND_OVER_MILLIS_MAX);
+            opened.stepDownForShutdown(LEADERSHIP_TRANSFER_MILLIS);
             try {
                 opened.close();
             } catch (IOException e) {

@@ -27,17 +27,17 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.coordinator");
-    private static final long LOOK_AGAIN_NANOS = 200_000_000L;
-    private static final long TRY_AGAIN_NANOS = 500_000_000L;
+    private static final long POLL_NANOS = 200_000_000L;
+    private static final long RETRY_NANOS = 500_000_000L;
 
     private final LogMember self;
     private final List<LogMember> others;
-    private final OtherCoordinator.Access access;
-    private final RepeatedLogFilter said = new RepeatedLogFilter();
+    private final CoordinatorClient.Access access;
+    private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
     private volatile boolean waiting;
 
     /** @param members the configured members, this one included */
-    Joining(LogMember self, List<LogMember> members, OtherCoordinator.Access access) {
+    Joining(LogMember self, List<LogMember> members, CoordinatorClient.Access access) {
         this.self = self;
         this.others = members.stream()
                 .filter(member -> !member.id().equals(self.id()))
@@ -49,35 +49,35 @@ final class Joining {
      * The id of the others' log, null if they create a new one with this coordinator; and whether this coordinator is
      * listed as a member.
      */
-    record Found(@Nullable String log, boolean listed) {
-        static final Found NOTHING = new Found(null, true);
+    record Discovery(@Nullable String log, boolean listed) {
+        static final Discovery NEW_LOG = new Discovery(null, true);
     }
 
     /** Refuses to start if the others serve another cluster than this directory's. */
     void refuseForeign(String cluster) throws IOException {
         for (LogMember other : others) {
-            Reply greeting;
-            try (OtherCoordinator asked = access.connect(other.coordinator(), cluster)) {
-                greeting = asked.greeting();
-            } catch (IOException away) {
+            Reply helloReply;
+            try (CoordinatorClient connection = access.connect(other.coordinator(), cluster)) {
+                helloReply = connection.helloReply();
+            } catch (IOException unreachable) {
                 continue;
             }
-            if (greeting.isError(ErrorCode.WRONG_CLUSTER)) {
+            if (helloReply.isError(ErrorCode.WRONG_CLUSTER)) {
                 throw new IOException("the data directory of " + self.id() + " belongs to cluster "
                         + cluster + ", and " + other.coordinator() + " serves another one: "
-                        + greeting.text() + ". Give --peers of its own cluster, or start "
+                        + helloReply.text() + ". Give --peers of its own cluster, or start "
                         + self.id() + " with an empty --data-dir");
             }
-            requireWelcome(other, greeting);
+            requireAccepted(other, helloReply);
         }
     }
 
-    private void requireWelcome(LogMember other, Reply greeting) throws IOException {
-        if (greeting.isError()) {
+    private void requireAccepted(LogMember other, Reply helloReply) throws IOException {
+        if (helloReply.isError()) {
             throw new IOException(
-                    other.coordinator() + " refuses " + self.id() + ": " + greeting.text());
+                    other.coordinator() + " refuses " + self.id() + ": " + helloReply.text());
         }
-        String id = greeting.field("id");
+        String id = helloReply.field("id");
         if (id != null && !id.equals(other.id())) {
             throw new IOException("--peers says that " + other.coordinator() + " is "
                     + other.id() + ", but " + id + " answers there"
@@ -86,57 +86,57 @@ final class Joining {
     }
 
     /** Waits until all others are running, or one of them has a log. */
-    Found find() throws IOException {
+    Discovery find() throws IOException {
         while (true) {
             int running = 0;
             for (LogMember other : others) {
-                Found found = look(other);
-                if (found != null && found.log != null) {
-                    return found;
+                Discovery discovery = discover(other);
+                if (discovery != null && discovery.log != null) {
+                    return discovery;
                 }
-                running += found == null ? 0 : 1;
+                running += discovery == null ? 0 : 1;
             }
             if (running == others.size()) {
-                return Found.NOTHING;
+                return Discovery.NEW_LOG;
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
     /** Returns null if the other coordinator does not respond. */
-    private @Nullable Found look(LogMember other) throws IOException {
-        Reply greeting;
+    private @Nullable Discovery discover(LogMember other) throws IOException {
+        Reply helloReply;
         View view = View.none();
-        try (OtherCoordinator asked = access.connect(other.coordinator(), "")) {
-            greeting = asked.greeting();
-            if (hasCluster(greeting)) {
-                byte[] block = asked.ask(Request.of(Verb.GET_VIEW)).block();
+        try (CoordinatorClient connection = access.connect(other.coordinator(), "")) {
+            helloReply = connection.helloReply();
+            if (hasCluster(helloReply)) {
+                byte[] block = connection.call(Request.of(Verb.GET_VIEW)).block();
                 view = block == null ? view : ViewCodec.decode(block);
             }
-        } catch (IOException away) {
-            if (away.getCause() instanceof ProtocolException) {
-                throw away;
+        } catch (IOException unreachable) {
+            if (unreachable.getCause() instanceof ProtocolException) {
+                throw unreachable;
             }
             // Its host name may also be unknown until it starts.
-            say("waits for " + other.coordinator() + ", which does not answer yet: a new group"
+            logOnce("waits for " + other.coordinator() + ", which does not answer yet: a new group"
                     + " begins once all of --peers are there");
             return null;
         }
-        requireWelcome(other, greeting);
-        if (!hasCluster(greeting)) {
-            return Found.NOTHING;
+        requireAccepted(other, helloReply);
+        if (!hasCluster(helloReply)) {
+            return Discovery.NEW_LOG;
         }
         if (view.coordinators().isEmpty()) {
             // The first leader of a log records the members at once.
-            say("waits for " + other.coordinator() + ", which has a log and no leader yet;"
+            logOnce("waits for " + other.coordinator() + ", which has a log and no leader yet;"
                     + " start the other coordinators");
             return null;
         }
-        return new Found(greeting.field("log"), isListed(view));
+        return new Discovery(helloReply.field("log"), isListed(view));
     }
 
-    private static boolean hasCluster(Reply greeting) {
-        String cluster = greeting.field("cluster");
+    private static boolean hasCluster(Reply helloReply) {
+        String cluster = helloReply.field("cluster");
         return cluster != null && !cluster.isEmpty();
     }
 
@@ -145,20 +145,20 @@ final class Joining {
      * running.
      */
     private boolean isListed(View view) throws IOException {
-        for (Coordinator one : view.coordinators()) {
-            if (one.id().equals(self.id())) {
-                requireHere(one);
+        for (Coordinator member : view.coordinators()) {
+            if (member.id().equals(self.id())) {
+                requireSameAddress(member);
                 return true;
             }
         }
         return false;
     }
 
-    private void requireHere(Coordinator listed) throws IOException {
-        Address here = Address.parse(self.coordinator().address());
-        if (!Address.parse(listed.address()).isSameAs(here)) {
+    private void requireSameAddress(Coordinator listed) throws IOException {
+        Address own = Address.parse(self.coordinator().address());
+        if (!Address.parse(listed.address()).isSameAs(own)) {
             throw new IOException("the others know coordinator " + listed.id() + " at "
-                    + listed.address() + ", but it is configured at " + here
+                    + listed.address() + ", but it is configured at " + own
                     + ". Give each coordinator its own --id. To move one, " + Coordinator.MOVING);
         }
     }
@@ -167,25 +167,25 @@ final class Joining {
      * Removes this coordinator's earlier membership, so that the group no longer relies on the votes and entries of its
      * lost disk.
      */
-    void leaveFirst() throws IOException {
-        say("the others know " + self.id() + " already, but this directory is empty: it joins them"
+    void removeOldMembership() throws IOException {
+        logOnce("the others know " + self.id() + " already, but this directory is empty: it joins them"
                 + " again as a new member");
-        askUntilDone(
+        sendUntilDone(
                 Request.builder(Verb.REMOVE_COORDINATOR).argument(self.id()).build());
     }
 
-    void enter() throws IOException {
-        Coordinator here = self.coordinator();
-        askUntilDone(Request.builder(Verb.ADD_COORDINATOR)
-                .argument(here.id())
-                .argument(here.host())
-                .argument(Integer.toString(here.port()))
+    void addSelf() throws IOException {
+        Coordinator own = self.coordinator();
+        sendUntilDone(Request.builder(Verb.ADD_COORDINATOR)
+                .argument(own.id())
+                .argument(own.host())
+                .argument(Integer.toString(own.port()))
                 .argument(Integer.toString(self.logPort()))
                 .build());
     }
 
     /** Records that the log is running and an operator can add this coordinator. */
-    void waitsToBeAdded() {
+    void markWaiting() {
         waiting = true;
         LOG.info(
                 "waits to be added to the coordinators: kv coordinators add {}", self.asArgument());
@@ -199,16 +199,16 @@ final class Joining {
         for (LogMember other : others) {
             try {
                 access.reportWaiting(other.coordinator(), self);
-            } catch (IOException away) {
-                LOG.debug("cannot report to {}: {}", other.coordinator(), away.getMessage());
+            } catch (IOException unreachable) {
+                LOG.debug("cannot report to {}: {}", other.coordinator(), unreachable.getMessage());
             }
         }
     }
 
-    private void askUntilDone(Request request) throws IOException {
+    private void sendUntilDone(Request request) throws IOException {
         for (int tries = 0; ; tries++) {
             LogMember other = others.get(tries % others.size());
-            Reply reply = tryAsk(other, request);
+            Reply reply = trySend(other, request);
             if (reply != null && reply.isError(ErrorCode.BAD_ARGUMENT)) {
                 throw new IOException(reply.text());
             }
@@ -216,25 +216,25 @@ final class Joining {
             if (reply != null && (reply.isOk() || reply.isError(ErrorCode.NOT_FOUND_NODE))) {
                 return;
             }
-            say(
+            logOnce(
                     reply == null
                             ? other.coordinator() + " does not answer"
                             : other.coordinator() + " says: " + reply.text());
-            LockSupport.parkNanos(TRY_AGAIN_NANOS);
+            LockSupport.parkNanos(RETRY_NANOS);
         }
     }
 
-    private @Nullable Reply tryAsk(LogMember other, Request request) {
-        try (OtherCoordinator asked = access.connect(other.coordinator(), "")) {
-            return asked.ask(request);
-        } catch (IOException away) {
+    private @Nullable Reply trySend(LogMember other, Request request) {
+        try (CoordinatorClient connection = access.connect(other.coordinator(), "")) {
+            return connection.call(request);
+        } catch (IOException unreachable) {
             return null;
         }
     }
 
-    private void say(String what) {
-        if (said.noteIfNew(System.nanoTime(), what)) {
-            LOG.info(what);
+    private void logOnce(String message) {
+        if (logFilter.noteIfNew(System.nanoTime(), message)) {
+            LOG.info(message);
         }
     }
 }

@@ -24,11 +24,11 @@ public record Peer(Address given, LogMember member) {
 
     /** Checks a port option against {@code --peers}, because the other coordinators only know the ports given there. */
     public void checkPort(Problems problems, String option, @Nullable String port) {
-        boolean ofLog = option.equals("--log-port");
-        int told = ofLog ? member.logPort() : member.coordinator().port();
-        if (port != null && !port.equals(Integer.toString(told))) {
-            problems.add("--peers tells the others that the " + (ofLog ? "log" : "coordinator")
-                    + " of " + id() + " has port " + told + ", and " + option + "=" + port
+        boolean isLogPort = option.equals("--log-port");
+        int announced = isLogPort ? member.logPort() : member.coordinator().port();
+        if (port != null && !port.equals(Integer.toString(announced))) {
+            problems.add("--peers tells the others that the " + (isLogPort ? "log" : "coordinator")
+                    + " of " + id() + " has port " + announced + ", and " + option + "=" + port
                     + "; write /" + port + " after its address in --peers, and leave " + option
                     + " out");
         }

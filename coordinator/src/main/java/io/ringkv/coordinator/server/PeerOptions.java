@@ -20,16 +20,16 @@ import java.util.TreeSet;
  * port of the log.
  */
 final class PeerOptions {
-    private static final String AS_IN =
+    private static final String EXAMPLE =
             "; write it as c1=10.0.0.1:5000,c2=10.0.0.2:5000,c3=10.0.0.3:5000";
 
     private final Problems problems;
-    private final int behind;
+    private final int portOffset;
 
-    /** @param behind the offset from the given port to the coordinator's port; 0 if they are equal */
-    PeerOptions(Problems problems, int behind) {
+    /** @param portOffset the offset from the given port to the coordinator's port; 0 if they are equal */
+    PeerOptions(Problems problems, int portOffset) {
         this.problems = problems;
-        this.behind = behind;
+        this.portOffset = portOffset;
     }
 
     /** Returns all peers, sorted by id, so that each coordinator gets the same list. */
@@ -41,9 +41,9 @@ final class PeerOptions {
             for (String text : peers.split(",", -1)) {
                 Peer peer = peer(text.strip());
                 if (peer != null) {
-                    refuseTwice("the id " + peer.id(), ids.add(peer.id()));
+                    requireUnique("the id " + peer.id(), ids.add(peer.id()));
                     addressesOf(peer)
-                            .forEach(one -> refuseTwice("the address " + one, addresses.add(one)));
+                            .forEach(one -> requireUnique("the address " + one, addresses.add(one)));
                     all.add(peer);
                 }
             }
@@ -54,7 +54,7 @@ final class PeerOptions {
 
     private List<String> addressesOf(Peer peer) {
         List<String> own = new ArrayList<>();
-        if (behind > 0) {
+        if (portOffset > 0) {
             own.add(peer.given().toString());
         }
         own.add(peer.member().coordinator().address());
@@ -62,8 +62,8 @@ final class PeerOptions {
         return own;
     }
 
-    private void refuseTwice(String what, boolean once) {
-        if (!once) {
+    private void requireUnique(String what, boolean isUnique) {
+        if (!isUnique) {
             problems.add("--peers has " + what + " twice; each of them has its own");
         }
     }
@@ -72,27 +72,27 @@ final class PeerOptions {
         int equals = text.indexOf('=');
         if (equals < 1 || !text.substring(0, equals).matches("[A-Za-z0-9._-]{1,64}")) {
             problems.add("--peers: '" + text + "' is no peer; a peer is an id, = and an address"
-                    + AS_IN);
+                    + EXAMPLE);
             return null;
         }
         try {
-            return at(text, text.substring(0, equals), text.substring(equals + 1));
+            return parsePeer(text, text.substring(0, equals), text.substring(equals + 1));
         } catch (IllegalArgumentException e) {
-            problems.add("--peers: " + text + ": " + e.getMessage() + AS_IN);
+            problems.add("--peers: " + text + ": " + e.getMessage() + EXAMPLE);
             return null;
         }
     }
 
-    private Peer at(String text, String id, String place) {
-        List<String> parts = List.of(place.split("/", -1));
+    private Peer parsePeer(String text, String id, String addressAndPorts) {
+        List<String> parts = List.of(addressAndPorts.split("/", -1));
         Address given = Address.parse(parts.get(0));
-        int used = behind > 0 ? 2 : 1;
-        int port = behind > 0 ? port(parts, 1, given.port() + behind) : given.port();
+        int used = portOffset > 0 ? 2 : 1;
+        int port = portOffset > 0 ? port(parts, 1, given.port() + portOffset) : given.port();
         int logPort = port(parts, used, Math.min(port, Port.MAX) + Port.LOG_BEHIND);
         if (!Port.isPort(port)) {
             noPort(text, "its coordinator", given + "/5100");
         } else if (!Port.isPort(logPort)) {
-            noPort(text, "its log", (behind > 0 ? given + "/" + port : given) + "/6000");
+            noPort(text, "its log", (portOffset > 0 ? given + "/" + port : given) + "/6000");
         }
         if (parts.size() > used + 1) {
             throw new IllegalArgumentException("there are more ports than it has");
@@ -100,9 +100,9 @@ final class PeerOptions {
         return new Peer(given, new LogMember(new Coordinator(id, given.host(), port), logPort));
     }
 
-    private static int port(List<String> parts, int index, int otherwise) {
+    private static int port(List<String> parts, int index, int defaultPort) {
         if (index >= parts.size()) {
-            return otherwise;
+            return defaultPort;
         }
         if (!parts.get(index).matches("[0-9]{1,6}")) {
             throw new IllegalArgumentException("'" + parts.get(index) + "' is no port");
@@ -118,10 +118,10 @@ final class PeerOptions {
 
     /** Checks that this process listens where {@code --peers} says. */
     void checkSelf(Peer self, ListenOptions.Listen where) {
-        Address reached = where.reachedAt(where.port());
-        if (!reached.equals(self.given()) && problems.none()) {
+        Address advertised = where.reachedAt(where.port());
+        if (!advertised.equals(self.given()) && problems.none()) {
             problems.add("--peers tells the others that " + self.id() + " is at " + self.given()
-                    + ", and --host, --port and --advertise say " + reached
+                    + ", and --host, --port and --advertise say " + advertised
                     + "; make them the same, or leave those three out");
         }
         if (!isLoopback(self.given().host()) && where.secret().isEmpty()) {

@@ -17,12 +17,12 @@ import java.util.function.Consumer;
  * removed it while it was down, or it may still wait to be added. None of these causes an event by itself.
  */
 final class ProcessWatch implements AutoCloseable {
-    private static final long EVERY_MILLIS = 1_000;
+    private static final long INTERVAL_MILLIS = 1_000;
 
     private final CoordinatorSettings settings;
     private final CoordinatorDirectory directory;
-    private final LateLog log;
-    private final StillMember stillMember;
+    private final DeferredLog log;
+    private final MembershipCheck membershipCheck;
     private final Joining joining;
     private final DirectoryInUse inUse;
     private final Consumer<Throwable> onFailure;
@@ -36,14 +36,14 @@ final class ProcessWatch implements AutoCloseable {
     ProcessWatch(
             CoordinatorSettings settings,
             CoordinatorDirectory directory,
-            LateLog log,
-            StillMember stillMember,
+            DeferredLog log,
+            MembershipCheck membershipCheck,
             Joining joining,
             Consumer<Throwable> onFailure) {
         this.settings = settings;
         this.directory = directory;
         this.log = log;
-        this.stillMember = stillMember;
+        this.membershipCheck = membershipCheck;
         this.joining = joining;
         this.inUse = DirectoryInUse.of(settings.listen().dataDir());
         this.onFailure = onFailure;
@@ -51,16 +51,16 @@ final class ProcessWatch implements AutoCloseable {
 
     void start() {
         var unused = thread.scheduleWithFixedDelay(
-                this::look, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                this::check, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void check() {
         try {
             inUse.requireSame();
             LogGroup group = log.group();
-            boolean wasMember = !directory.cluster().isEmpty() && !directory.returns();
+            boolean wasMember = !directory.cluster().isEmpty() && !directory.rejoining();
             if (wasMember && !group.hasLeader()) {
-                stillMember.require(others(group), directory.cluster());
+                membershipCheck.require(others(group), directory.cluster());
             }
             if (group.members().size() > 1) {
                 directory.standalone(false);

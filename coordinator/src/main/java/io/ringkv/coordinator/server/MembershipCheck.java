@@ -15,23 +15,23 @@ import java.util.Collection;
  * Checks whether the others still count this coordinator as a member. The others do not contact a coordinator that they
  * removed while it was down. Without the check it would wait for a leader forever and report that there is none.
  */
-final class StillMember {
+final class MembershipCheck {
     /**
      * A leader that has just been deposed may not know the newest members, so the check is repeated after this time.
      */
-    private static final long AGAIN_MILLIS = 2_500;
+    private static final long RECHECK_MILLIS = 2_500;
 
     private final Coordinator self;
     private final CoordinatorDirectory directory;
     private final Path dir;
-    private final OtherCoordinator.Access access;
+    private final CoordinatorClient.Access access;
 
     /** @param dir the path of its directory */
-    StillMember(
+    MembershipCheck(
             Coordinator self,
             CoordinatorDirectory directory,
             Path dir,
-            OtherCoordinator.Access access) {
+            CoordinatorClient.Access access) {
         this.self = self;
         this.directory = directory;
         this.dir = dir;
@@ -47,7 +47,7 @@ final class StillMember {
      */
     void require(Collection<Coordinator> others, String cluster) throws InterruptedException {
         if (isMissing(others, cluster)) {
-            Thread.sleep(AGAIN_MILLIS);
+            Thread.sleep(RECHECK_MILLIS);
             if (isMissing(others, cluster)) {
                 throw new ServerMain.Explained(
                         self.id() + " was removed from the coordinators of cluster " + cluster
@@ -64,12 +64,12 @@ final class StillMember {
             if (other.id().equals(self.id())) {
                 continue;
             }
-            try (OtherCoordinator asked = access.connect(other, cluster)) {
-                Reply list = asked.ask(Request.of(Verb.LIST_COORDINATORS));
+            try (CoordinatorClient connection = access.connect(other, cluster)) {
+                Reply list = connection.call(Request.of(Verb.LIST_COORDINATORS));
                 if (list.isOk() && other.id().equals(list.field("leader"))) {
                     return list.items().stream().noneMatch(this::isThis);
                 }
-            } catch (IOException away) {
+            } catch (IOException unreachable) {
                 // This coordinator cannot reply now; another one may.
             }
         }

@@ -13,13 +13,13 @@ import java.util.List;
  * The log of a coordinator that serves requests before it has found its log. Until then it reports the configured
  * members and no leader.
  */
-final class LateLog implements MetadataLog {
-    private final LogGroup before;
+final class DeferredLog implements MetadataLog {
+    private final LogGroup initialGroup;
     private volatile @Nullable RatisLog log;
 
     /** @param configured the future members */
-    LateLog(LogMember self, List<LogMember> configured) {
-        before = new LogGroup(
+    DeferredLog(LogMember self, List<LogMember> configured) {
+        initialGroup = new LogGroup(
                 self.id(), "", configured.stream().map(LogMember::coordinator).toList(), List.of());
     }
 
@@ -73,6 +73,6 @@ final class LateLog implements MetadataLog {
     @Override
     public LogGroup group() {
         RatisLog opened = log;
-        return opened == null ? before : opened.group();
+        return opened == null ? initialGroup : opened.group();
     }
 }

@@ -25,24 +25,24 @@ import javax.net.ssl.SSLException;
  * A blocking connection to another coordinator, for use during startup. Its HELLO has the cluster's secret and the
  * directory's cluster.
  */
-final class OtherCoordinator implements AutoCloseable {
+final class CoordinatorClient implements AutoCloseable {
     private static final int CONNECT_MILLIS = 500;
-    private static final int ANSWER_MILLIS = 6_000;
+    private static final int REPLY_TIMEOUT_MILLIS = 6_000;
 
     private final Socket socket;
     private final ReplyDecoder replies =
             new ReplyDecoder(Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING));
     private final ByteBuf received = Unpooled.buffer();
-    private final Reply greeting;
+    private final Reply helloReply;
 
-    private OtherCoordinator(Socket socket, Request hello, ServerTls tls) throws IOException {
+    private CoordinatorClient(Socket socket, Request hello, ServerTls tls) throws IOException {
         this.socket = socket;
-        this.greeting = greet(hello, tls);
+        this.helloReply = handshake(hello, tls);
     }
 
-    private Reply greet(Request hello, ServerTls tls) throws IOException {
+    private Reply handshake(Request hello, ServerTls tls) throws IOException {
         try {
-            return ask(hello);
+            return call(hello);
         } catch (SSLException e) {
             Reply refusal = tls.outgoing().refusal(e);
             if (refusal == null) {
@@ -55,7 +55,7 @@ final class OtherCoordinator implements AutoCloseable {
     /** The credentials with which this coordinator connects to the others. */
     record Access(String secret, ServerTls tls) {
         /** @param cluster empty while this coordinator belongs to none */
-        OtherCoordinator connect(Coordinator to, String cluster) throws IOException {
+        CoordinatorClient connect(Coordinator to, String cluster) throws IOException {
             return connect(to, CoordinatorHello.with(secret, cluster).build());
         }
 
@@ -64,9 +64,9 @@ final class OtherCoordinator implements AutoCloseable {
             connect(to, CoordinatorHello.waiting(secret, self)).close();
         }
 
-        private OtherCoordinator connect(Coordinator to, Request hello) throws IOException {
-            OtherCoordinator opened = open(to, hello);
-            if (opened.greeting.isError(ErrorCode.TLS_REQUIRED)
+        private CoordinatorClient connect(Coordinator to, Request hello) throws IOException {
+            CoordinatorClient opened = open(to, hello);
+            if (opened.helloReply.isError(ErrorCode.TLS_REQUIRED)
                     && tls.outgoing().refusedPlain(to.host(), to.port())) {
                 opened.close();
                 return open(to, hello);
@@ -74,11 +74,11 @@ final class OtherCoordinator implements AutoCloseable {
             return opened;
         }
 
-        private OtherCoordinator open(Coordinator to, Request hello) throws IOException {
+        private CoordinatorClient open(Coordinator to, Request hello) throws IOException {
             Socket socket = new Address(to.host(), to.port()).connect(CONNECT_MILLIS);
             try {
-                socket.setSoTimeout(ANSWER_MILLIS);
-                return new OtherCoordinator(tls.protect(socket, to.host(), to.port()), hello, tls);
+                socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
+                return new CoordinatorClient(tls.protect(socket, to.host(), to.port()), hello, tls);
             } catch (IOException | RuntimeException e) {
                 socket.close();
                 throw e;
@@ -92,24 +92,24 @@ final class OtherCoordinator implements AutoCloseable {
     }
 
     /** Returns the reply to HELLO, which may be an error. */
-    Reply greeting() {
-        return greeting;
+    Reply helloReply() {
+        return helloReply;
     }
 
-    Reply ask(Request request) throws IOException {
+    Reply call(Request request) throws IOException {
         ByteBuf sent = Unpooled.buffer();
         RequestEncoder.encode(request, sent);
         sent.readBytes(socket.getOutputStream(), sent.readableBytes());
         socket.getOutputStream().flush();
-        byte[] piece = new byte[4096];
+        byte[] buffer = new byte[4096];
         try {
             Incoming reply = replies.next(received);
             while (!(reply instanceof Reply)) {
-                int read = socket.getInputStream().read(piece);
+                int read = socket.getInputStream().read(buffer);
                 if (read < 0) {
                     throw new IOException("it closed the connection");
                 }
-                received.writeBytes(piece, 0, read);
+                received.writeBytes(buffer, 0, read);
                 reply = replies.next(received);
             }
             return (Reply) reply;
