@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param subject the command, followed by the wrong option or argument if there is one: {@code get --level}
  * @param words the arguments after {@code kv}
- * @param says the expected parts of the error message: what is wrong, why, and what to do next
+ * @param expectedParts the expected parts of the error message: what is wrong, why, and what to do next
  */
-record BadLine(String subject, Kind kind, int exitCode, List<String> words, List<String> says) {
+record BadLine(String subject, Kind kind, int exitCode, List<String> words, List<String> expectedParts) {
     static final int USAGE = 2;
 
     /** The kind of mistake. */
@@ -25,8 +25,8 @@ record BadLine(String subject, Kind kind, int exitCode, List<String> words, List
         ALONE
     }
 
-    static BadLine derived(String subject, Kind kind, List<String> words, String... says) {
-        return new BadLine(subject, kind, USAGE, List.copyOf(words), List.of(says));
+    static BadLine derived(String subject, Kind kind, List<String> words, String... expectedParts) {
+        return new BadLine(subject, kind, USAGE, List.copyOf(words), List.of(expectedParts));
     }
 
     /** Returns the wrong option, or the label of the wrong argument; empty if the whole command is wrong. */

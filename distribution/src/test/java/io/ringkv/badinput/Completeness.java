@@ -20,15 +20,15 @@ final class Completeness {
         for (OptionSpec option : command.options()) {
             String subject = name + " " + option.longestName();
             if (option.arity().max() > 0) {
-                demand(subject, table, missing, BadLine.Kind.MALFORMED);
+                requireRow(subject, table, missing, BadLine.Kind.MALFORMED);
             }
             if (isNumber(option)) {
-                demand(subject, table, missing, BadLine.Kind.RANGE);
+                requireRow(subject, table, missing, BadLine.Kind.RANGE);
             }
-            demand(subject, table, missing, BadLine.Kind.CONTRADICTORY, BadLine.Kind.ALONE);
+            requireRow(subject, table, missing, BadLine.Kind.CONTRADICTORY, BadLine.Kind.ALONE);
         }
         for (PositionalParamSpec word : command.positionalParameters()) {
-            demand(name + " " + word.paramLabel(), table, missing, BadLine.Kind.MALFORMED);
+            requireRow(name + " " + word.paramLabel(), table, missing, BadLine.Kind.MALFORMED);
         }
         return missing;
     }
@@ -55,7 +55,7 @@ final class Completeness {
                 || option.paramLabel().matches("N|TIME|.*PORT.*");
     }
 
-    private static void demand(
+    private static void requireRow(
             String subject,
             Collection<BadLine> table,
             List<String> missing,

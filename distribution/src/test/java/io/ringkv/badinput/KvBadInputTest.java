@@ -34,21 +34,21 @@ import java.util.stream.Stream;
 class KvBadInputTest {
     private static final String ROOT = "kv";
     /** The wildcard for a row of the table that applies to every command. */
-    private static final String EVERY = "*";
+    private static final String ANY_COMMAND = "*";
 
     @TempDir
     private static Path dir;
 
-    private static Untouched untouched;
+    private static SideEffectCheck sideEffects;
 
     @BeforeAll
     static void prepare() throws IOException {
-        untouched = new Untouched(dir);
+        sideEffects = new SideEffectCheck(dir);
     }
 
     @AfterAll
     static void close() throws IOException {
-        untouched.close();
+        sideEffects.close();
     }
 
     private static Map<String, CommandSpec> commands() {
@@ -68,7 +68,7 @@ class KvBadInputTest {
     }
 
     /** Returns the shortest valid arguments of a command. Any action among them is one that starts no process. */
-    private static List<String> good(String name, CommandSpec command) {
+    private static List<String> validArguments(String name, CommandSpec command) {
         List<String> words = new ArrayList<>();
         if (!name.equals(ROOT)) {
             words.addAll(List.of(name.split("/", -1)));
@@ -85,7 +85,7 @@ class KvBadInputTest {
         List<BadLine> all = new ArrayList<>();
         Map<String, CommandSpec> commands = commands();
         for (BadLine line : BadLines.read("kv.txt")) {
-            if (line.command().equals(EVERY)) {
+            if (line.command().equals(ANY_COMMAND)) {
                 commands.forEach((name, command) -> all.add(of(name, command, line)));
             } else {
                 all.add(line);
@@ -95,21 +95,21 @@ class KvBadInputTest {
     }
 
     private static BadLine of(String name, CommandSpec command, BadLine line) {
-        List<String> words = good(name, command);
+        List<String> words = validArguments(name, command);
         words.addAll(line.words());
         return new BadLine(
-                name + " " + line.argument(), line.kind(), line.exitCode(), words, line.says());
+                name + " " + line.argument(), line.kind(), line.exitCode(), words, line.expectedParts());
     }
 
     static Stream<BadLine> lines() {
         List<BadLine> all = new ArrayList<>(table());
         commands()
                 .forEach((name, command) -> all.addAll(
-                        new SpecLines(command, name, option -> good(name, command)).all()));
+                        new SpecLines(command, name, option -> validArguments(name, command)).all()));
         return all.stream().filter(line -> line.kind() != BadLine.Kind.ALONE);
     }
 
-    private static void refused(BadLine line, String server) throws IOException {
+    private static void assertRejected(BadLine line, String server) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(
@@ -118,10 +118,10 @@ class KvBadInputTest {
                 new PrintStream(err, false, UTF_8),
                 false,
                 Map.of("KV_SERVER", server));
-        int exitCode = Kv.run(streams, untouched.placed(line.words()).toArray(String[]::new));
-        untouched.check();
+        int exitCode = Kv.run(streams, sideEffects.withDir(line.words()).toArray(String[]::new));
+        sideEffects.check();
         String message = err.toString(UTF_8);
-        Refusal.check(line, message);
+        ErrorMessageCheck.check(line, message);
         assertThat(exitCode).as(message).isEqualTo(line.exitCode());
         assertThat(message).startsWith("kv: ");
         assertThat(message.lines().filter(text -> text.startsWith("kv: "))).hasSize(1);
@@ -130,13 +130,13 @@ class KvBadInputTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("lines")
-    void isRefusedInWords(BadLine line) throws IOException {
-        refused(line, untouched.address());
+    void isRejectedWithAClearMessage(BadLine line) throws IOException {
+        assertRejected(line, sideEffects.address());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"here", ":1", "h:0", "h:1,", "h:port", "h:65536"})
-    void theVariableIsRefusedAsItsOptionIs(String server) throws IOException {
+    void theEnvironmentVariableIsValidatedLikeItsOption(String server) throws IOException {
         for (List<String> words :
                 List.of(List.of("get", "k"), List.of("status"), List.of("shell"))) {
             String[] says = {
@@ -144,12 +144,12 @@ class KvBadInputTest {
                 "'" + server.replace("h:1,", "") + "'",
                 "write host:port"
             };
-            refused(BadLine.derived("kv", BadLine.Kind.MALFORMED, words, says), server);
+            assertRejected(BadLine.derived("kv", BadLine.Kind.MALFORMED, words, says), server);
         }
     }
 
     @Test
-    void everyOptionAndWordHasItsLines() {
+    void everyOptionAndArgumentHasRowsInTheTable() {
         List<BadLine> table = table();
         Map<String, CommandSpec> commands = commands();
         List<String> missing = new ArrayList<>();

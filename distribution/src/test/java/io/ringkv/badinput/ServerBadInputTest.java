@@ -40,11 +40,11 @@ class ServerBadInputTest {
     private static final String SERVER = "server";
     private static final String GRPC = "grpc";
     /** The servers that are members of the cluster. */
-    private static final List<String> OF_CLUSTER = List.of(COORDINATOR, NODE, SERVER);
+    private static final List<String> CLUSTER_SERVERS = List.of(COORDINATOR, NODE, SERVER);
 
     private static final List<String> ALL = List.of(COORDINATOR, NODE, SERVER, GRPC);
     /** The wildcard for a row of the table that applies to every cluster server. */
-    private static final String EVERY = "*";
+    private static final String ANY_SERVER = "*";
 
     @TempDir
     private static Path dir;
@@ -52,16 +52,16 @@ class ServerBadInputTest {
     @TempDir
     private static Path configs;
 
-    private static Untouched untouched;
+    private static SideEffectCheck sideEffects;
 
     @BeforeAll
     static void prepare() throws IOException {
-        untouched = new Untouched(dir);
+        sideEffects = new SideEffectCheck(dir);
     }
 
     @AfterAll
     static void close() throws IOException {
-        untouched.close();
+        sideEffects.close();
     }
 
     private static ServerCommand server(String name) {
@@ -78,9 +78,9 @@ class ServerBadInputTest {
     }
 
     /** Returns the options that a server requires, except for one. */
-    private static List<String> needed(String name, String without) {
+    private static List<String> requiredOptions(String name, String without) {
         List<String> words = new ArrayList<>();
-        if (OF_CLUSTER.contains(name) && !without.equals("--data-dir")) {
+        if (CLUSTER_SERVERS.contains(name) && !without.equals("--data-dir")) {
             words.add("--data-dir=DIR/new");
         }
         if (name.equals(NODE) && !without.equals("--coordinator")) {
@@ -92,11 +92,11 @@ class ServerBadInputTest {
     private static List<BadLine> table() {
         List<BadLine> all = new ArrayList<>();
         for (BadLine line : BadLines.read("servers.txt")) {
-            List<String> servers = line.command().equals(EVERY)
-                    ? OF_CLUSTER
+            List<String> servers = line.command().equals(ANY_SERVER)
+                    ? CLUSTER_SERVERS
                     : List.of(line.command().split(",", -1));
             for (String server : servers) {
-                List<String> words = new ArrayList<>(needed(server, line.argument()));
+                List<String> words = new ArrayList<>(requiredOptions(server, line.argument()));
                 words.addAll(line.words());
                 words.remove("");
                 all.add(new BadLine(
@@ -104,7 +104,7 @@ class ServerBadInputTest {
                         line.kind(),
                         line.exitCode(),
                         words,
-                        line.says()));
+                        line.expectedParts()));
             }
         }
         return all;
@@ -117,7 +117,7 @@ class ServerBadInputTest {
     static Stream<BadLine> derived() {
         return ALL.stream()
                 .flatMap(server -> new SpecLines(
-                                spec(server), server, option -> needed(server, option))
+                                spec(server), server, option -> requiredOptions(server, option))
                         .all().stream());
     }
 
@@ -136,18 +136,18 @@ class ServerBadInputTest {
 
     private static List<String> problems(
             BadLine line, Map<String, String> environment, List<String> words) throws IOException {
-        String[] placed = untouched.placed(words).toArray(String[]::new);
+        String[] placed = sideEffects.withDir(words).toArray(String[]::new);
         List<String> problems = ServerMain.problems(server(line.command()), environment, placed);
-        untouched.check();
+        sideEffects.check();
         return problems;
     }
 
     /** Checks the error together with the line that points to --help, which the process always adds. */
     private static void check(BadLine line, String problem) {
-        Refusal.check(line, problem + "\nSee kv " + line.command() + " --help");
+        ErrorMessageCheck.check(line, problem + "\nSee kv " + line.command() + " --help");
     }
 
-    private static void refused(BadLine line, Map<String, String> environment, List<String> words)
+    private static void assertRejected(BadLine line, Map<String, String> environment, List<String> words)
             throws IOException {
         List<String> problems = problems(line, environment, words);
         assertThat(problems).as(line.toString()).hasSize(1);
@@ -156,18 +156,18 @@ class ServerBadInputTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("listed")
-    void isRefusedInWords(BadLine line) throws IOException {
-        refused(line, Map.of(), line.words());
+    void isRejectedWithAClearMessage(BadLine line) throws IOException {
+        assertRejected(line, Map.of(), line.words());
     }
 
     /** The sample values may cause further errors, each on its own line. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("derived")
-    void whatTheOptionsRuleOutIsRefusedInWords(BadLine line) throws IOException {
+    void linesDerivedFromTheOptionDeclarationsAreRejected(BadLine line) throws IOException {
         List<String> problems = problems(line, Map.of(), line.words());
         assertThat(problems)
                 .as(line.toString())
-                .anyMatch(problem -> problem.contains(line.says().get(0)));
+                .anyMatch(problem -> problem.contains(line.expectedParts().get(0)));
         check(line, String.join("\n", problems));
     }
 
@@ -177,10 +177,10 @@ class ServerBadInputTest {
                 .filter(some -> some.startsWith(option))
                 .findFirst()
                 .orElseThrow();
-        return untouched.placed(List.of(word.substring(option.length()))).get(0);
+        return sideEffects.withDir(List.of(word.substring(option.length()))).get(0);
     }
 
-    private static List<String> others(BadLine line) {
+    private static List<String> otherArguments(BadLine line) {
         return line.words().stream()
                 .filter(word -> !word.startsWith(line.argument() + "="))
                 .toList();
@@ -191,7 +191,7 @@ class ServerBadInputTest {
     void isRefusedInAVariableToo(BadLine line) throws IOException {
         String variable =
                 "KV" + line.argument().substring(1).toUpperCase(Locale.ROOT).replace('-', '_');
-        refused(line, Map.of(variable, value(line)), others(line));
+        assertRejected(line, Map.of(variable, value(line)), otherArguments(line));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -200,11 +200,11 @@ class ServerBadInputTest {
         Path file = Files.writeString(
                 configs.resolve("config"),
                 line.argument().substring(2) + "=" + value(line).replace("\\", "\\\\") + "\n");
-        refused(line, Map.of("KV_CONFIG", file.toString()), others(line));
+        assertRejected(line, Map.of("KV_CONFIG", file.toString()), otherArguments(line));
     }
 
     @Test
-    void everyOptionHasItsLines() {
+    void everyOptionHasRowsInTheTable() {
         List<BadLine> table = table();
         for (String server : ALL) {
             assertThat(Completeness.missing(spec(server), server, table))

@@ -30,10 +30,10 @@ class SimBadInputTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("lines")
-    void isRefusedInWords(BadLine line) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+    void isRejectedWithAClearMessage(BadLine line) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream err = System.err;
-        PrintStream to = new PrintStream(said, true, UTF_8);
+        PrintStream to = new PrintStream(output, true, UTF_8);
         int exitCode;
         // The simulator writes to both streams.
         System.setErr(to);
@@ -44,9 +44,9 @@ class SimBadInputTest {
         } finally {
             System.setErr(err);
         }
-        assertThat(said.toString(UTF_8))
+        assertThat(output.toString(UTF_8))
                 .startsWith("kv " + line.command() + ": ")
-                .contains(line.says())
+                .contains(line.expectedParts())
                 .doesNotContain("Exception", "\tat ", "java.");
         assertThat(exitCode).isEqualTo(line.exitCode());
     }
@@ -61,7 +61,7 @@ class SimBadInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sim", "migrate-store", "check-history"})
-    void everyOptionHasItsLines(String name) {
+    void everyOptionHasRowsInTheTable(String name) {
         CommandLine.Model.CommandSpec spec = program(name).getCommandSpec();
         assertThat(Completeness.missing(spec, name, TABLE))
                 .as("rows that bad-input/sim.txt needs")

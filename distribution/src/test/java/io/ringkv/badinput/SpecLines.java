@@ -16,16 +16,16 @@ import java.util.function.Function;
 final class SpecLines {
     private final CommandSpec command;
     private final String name;
-    private final Function<String, List<String>> good;
+    private final Function<String, List<String>> validArguments;
 
     /**
      * @param name the name of the command, as it appears in {@code BadLine.subject}
-     * @param good returns valid arguments of the command, without the given option
+     * @param validArguments returns valid arguments of the command, without the given option
      */
-    SpecLines(CommandSpec command, String name, Function<String, List<String>> good) {
+    SpecLines(CommandSpec command, String name, Function<String, List<String>> validArguments) {
         this.command = command;
         this.name = name;
-        this.good = good;
+        this.validArguments = validArguments;
     }
 
     List<BadLine> all() {
@@ -33,11 +33,11 @@ final class SpecLines {
         words(lines);
         for (OptionSpec option : command.options()) {
             if (option.arity().max() > 0) {
-                valued(option, lines);
+                addValueOptionLines(option, lines);
             } else {
-                flag(option, lines);
+                addFlagLines(option, lines);
             }
-            spelling(option, lines);
+            addMisspeltLine(option, lines);
         }
         return lines;
     }
@@ -53,7 +53,7 @@ final class SpecLines {
         List<PositionalParamSpec> needed = command.positionalParameters().stream()
                 .filter(word -> word.arity().min() > 0)
                 .toList();
-        List<String> words = good.apply("");
+        List<String> words = validArguments.apply("");
         for (int left = 0; left < needed.size(); left++) {
             lines.add(BadLine.derived(
                     name,
@@ -90,11 +90,11 @@ final class SpecLines {
                 "to pass a word that begins with -, put -- before it"));
     }
 
-    private void valued(OptionSpec option, List<BadLine> lines) {
+    private void addValueOptionLines(OptionSpec option, List<BadLine> lines) {
         String wrong = option.longestName();
         String subject = name + " " + wrong;
         String write = "write " + wrong + "=" + option.paramLabel();
-        List<String> words = good.apply(wrong);
+        List<String> words = validArguments.apply(wrong);
         OptionSpec other = command.options().stream()
                 .filter(some -> some != option && some.arity().max() > 0)
                 .findFirst()
@@ -109,7 +109,7 @@ final class SpecLines {
         lines.add(BadLine.derived(
                 subject,
                 BadLine.Kind.MISSING,
-                with(good.apply(other.longestName()), wrong, other.longestName() + "=1"),
+                with(validArguments.apply(other.longestName()), wrong, other.longestName() + "=1"),
                 wrong + " needs a value",
                 "'" + other.longestName() + "=1' after it is another option",
                 write));
@@ -123,12 +123,12 @@ final class SpecLines {
                 "leave one out"));
     }
 
-    private void flag(OptionSpec option, List<BadLine> lines) {
+    private void addFlagLines(OptionSpec option, List<BadLine> lines) {
         String wrong = option.longestName();
         lines.add(BadLine.derived(
                 name + " " + wrong,
                 BadLine.Kind.MALFORMED,
-                with(good.apply(wrong), wrong + "=much"),
+                with(validArguments.apply(wrong), wrong + "=much"),
                 wrong + "=much has a value",
                 "takes none",
                 "write " + wrong));
@@ -136,19 +136,19 @@ final class SpecLines {
             lines.add(BadLine.derived(
                     name + " " + wrong,
                     BadLine.Kind.CONTRADICTORY,
-                    with(good.apply(wrong), wrong, wrong),
+                    with(validArguments.apply(wrong), wrong, wrong),
                     wrong + " is given twice",
                     "given twice",
                     "leave one out"));
         }
     }
 
-    private void spelling(OptionSpec option, List<BadLine> lines) {
+    private void addMisspeltLine(OptionSpec option, List<BadLine> lines) {
         String right = option.longestName();
         lines.add(BadLine.derived(
                 name + " " + right,
                 BadLine.Kind.MALFORMED,
-                with(good.apply(right), right + "z"),
+                with(validArguments.apply(right), right + "z"),
                 "'" + right + "z'",
                 "unknown option",
                 "did you mean " + right + "?"));

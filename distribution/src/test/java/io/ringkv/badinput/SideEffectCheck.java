@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  * A directory with a few files, and a listening socket, to check that a rejected command neither creates files nor
  * connects.
  */
-final class Untouched implements AutoCloseable {
+final class SideEffectCheck implements AutoCloseable {
     private final Path dir;
     private final ServerSocketChannel server;
     private final List<String> before;
 
-    Untouched(Path dir) throws IOException {
+    SideEffectCheck(Path dir) throws IOException {
         this.dir = dir;
         Files.writeString(dir.resolve("file"), "x");
         Files.createFile(dir.resolve("empty"));
@@ -38,7 +38,7 @@ final class Untouched implements AutoCloseable {
     }
 
     /** Returns the arguments with {@code DIR} replaced by this directory. */
-    List<String> placed(List<String> words) {
+    List<String> withDir(List<String> words) {
         return words.stream().map(word -> word.replace("DIR", dir.toString())).toList();
     }
 
