@@ -9,20 +9,20 @@ import io.ringkv.simulation.history.Operation.Status;
  */
 interface Caller extends AutoCloseable {
     /** @param value the value that a get returned; null if the key was absent */
-    record Answer(Status status, String value, Version version) {
-        static Answer of(Status status) {
-            return new Answer(status, null, Version.NONE);
+    record CallResult(Status status, String value, Version version) {
+        static CallResult of(Status status) {
+            return new CallResult(status, null, Version.NONE);
         }
     }
 
-    Answer get(String key);
+    CallResult get(String key);
 
-    Answer put(String key, String value);
+    CallResult put(String key, String value);
 
-    Answer delete(String key);
+    CallResult delete(String key);
 
     /** Writes if the key is still at the version; {@link Version#NONE} stands for absent. */
-    Answer compareAndSet(String key, Version expected, String value);
+    CallResult compareAndSet(String key, Version expected, String value);
 
     @Override
     void close();

@@ -20,26 +20,26 @@ import java.util.function.Consumer;
  * Mirrors CockroachDB's roachtest {@code failover/chaos}, with the same numbers: twenty times, one or two of nine nodes
  * fail, each in a random way, and come back. In the roachtest, each fault lasts 60 s.
  */
-class ChaosTest extends UnderFault {
+class ChaosTest extends FaultTestBase {
     private static final int NODES = 9;
     private static final int FAULTS = 20;
-    private static final String COPIES = "5";
+    private static final String REPLICAS = "5";
     private static final double BETWEEN_SECONDS = 5;
 
     private final Random random = new Random(1);
-    private final List<Consumer<RealServer>> ways = List.of(
-            RealServer::kill9, RealServer::pause, this::cutOff, this::deafen, this::silence);
+    private final List<Consumer<RealServer>> faultTypes = List.of(
+            RealServer::kill9, RealServer::pause, this::isolate, this::dropInbound, this::dropOutbound);
 
-    private void cutOff(RealServer node) {
-        deafen(node);
-        silence(node);
+    private void isolate(RealServer node) {
+        dropInbound(node);
+        dropOutbound(node);
     }
 
-    private void deafen(RealServer node) {
+    private void dropInbound(RealServer node) {
         othersThan(node).forEach(other -> network.cutOneWay(other, node));
     }
 
-    private void silence(RealServer node) {
+    private void dropOutbound(RealServer node) {
         othersThan(node).forEach(other -> network.cutOneWay(node, other));
     }
 
@@ -51,14 +51,14 @@ class ChaosTest extends UnderFault {
     void oneOrTwoOfNineNodesFailAgainAndAgain() throws Exception {
         network = new Network(Map.of());
         cluster = RealCluster.start(NODES, Network.options(), network);
-        keepFiveCopies();
+        useFiveReplicas();
         run("20 times one or two of nine nodes killed, stopped or cut off", () -> {
             for (int i = 0; i < FAULTS; i++) {
                 List<RealServer> victims = new ArrayList<>(cluster.nodes());
                 Collections.shuffle(victims, random);
                 victims = victims.subList(0, 1 + random.nextInt(2));
                 for (RealServer victim : victims) {
-                    ways.get(random.nextInt(ways.size())).accept(victim);
+                    faultTypes.get(random.nextInt(faultTypes.size())).accept(victim);
                 }
                 hold(SECONDS);
                 network.heal();
@@ -71,16 +71,16 @@ class ChaosTest extends UnderFault {
     }
 
     /** With five replicas, two nodes may fail at once. */
-    private void keepFiveCopies() throws IOException {
+    private void useFiveReplicas() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            wire.ask("SET_REPLICAS " + COPIES);
+            wire.ask("SET_REPLICAS " + REPLICAS);
         }
         Await.until("each slot has its copies", Duration.ofSeconds(60), cluster::isBalanced);
     }
 
     /** Each node stores only some of the slots, so the nodes compare their replicas with {@code kv verify}. */
     @Override
-    protected void compareCopies() throws IOException {
-        Copies.verify(cluster);
+    protected void compareReplicas() throws IOException {
+        ReplicaComparison.verify(cluster);
     }
 }

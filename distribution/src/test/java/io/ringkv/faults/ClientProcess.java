@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
  * stdin closes.
  */
 final class ClientProcess implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     private final Path dir;
-    private final Path said;
+    private final Path outputFile;
     private final Process process;
 
     ClientProcess(Class<?> main, String... arguments) throws IOException {
         dir = Files.createTempDirectory("ringkv-client");
-        said = dir.resolve("said");
+        outputFile = dir.resolve("said");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
@@ -36,25 +36,25 @@ final class ClientProcess implements AutoCloseable {
         command.addAll(Arrays.asList(arguments));
         process = Tool.builder(dir, command)
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
+                .redirectOutput(outputFile.toFile())
                 .start();
     }
 
     /** Returns the number in the last line with this word; 0 if there is no such line yet. */
     long last(String word) throws IOException {
-        return Files.readAllLines(said).stream()
+        return Files.readAllLines(outputFile).stream()
                 .filter(line -> line.matches(word + " \\d+"))
                 .mapToLong(line -> Long.parseLong(line.substring(word.length() + 1)))
                 .reduce(0, (before, after) -> after);
     }
 
     void awaitAtLeast(String word, long number) throws IOException {
-        boolean came =
-                Await.holdsWithin(PATIENCE, () -> last(word) >= number || !process.isAlive());
-        if (!came || last(word) < number) {
+        boolean reached =
+                Await.holdsWithin(TIMEOUT, () -> last(word) >= number || !process.isAlive());
+        if (!reached || last(word) < number) {
             throw new AssertionError("no \"" + word + " " + number + "\" from a client "
                     + (process.isAlive() ? "that runs" : "that ended") + "; it said: "
-                    + Files.readString(said));
+                    + Files.readString(outputFile));
         }
     }
 
@@ -69,9 +69,9 @@ final class ClientProcess implements AutoCloseable {
     /** Closes the client's stdin, and waits until the client has finished its requests and exited. */
     void awaitEnd() throws IOException, InterruptedException {
         process.getOutputStream().close();
-        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new AssertionError(
-                    "a client did not come to a good end: " + Files.readString(said));
+                    "a client did not come to a good end: " + Files.readString(outputFile));
         }
     }
 

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Misbehaving clients, which must not affect other clients. */
-class ClientsTest extends UnderFault {
+class ClientsTest extends FaultTestBase {
     private static final int CLIENT_PROCESSES = 2;
     private static final int CONNECTIONS_EACH = 5_000;
     private static final int READERS_EACH = 10;
-    private static final int LITTLE_READS = 80;
+    private static final int SMALL_READS = 80;
     private static final int PIPELINED = 2_000;
     private static final int STOPPED_SECONDS = 5;
     private static final String LARGE = "large";
@@ -25,7 +25,7 @@ class ClientsTest extends UnderFault {
     /** A node's heap, the same amount for direct buffers, the memory of its store, and the JVM itself. */
     private static final long MEGABYTES_MAX = 1_024;
 
-    private void assertNobodyEnded(List<Long> before) {
+    private void assertNoRestarts(List<Long> before) {
         assertThat(pids()).as("the processes are the same").isEqualTo(before);
     }
 
@@ -34,29 +34,29 @@ class ClientsTest extends UnderFault {
     }
 
     @Test
-    void clientsAskAndNeverRead() throws Exception {
+    void clientsSendRequestsAndNeverRead() throws Exception {
         run("clients that ask for values of 1 MB and never read", () -> {
             List<Long> before = pids();
             putLarge();
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 try (SlowReaders none = new SlowReaders(cluster.nodes(), READERS_EACH, LARGE)) {
                     hold(4);
                 }
             }
-            assertNobodyEnded(before);
+            assertNoRestarts(before);
             assertMemoryIsBounded();
         });
     }
 
     @Test
-    void clientsReadMoreSlowlyThanTheyAsk() throws Exception {
+    void clientsReadMoreSlowlyThanTheySend() throws Exception {
         run("clients that ask for values of 1 MB and read slowly", () -> {
             List<Long> before = pids();
             putLarge();
             long read = 0;
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 try (SlowReaders slow = new SlowReaders(cluster.nodes(), READERS_EACH, LARGE)) {
-                    for (int i = 0; i < LITTLE_READS; i++) {
+                    for (int i = 0; i < SMALL_READS; i++) {
                         slow.readALittleOfEach();
                         hold(0.05);
                     }
@@ -64,7 +64,7 @@ class ClientsTest extends UnderFault {
                 }
             }
             assertThat(read).as("bytes that slow clients read").isPositive();
-            assertNobodyEnded(before);
+            assertNoRestarts(before);
             assertMemoryIsBounded();
         });
     }
@@ -88,7 +88,7 @@ class ClientsTest extends UnderFault {
     }
 
     @Test
-    void tenThousandConnectionsAskOfOneNode() throws Exception {
+    void tenThousandConnectionsToOneNode() throws Exception {
         run("10,000 connections to a node, each asking in turn", () -> {
             List<Long> before = pids();
             List<ClientProcess> clients = new ArrayList<>();
@@ -103,7 +103,7 @@ class ClientsTest extends UnderFault {
                 for (ClientProcess client : clients) {
                     client.awaitAtLeast(ManyConnections.CONNECTED, CONNECTIONS_EACH);
                 }
-                holdToTheEnd();
+                holdUntilDeadline();
                 for (ClientProcess client : clients) {
                     long answered = client.last(ManyConnections.ANSWERED);
                     client.awaitAtLeast(ManyConnections.ANSWERED, answered + CONNECTIONS_EACH);
@@ -116,7 +116,7 @@ class ClientsTest extends UnderFault {
                     client.close();
                 }
             }
-            assertNobodyEnded(before);
+            assertNoRestarts(before);
         });
     }
 
@@ -134,13 +134,13 @@ class ClientsTest extends UnderFault {
                     hold(STOPPED_SECONDS);
                     assertThat(client.last(Pipeline.ACKNOWLEDGED)).isEqualTo(stoppedAt);
                     client.resume();
-                } while (goesOn());
+                } while (hasTimeLeft());
                 client.awaitAtLeast(
                         Pipeline.ACKNOWLEDGED, client.last(Pipeline.ACKNOWLEDGED) + PIPELINED);
                 client.awaitEnd();
                 assertThat(client.last(Pipeline.READ)).isEqualTo(Pipeline.KEYS);
             }
-            assertNobodyEnded(before);
+            assertNoRestarts(before);
         });
     }
 
@@ -150,19 +150,19 @@ class ClientsTest extends UnderFault {
         run("malformed bytes on every port", () -> {
             List<Long> before = pids();
             Garbage garbage = new Garbage(7);
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 for (RealServer server : cluster.all()) {
                     garbage.send(server.host(), server.port());
                 }
-                logPortGets(garbage);
+                sendToLogPort(garbage);
             }
-            assertNobodyEnded(before);
+            assertNoRestarts(before);
             System.out.println("malformed: " + garbage.sent() + " connections");
         });
     }
 
     /** The port of the metadata log listens only on its machine's loopback interface. */
-    private void logPortGets(Garbage garbage) throws IOException, InterruptedException {
+    private void sendToLogPort(Garbage garbage) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         "ip",
                         "netns",

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Wall clocks that are wrong, drift, or jump backwards. The monotonic clocks stay correct. */
-class ClockTest extends UnderFault {
+class ClockTest extends FaultTestBase {
     private static final Path LIBRARIES = Path.of("/usr/lib");
     /** So far ahead that no process of the cluster could have issued a session with such a start time. */
     private static final Duration AHEAD = Duration.ofHours(25);
@@ -28,9 +28,9 @@ class ClockTest extends UnderFault {
     private Path offset;
 
     private void startWithWrongClocks(String... wrong) throws IOException {
-        Tools.demand("faketime");
+        Tools.requireInstalled("faketime");
         offset = Files.createTempFile("ringkv-clock", "");
-        set("+" + AHEAD.toHours() + "h");
+        setOffset("+" + AHEAD.toHours() + "h");
         // Disable libfaketime's monotonic fix, which the JVM does not need: with it, timed waits
         // return at once.
         List<String> variables = new ArrayList<>(List.of(
@@ -57,13 +57,13 @@ class ClockTest extends UnderFault {
     }
 
     /** Replaces the file atomically, so that a reader sees either the old or the new offset. */
-    private void set(String newOffset) throws IOException {
+    private void setOffset(String newOffset) throws IOException {
         Path next = offset.resolveSibling(offset.getFileName() + ".next");
         Files.writeString(next, newOffset + "\n");
         Files.move(next, offset, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static Duration ahead(RealServer server) throws IOException {
+    private static Duration clockOffset(RealServer server) throws IOException {
         try (Wire wire = server.wire()) {
             return wire.ask("INFO process").items().stream()
                     .filter(item -> item.word(0).equals("clock"))
@@ -78,29 +78,29 @@ class ClockTest extends UnderFault {
     @Tag("faults-short")
     void theClockOfANodeIsMoreThanADayAhead() throws Exception {
         startWithWrongClocks("n1");
-        assertThat(ahead(node(0))).isBetween(AHEAD.minusMinutes(30), AHEAD.plusMinutes(30));
-        assertThat(ahead(node(1))).isLessThan(Duration.ofHours(1));
+        assertThat(clockOffset(node(0))).isBetween(AHEAD.minusMinutes(30), AHEAD.plusMinutes(30));
+        assertThat(clockOffset(node(1))).isLessThan(Duration.ofHours(1));
         run("a node's clock 25 hours ahead", () -> {
-            holdToTheEnd();
-            assertNobodyWasJudgedDown();
+            holdUntilDeadline();
+            assertNoNodeMarkedDown();
         });
         Files.delete(offset);
     }
 
     @Test
-    void theClocksOfANodeAndTheCoordinatorRunAwayAndBack() throws Exception {
+    void theClocksOfANodeAndTheCoordinatorDriftAndJump() throws Exception {
         startWithWrongClocks("n1", "coordinator");
         run("the clocks of a node and the coordinator drift, and jump by a day", () -> {
-            for (int second = 0; goesOn(); second++) {
-                set((second % 10 < 5 ? "+" : "-") + (86_400 + second * 60) + "s");
+            for (int second = 0; hasTimeLeft(); second++) {
+                setOffset((second % 10 < 5 ? "+" : "-") + (86_400 + second * 60) + "s");
                 hold(1);
             }
-            assertNobodyWasJudgedDown();
+            assertNoNodeMarkedDown();
         });
         Files.delete(offset);
     }
 
-    private void assertNobodyWasJudgedDown() {
+    private void assertNoNodeMarkedDown() {
         assertThat(cluster.coordinator().logged()).doesNotContain(" DOWN");
     }
 }

@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.util.List;
 
 /** Three coordinators are killed, singly or all together, and partitioned, while clients read and write. */
-class CoordinatorsTest extends UnderFault {
+class CoordinatorsTest extends FaultTestBase {
     private static final double EVERY_SECONDS = 5;
     private static final double CUT_SECONDS = 8;
     private static final Duration LEADER_WITHIN = Duration.ofSeconds(60);
-    private static final Duration JUDGED_WITHIN = Duration.ofSeconds(30);
+    private static final Duration STATE_CHANGE_WITHIN = Duration.ofSeconds(30);
 
     @BeforeEach
-    void three() throws IOException {
+    void startCluster() throws IOException {
         startWithThreeCoordinators();
     }
 
@@ -32,14 +32,14 @@ class CoordinatorsTest extends UnderFault {
 
     private RealServer findLeader() {
         for (RealServer one : cluster.coordinators()) {
-            if (one.runs() && one.name().equals(said(one, "INFO", "leader"))) {
+            if (one.runs() && one.name().equals(replyField(one, "INFO", "leader"))) {
                 return one;
             }
         }
         return null;
     }
 
-    private static String said(RealServer server, String line, String field) {
+    private static String replyField(RealServer server, String line, String field) {
         try (Wire wire = server.wire(Duration.ofSeconds(1))) {
             return String.valueOf(wire.ask(line).field(field));
         } catch (IOException away) {
@@ -48,10 +48,10 @@ class CoordinatorsTest extends UnderFault {
     }
 
     @Test
-    void theOneThatLeadsIsKilledAgainAndAgain() throws Exception {
+    void theLeaderIsKilledRepeatedly() throws Exception {
         run("three coordinators: kill -9 of the leader every 5 s", () -> {
             long longest = 0;
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 RealServer killed = leader();
                 killed.kill9();
                 long began = System.nanoTime();
@@ -70,10 +70,10 @@ class CoordinatorsTest extends UnderFault {
         run("three coordinators: all killed for the whole time, then started", () -> {
             cluster.coordinators().forEach(RealServer::kill9);
             int before = load.succeeded();
-            holdToTheEnd();
+            holdUntilDeadline();
             System.out.printf("%d operations without them%n", load.succeeded() - before);
             load.awaitMore(100);
-            assertThat(said(node(0), "STATUS", "health")).isNotEqualTo("");
+            assertThat(replyField(node(0), "STATUS", "health")).isNotEqualTo("");
             assertThat(node(0).logged())
                     .contains("reads and writes go on, joining and failover wait");
             cluster.coordinators().forEach(RealServer::start);
@@ -83,7 +83,7 @@ class CoordinatorsTest extends UnderFault {
 
     /** Until the coordinators are back, the new node is not admitted, and the dead node's slots have no primary. */
     @Test
-    void aNodeJoinsAndOneDiesWhileAllAreAway() throws Exception {
+    void aNodeJoinsAndAnotherDiesWhileAllCoordinatorsAreDown() throws Exception {
         run(
                 "three coordinators: all killed for the whole time, while one node joins and one dies",
                 () -> {
@@ -93,7 +93,7 @@ class CoordinatorsTest extends UnderFault {
                     dies.kill9();
                     ExtraNode joins = ExtraNode.join(cluster);
                     load.awaitMore(100);
-                    holdToTheEnd();
+                    holdUntilDeadline();
                     assertThat(joins.server().logged()).contains("no coordinator answers at");
                     try (Wire wire = joins.server().wire()) {
                         assertThat(wire.ask("PUT k v").text()).contains("has not joined");
@@ -105,12 +105,12 @@ class CoordinatorsTest extends UnderFault {
                     load.awaitMore(100);
                     dies.start();
                     joins.awaitFull();
-                    joins.leave();
+                    joins.drainAndRemove();
                 });
     }
 
     private static void awaitState(RealServer asked, RealServer node, String state) {
-        Await.until(node.name() + " is " + state, JUDGED_WITHIN, () -> {
+        Await.until(node.name() + " is " + state, STATE_CHANGE_WITHIN, () -> {
             try (Wire wire = asked.wire()) {
                 return wire.ask("LIST_NODES").items().stream()
                         .anyMatch(item -> item.word(1).equals(node.name())
@@ -120,9 +120,9 @@ class CoordinatorsTest extends UnderFault {
     }
 
     @Test
-    void oneAfterTheOtherIsCutOff() throws Exception {
+    void eachCoordinatorIsPartitionedInTurn() throws Exception {
         run("three coordinators: one cut off from all others, the leader among them", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 RealServer cut = i % 2 == 0 ? leader() : cluster.coordinators().get(i % 3);
                 List<RealServer> others =
                         cluster.all().stream().filter(one -> one != cut).toList();

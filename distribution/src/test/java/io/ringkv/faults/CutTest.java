@@ -12,11 +12,11 @@ import java.io.IOException;
 import java.util.List;
 
 /** Network partitions and packet loss. Clients can always reach every process, on either side of a partition. */
-class CutTest extends UnderFault {
+class CutTest extends FaultTestBase {
     private static final int CUT_SECONDS = 8;
     private static final double LESS_THAN_NODE_TIMEOUT_SECONDS = 1.5;
 
-    private void healed() {
+    private void assertDroppedAndHeal() {
         assertThat(network.dropped()).as("packets dropped").isPositive();
         network.heal();
         hold(2);
@@ -30,10 +30,10 @@ class CutTest extends UnderFault {
     @Tag("faults-short")
     void oneNodeIsCutOffFromAllOthers() throws Exception {
         run("a node cut off from all others", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 network.cut(node(i), othersAndCoordinator(node(i)));
                 hold(CUT_SECONDS);
-                healed();
+                assertDroppedAndHeal();
             }
         });
     }
@@ -41,10 +41,10 @@ class CutTest extends UnderFault {
     @Test
     void oneNodeIsCutOffFromTheOtherNodesOnly() throws Exception {
         run("a node cut off from the other nodes, not from the coordinator", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 String key = cluster.keysOf(node(i), 1).get(0);
                 network.cut(node(i), cluster.others(node(i)));
-                othersServeItsKeys(node(i), key);
+                assertOthersServeKey(node(i), key);
             }
         });
     }
@@ -53,26 +53,26 @@ class CutTest extends UnderFault {
     @Test
     void oneNodeCanOpenNoConnectionToTheOtherNodes() throws Exception {
         run("a node that can open no connection to the other nodes", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 String key = cluster.keysOf(node(i), 1).get(0);
                 for (RealServer other : cluster.others(node(i))) {
                     network.refuseConnections(node(i), other);
                     network.breakConnections(node(i), other);
                 }
-                othersServeItsKeys(node(i), key);
+                assertOthersServeKey(node(i), key);
             }
         });
     }
 
-    private void othersServeItsKeys(RealServer apart, String key) throws IOException {
+    private void assertOthersServeKey(RealServer partitioned, String key) throws IOException {
         hold(CUT_SECONDS);
-        try (Wire other = cluster.others(apart).get(0).wire()) {
+        try (Wire other = cluster.others(partitioned).get(0).wire()) {
             assertThat(other.ask("PUT " + key + " meanwhile").isOk()).isTrue();
         }
         assertThat(cluster.coordinator().logged())
-                .contains(apart.name() + " has no connection to ")
+                .contains(partitioned.name() + " has no connection to ")
                 .doesNotContain(" is DOWN");
-        healed();
+        assertDroppedAndHeal();
     }
 
     /**
@@ -80,15 +80,15 @@ class CutTest extends UnderFault {
      * nodes but one.
      */
     @Test
-    void oneBadLinkTakesNobodyDown() throws Exception {
+    void oneBadLinkMarksNoNodeDown() throws Exception {
         run("two nodes cut apart, the coordinator's connection to one of them broken", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 network.cut(node(i), List.of(node(i + 1)));
                 hold(1);
                 network.refuseConnections(node(i), cluster.coordinator());
                 network.breakConnections(node(i), cluster.coordinator());
                 hold(LESS_THAN_NODE_TIMEOUT_SECONDS);
-                healed();
+                assertDroppedAndHeal();
                 assertThat(cluster.coordinator().logged()).doesNotContain(" is DOWN");
             }
         });
@@ -97,18 +97,18 @@ class CutTest extends UnderFault {
     @Test
     void theCoordinatorIsCutOffFromAllNodes() throws Exception {
         run("the coordinator cut off from all nodes", () -> {
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 network.cut(cluster.coordinator(), cluster.nodes());
                 hold(CUT_SECONDS);
-                healed();
+                assertDroppedAndHeal();
             }
         });
     }
 
     @Test
-    void aNodeIsHeardAndHearsNothing() throws Exception {
+    void aNodeIsPartitionedInOneDirection() throws Exception {
         run("one-way cut: a node hears nothing, or is not heard", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 for (RealServer other : othersAndCoordinator(node(i))) {
                     if (i % 2 == 0) {
                         network.cutOneWay(other, node(i));
@@ -117,16 +117,16 @@ class CutTest extends UnderFault {
                     }
                 }
                 hold(CUT_SECONDS);
-                healed();
+                assertDroppedAndHeal();
             }
         });
     }
 
     @Test
     @Tag("faults-short")
-    void anHeirIsCutOffWhileItTakesOver() throws Exception {
+    void theNewPrimariesArePartitionedDuringAFailover() throws Exception {
         run("a node killed, its heirs cut apart while they take over", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 RealServer victim = node(i);
                 victim.kill9();
                 // Partition at about the time when the killed node is declared DOWN, and a little
@@ -134,7 +134,7 @@ class CutTest extends UnderFault {
                 hold(2.6 + i % 4 * 0.3);
                 network.cut(node(i + 1), List.of(node(i + 2)));
                 hold(3);
-                healed();
+                assertDroppedAndHeal();
                 victim.start();
                 cluster.awaitHealthy();
             }
@@ -147,9 +147,9 @@ class CutTest extends UnderFault {
         run(
                 "30 % of packets lost between all processes",
                 () -> {
-                    network.lose(30, cluster.all());
-                    holdToTheEnd();
-                    healed();
+                    network.losePackets(30, cluster.all());
+                    holdUntilDeadline();
+                    assertDroppedAndHeal();
                 });
     }
 }

@@ -47,26 +47,26 @@ final class CuttingProxy implements AutoCloseable {
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
                 Random random = new Random(client.getPort());
-                daemon(() -> pass(client, server, () -> false));
-                daemon(() -> pass(server, client, () -> random.nextInt(100) < percent));
+                daemon(() -> relay(client, server, () -> false));
+                daemon(() -> relay(server, client, () -> random.nextInt(100) < percent));
             }
         } catch (IOException e) {
             // The listener was closed.
         }
     }
 
-    private interface Chance {
+    private interface CutDecision {
         boolean cut();
     }
 
-    private void pass(Socket from, Socket to, Chance chance) {
+    private void relay(Socket from, Socket to, CutDecision decision) {
         byte[] chunk = new byte[CHUNK_BYTES];
         try (from;
                 to) {
             for (int count = from.getInputStream().read(chunk);
                     count >= 0;
                     count = from.getInputStream().read(chunk)) {
-                if (chance.cut()) {
+                if (decision.cut()) {
                     cuts.incrementAndGet();
                     return;
                 }

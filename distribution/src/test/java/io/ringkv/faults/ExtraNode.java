@@ -15,7 +15,7 @@ import java.time.Duration;
  */
 final class ExtraNode {
     /** Slot moves yield to client load, which never pauses in these tests. */
-    private static final Duration PATIENCE = Duration.ofSeconds(240);
+    private static final Duration TIMEOUT = Duration.ofSeconds(240);
 
     private final RealCluster cluster;
     private final RealServer server;
@@ -35,31 +35,31 @@ final class ExtraNode {
     }
 
     void awaitSlots() {
-        Await.until("it gets slots", PATIENCE, () -> slots() > 0);
+        Await.until("it gets slots", TIMEOUT, () -> slots() > 0);
     }
 
     void awaitFull() {
-        Await.until("it is full", PATIENCE, () -> cluster.isBalanced() && slots() > 10_000);
+        Await.until("it is full", TIMEOUT, () -> cluster.isBalanced() && slots() > 10_000);
     }
 
     void awaitEmpty() {
-        Await.until("it is empty", PATIENCE, () -> cluster.isBalanced() && slots() == 0);
+        Await.until("it is empty", TIMEOUT, () -> cluster.isBalanced() && slots() == 0);
     }
 
     void drain() {
-        demand("DRAIN " + server.name());
+        requestUntilOk("DRAIN " + server.name());
     }
 
-    void stay() {
-        demand("DRAIN --cancel " + server.name());
+    void cancelDrain() {
+        requestUntilOk("DRAIN --cancel " + server.name());
     }
 
     /** Removes the node permanently, and waits until it has dropped all its slots. */
-    void leave() {
+    void drainAndRemove() {
         drain();
         awaitEmpty();
-        demand("REMOVE_NODE " + server.name());
-        Await.until("what it had is dropped", PATIENCE, () -> server.stat("slots-held") == 0);
+        requestUntilOk("REMOVE_NODE " + server.name());
+        Await.until("what it had is dropped", TIMEOUT, () -> server.stat("slots-held") == 0);
         cluster.dismiss(server);
     }
 
@@ -68,11 +68,11 @@ final class ExtraNode {
     }
 
     /** Retries the request, because its reply may be lost. */
-    private void demand(String line) {
-        Await.until(line, PATIENCE, () -> ask(line).isOk());
+    private void requestUntilOk(String line) {
+        Await.until(line, TIMEOUT, () -> request(line).isOk());
     }
 
-    private Reply ask(String line) throws IOException {
+    private Reply request(String line) throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
             return wire.ask(line);
         }

@@ -30,7 +30,7 @@ class FailoverLoopTest {
     private long slowestNanos;
 
     @Test
-    void aRandomNodeIsKilledAgainAndAgainAndEachKeyIsThere() throws Exception {
+    void noKeyIsLostWhileRandomNodesAreKilledRepeatedly() throws Exception {
         Random random = new Random(1);
         try (RealCluster cluster =
                         RealCluster.start(NODES, Network.options(), new Network(Map.of()));

@@ -31,8 +31,8 @@ import java.util.function.IntFunction;
 class FlippedBitTest {
     private static final int NODES = 5;
     private static final int WRITES = 1_367_069;
-    private static final int OPEN_MAX = 1_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int IN_FLIGHT_MAX = 1_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void oneFlippedBitOnOneOfFiveNodesLosesNothing() throws Exception {
@@ -52,7 +52,7 @@ class FlippedBitTest {
             // The scrub makes each node read all its rows. The damaged node exits, and quarantines
             // its store at the next start.
             Tool.run(cluster.dir(), "", Tool.KV, "repair", "start", "--wait", server(cluster));
-            damaged.awaitEnd(PATIENCE);
+            damaged.awaitEnd(TIMEOUT);
             damaged.start();
             cluster.awaitHealthy();
             assertThat(files.quarantined()).as("the damage was found").hasSize(1);
@@ -67,25 +67,25 @@ class FlippedBitTest {
     }
 
     private static String server(RealCluster cluster) {
-        RealServer asked = cluster.coordinator();
-        return "--server=" + asked.host() + ":" + asked.port();
+        RealServer coordinator = cluster.coordinator();
+        return "--server=" + coordinator.host() + ":" + coordinator.port();
     }
 
     /** Returns how many of these requests failed or returned false. */
     private static int failures(int from, int to, IntFunction<CompletableFuture<Boolean>> request)
             throws InterruptedException {
-        Semaphore room = new Semaphore(OPEN_MAX);
+        Semaphore permits = new Semaphore(IN_FLIGHT_MAX);
         AtomicInteger failed = new AtomicInteger();
         for (int i = from; i < to; i++) {
-            room.acquire();
+            permits.acquire();
             request.apply(i).whenComplete((good, failure) -> {
                 if (failure != null || !good) {
                     failed.incrementAndGet();
                 }
-                room.release();
+                permits.release();
             });
         }
-        room.acquire(OPEN_MAX);
+        permits.acquire(IN_FLIGHT_MAX);
         return failed.get();
     }
 

@@ -10,11 +10,11 @@ import java.util.Random;
 
 /** Generates malformed input: random bytes, and requests that are almost valid. */
 final class Garbage {
-    private static final int PATIENCE_MS = 2_000;
+    private static final int TIMEOUT_MS = 2_000;
     private static final int BYTES_MAX = 20_000;
 
     /** Each is truncated, announces a wrong length, or uses a verb that only nodes may send. */
-    private static final List<String> NEARLY = List.of(
+    private static final List<String> ALMOST_VALID = List.of(
             "PUT --length=1000000 k\nshort",
             "PUT --length=99999999999999999999 k\n",
             "PUT --length=-1 k\nx\n",
@@ -50,7 +50,7 @@ final class Garbage {
                 random.nextBytes(any);
                 bytes.writeBytes(any);
             } else {
-                String nearly = NEARLY.get(random.nextInt(NEARLY.size()));
+                String nearly = ALMOST_VALID.get(random.nextInt(ALMOST_VALID.size()));
                 bytes.writeBytes(nearly.getBytes(StandardCharsets.ISO_8859_1));
             }
         }
@@ -61,7 +61,7 @@ final class Garbage {
     void send(String host, int port) {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(random.nextInt(20) + 1);
-            socket.connect(new InetSocketAddress(host, port), PATIENCE_MS);
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
             socket.getOutputStream().write(next());
             if (random.nextBoolean()) {
                 socket.getInputStream().read();

@@ -61,7 +61,7 @@ final class History {
         HistoryFile.write(operations, file);
     }
 
-    void tell(String fault) {
+    void printSummary(String fault) {
         System.out.printf(
                 "| %s | %.0f s | %,d | %.1f s | %,d | %d |%n",
                 fault,
@@ -72,7 +72,7 @@ final class History {
                 violations.size());
     }
 
-    void assertGood() {
+    void assertLinearizableAndLive() {
         assertThat(violations).isEmpty();
         long answered = count(Status.OK) + count(Status.CONFLICT);
         assertThat(answered / seconds()).as("answers a second").isGreaterThan(10);

@@ -15,37 +15,37 @@ import java.util.function.BooleanSupplier;
  * Stops only between increments.
  */
 final class Incrementer {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final long PAUSE_NANOS = 2_000_000L;
 
     private final int port;
     private final String key;
-    private final boolean identified;
+    private final boolean withRequestIds;
     private Wire wire;
     private String session;
     private long number;
     private long applied;
-    private long repeated;
-    private long refused;
+    private long retries;
+    private long conflicts;
 
-    Incrementer(int port, String key, boolean identified) {
+    Incrementer(int port, String key, boolean withRequestIds) {
         this.port = port;
         this.key = key;
-        this.identified = identified;
+        this.withRequestIds = withRequestIds;
     }
 
     long applied() {
         return applied;
     }
 
-    long repeated() {
-        return repeated;
+    long retries() {
+        return retries;
     }
 
     /** Returns the number of increments whose final reply was a conflict, because the counter had changed. */
-    long refused() {
-        return refused;
+    long conflicts() {
+        return conflicts;
     }
 
     static long number(Reply reply) {
@@ -54,52 +54,52 @@ final class Incrementer {
                 : 0;
     }
 
-    Incrementer runWhile(BooleanSupplier goesOn) throws IOException {
+    Incrementer runWhile(BooleanSupplier keepRunning) throws IOException {
         while (session == null) {
-            Reply hello = askOnce("HELLO 1");
+            Reply hello = trySend("HELLO 1");
             session = hello == null ? null : hello.field("session");
         }
-        while (goesOn.getAsBoolean()) {
-            Reply read = askOnce("GET " + key);
+        while (keepRunning.getAsBoolean()) {
+            Reply read = trySend("GET " + key);
             if (read != null && !read.isError()) {
                 increment(read);
             }
         }
-        hangUp();
+        disconnect();
         return this;
     }
 
     private void increment(Reply read) throws IOException {
         String version = read.field("v");
-        String id = identified ? " --request-id=" + session + "-" + ++number : "";
+        String id = withRequestIds ? " --request-id=" + session + "-" + ++number : "";
         String line = "PUT --if=" + (read.status() == Status.VALUE ? version : "absent") + id + " "
                 + key + " " + (number(read) + 1);
-        Reply reply = askOnce(line);
+        Reply reply = trySend(line);
         while (reply == null || reply.isError()) {
-            repeated++;
+            retries++;
             LockSupport.parkNanos(PAUSE_NANOS);
-            reply = askOnce(line);
+            reply = trySend(line);
         }
         if (reply.isOk()) {
             applied++;
         } else {
-            refused++;
+            conflicts++;
         }
     }
 
-    private Reply askOnce(String line) throws IOException {
+    private Reply trySend(String line) throws IOException {
         try {
             if (wire == null) {
-                wire = Wire.open("127.0.0.1", port, PATIENCE);
+                wire = Wire.open("127.0.0.1", port, TIMEOUT);
             }
             return wire.ask(line);
         } catch (IOException e) {
-            hangUp();
+            disconnect();
             return null;
         }
     }
 
-    private void hangUp() throws IOException {
+    private void disconnect() throws IOException {
         if (wire != null) {
             wire.close();
             wire = null;

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 
 /** Processes are killed with SIGKILL, or stopped gracefully, one after the other. */
-class KillTest extends UnderFault {
+class KillTest extends FaultTestBase {
     private static final int EVERY_SECONDS = 5;
 
     @Test
     @Tag("faults-short")
-    void theNodeOfAKeyIsKilledAndAnotherAfterIt() throws Exception {
+    void primariesAreKilledOneAfterTheOther() throws Exception {
         run("kill -9 of a primary every 5 s", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 RealServer primary =
                         cluster.primaryOf("k" + i % RecordedLoad.keys().size());
                 primary.kill9();
@@ -29,7 +29,7 @@ class KillTest extends UnderFault {
     @Test
     void theCoordinatorIsKilledAgainAndAgain() throws Exception {
         run("kill -9 of the coordinator every 5 s", () -> {
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 cluster.coordinator().kill9();
                 hold(EVERY_SECONDS / 2.0);
                 cluster.coordinator().start();
@@ -41,7 +41,7 @@ class KillTest extends UnderFault {
     @Test
     void everyProcessIsKilledAtOnce() throws Exception {
         run("kill -9 of every process at once", () -> {
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 cluster.killAll();
                 cluster.startAll();
                 cluster.awaitHealthy();
@@ -51,9 +51,9 @@ class KillTest extends UnderFault {
     }
 
     @Test
-    void aPrimaryIsKilledWhileTheCoordinatorIsAway() throws Exception {
+    void aPrimaryIsKilledWhileTheCoordinatorIsDown() throws Exception {
         run("kill -9 of the coordinator, then of a node", () -> {
-            for (int i = 0; goesOn(); i++) {
+            for (int i = 0; hasTimeLeft(); i++) {
                 cluster.coordinator().kill9();
                 node(i).kill9();
                 hold(EVERY_SECONDS);
@@ -65,9 +65,9 @@ class KillTest extends UnderFault {
     }
 
     @Test
-    void oneAfterTheOtherIsStoppedAndStarted() throws Exception {
+    void allServersDoARollingRestart() throws Exception {
         run("rolling restart", () -> {
-            while (goesOn()) {
+            while (hasTimeLeft()) {
                 for (RealServer server : cluster.all()) {
                     server.stop(Duration.ofSeconds(60));
                     server.start();

@@ -24,64 +24,64 @@ import java.util.function.Function;
  * were lost.
  */
 final class LibraryCaller implements Caller {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final RingKvClient client;
     private final WriteOptions writes;
-    private final ReadOptions reads = ReadOptions.DEFAULT.withTimeout(PATIENCE);
+    private final ReadOptions reads = ReadOptions.DEFAULT.withTimeout(TIMEOUT);
 
-    LibraryCaller(List<RealServer> servers, boolean identified) {
+    LibraryCaller(List<RealServer> servers, boolean withRequestIds) {
         client = RingKvClient.connect(servers.stream()
                 .map(server -> new HostAndPort(server.host(), server.port()))
                 .toList());
-        WriteOptions options = WriteOptions.DEFAULT.withTimeout(PATIENCE);
-        writes = identified ? options : options.once();
+        WriteOptions options = WriteOptions.DEFAULT.withTimeout(TIMEOUT);
+        writes = withRequestIds ? options : options.once();
     }
 
     @Override
-    public Answer get(String key) {
-        return answer(
+    public CallResult get(String key) {
+        return toResult(
                 client.get(bytes(key), reads),
-                found -> new Answer(
+                found -> new CallResult(
                         Status.OK,
                         found.map(Value::text).orElse(null),
                         found.map(Value::version).orElse(Version.NONE)));
     }
 
     @Override
-    public Answer put(String key, String value) {
+    public CallResult put(String key, String value) {
         return put(key, value, writes);
     }
 
     @Override
-    public Answer compareAndSet(String key, Version expected, String value) {
+    public CallResult compareAndSet(String key, Version expected, String value) {
         return put(key, value, expected.isNone() ? writes.ifAbsent() : writes.ifVersion(expected));
     }
 
-    private Answer put(String key, String value, WriteOptions options) {
-        return answer(
+    private CallResult put(String key, String value, WriteOptions options) {
+        return toResult(
                 client.put(bytes(key), bytes(value), options),
-                written -> new Answer(Status.OK, value, written.version()));
+                written -> new CallResult(Status.OK, value, written.version()));
     }
 
     @Override
-    public Answer delete(String key) {
-        return answer(client.delete(bytes(key), writes), existed -> Answer.of(Status.OK));
+    public CallResult delete(String key) {
+        return toResult(client.delete(bytes(key), writes), existed -> CallResult.of(Status.OK));
     }
 
-    private static <T> Answer answer(CompletableFuture<T> future, Function<T, Answer> ok) {
+    private static <T> CallResult toResult(CompletableFuture<T> future, Function<T, CallResult> ok) {
         try {
             return ok.apply(future.join());
         } catch (CompletionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof ConflictException) {
-                return Answer.of(Status.CONFLICT);
+                return CallResult.of(Status.CONFLICT);
             }
             if (cause instanceof UnknownOutcomeException) {
-                return Answer.of(Status.UNKNOWN);
+                return CallResult.of(Status.UNKNOWN);
             }
             if (cause instanceof KvException) {
-                return Answer.of(Status.FAIL);
+                return CallResult.of(Status.FAIL);
             }
             throw e;
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Counters are incremented by compare-and-set through connections that drop replies. */
-class LostRepliesTest extends UnderFault {
+class LostRepliesTest extends FaultTestBase {
     private static final int COUNTERS = 4;
     private static final int CUT_PERCENT = 20;
 
@@ -23,38 +23,38 @@ class LostRepliesTest extends UnderFault {
     @Tag("faults-short")
     void withRequestIdsEveryIncrementIsAppliedOnce() throws Exception {
         run("replies cut, increments repeated with request ids", () -> {
-            List<Incrementer> done = count(2 * COUNTERS, /* withRequestIds */ true);
+            List<Incrementer> done = runIncrementers(2 * COUNTERS, /* withRequestIds */ true);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
-            long repeated = done.stream().mapToLong(Incrementer::repeated).sum();
+            long retries = done.stream().mapToLong(Incrementer::retries).sum();
             System.out.println("with request ids: " + applied + " increments acknowledged, "
-                    + repeated + " repetitions, counted " + counted());
-            assertThat(repeated).isPositive();
-            assertThat(counted()).isEqualTo(applied);
+                    + retries + " repetitions, counted " + counterSum());
+            assertThat(retries).isPositive();
+            assertThat(counterSum()).isEqualTo(applied);
         });
     }
 
     /** Each client has its own counter, so a conflict can only come from an earlier attempt whose reply was lost. */
     @Test
-    void withoutThemARepetitionIsRefusedAlthoughTheFirstTryTookEffect() throws Exception {
+    void withoutRequestIdsARetryConflictsAlthoughTheFirstAttemptTookEffect() throws Exception {
         run("replies cut, increments repeated without request ids", () -> {
-            List<Incrementer> done = count(COUNTERS, /* withRequestIds */ false);
+            List<Incrementer> done = runIncrementers(COUNTERS, /* withRequestIds */ false);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
-            long refused = done.stream().mapToLong(Incrementer::refused).sum();
+            long conflicts = done.stream().mapToLong(Incrementer::conflicts).sum();
             System.out.println("without request ids: " + applied + " increments acknowledged, "
-                    + refused + " refused although applied, counted " + counted());
-            assertThat(refused).isPositive();
-            assertThat(counted()).isEqualTo(applied + refused);
+                    + conflicts + " refused although applied, counted " + counterSum());
+            assertThat(conflicts).isPositive();
+            assertThat(counterSum()).isEqualTo(applied + conflicts);
         });
     }
 
-    private List<Incrementer> count(int clients, boolean identified) throws Exception {
+    private List<Incrementer> runIncrementers(int clients, boolean withRequestIds) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try (CuttingProxy proxy = new CuttingProxy(node(0), CUT_PERCENT)) {
             List<Callable<Incrementer>> work = new ArrayList<>();
             for (int i = 0; i < clients; i++) {
                 Incrementer one =
-                        new Incrementer(proxy.port(), "counter" + i % COUNTERS, identified);
-                work.add(() -> one.runWhile(this::goesOn));
+                        new Incrementer(proxy.port(), "counter" + i % COUNTERS, withRequestIds);
+                work.add(() -> one.runWhile(this::hasTimeLeft));
             }
             List<Incrementer> done = new ArrayList<>();
             for (Future<Incrementer> each : threads.invokeAll(work)) {
@@ -67,7 +67,7 @@ class LostRepliesTest extends UnderFault {
         }
     }
 
-    private long counted() throws Exception {
+    private long counterSum() throws Exception {
         long sum = 0;
         try (Wire wire = node(1).wire()) {
             for (int i = 0; i < COUNTERS; i++) {

@@ -17,9 +17,9 @@ final class ManyConnections {
 
     static final String ANSWERED = "answered";
 
-    private static final int PATIENCE_MS = 60_000;
-    private static final int SHARES = 10;
-    private static final byte[] QUESTION = "EXISTS nothing\n".getBytes(StandardCharsets.UTF_8);
+    private static final int TIMEOUT_MS = 60_000;
+    private static final int BATCHES = 10;
+    private static final byte[] REQUEST = "EXISTS nothing\n".getBytes(StandardCharsets.UTF_8);
 
     private final List<Socket> sockets = new ArrayList<>();
     private long answered;
@@ -34,7 +34,7 @@ final class ManyConnections {
         many.open(new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1])), count);
         System.out.println(CONNECTED + " " + count);
         while (!end.reached()) {
-            many.askAll();
+            many.requestOnAll();
             System.out.println(ANSWERED + " " + many.answered);
         }
     }
@@ -43,18 +43,18 @@ final class ManyConnections {
         for (int i = 0; i < count; i++) {
             Socket socket = new Socket();
             sockets.add(socket);
-            socket.setSoTimeout(PATIENCE_MS);
-            socket.connect(server, PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
+            socket.connect(server, TIMEOUT_MS);
         }
     }
 
     /** Sends on a whole batch of connections at once, and then waits for their replies. */
-    private void askAll() throws IOException {
-        int share = Math.max(1, sockets.size() / SHARES);
-        for (int from = 0; from < sockets.size(); from += share) {
-            List<Socket> some = sockets.subList(from, Math.min(from + share, sockets.size()));
+    private void requestOnAll() throws IOException {
+        int batchSize = Math.max(1, sockets.size() / BATCHES);
+        for (int from = 0; from < sockets.size(); from += batchSize) {
+            List<Socket> some = sockets.subList(from, Math.min(from + batchSize, sockets.size()));
             for (Socket socket : some) {
-                socket.getOutputStream().write(QUESTION);
+                socket.getOutputStream().write(REQUEST);
             }
             for (Socket socket : some) {
                 String line = line(socket);

@@ -12,7 +12,7 @@ import java.time.Duration;
  * phase.
  */
 record Move(RealCluster cluster, RealServer source, RealServer target) {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @FunctionalInterface
     private interface Count {
@@ -20,8 +20,8 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     }
 
     /** Waits until the target is a learner of some slots, and the source is sending data. */
-    void awaitCopies() {
-        Await.until("learners on " + target.name(), PATIENCE, () -> {
+    void awaitTransfers() {
+        Await.until("learners on " + target.name(), TIMEOUT, () -> {
             Item share = cluster.shareOf(target);
             return share.longField("needed", 0) > share.longField("slots", 0);
         });
@@ -29,26 +29,26 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     }
 
     /** Waits until some slots have started a term whose replica set includes the target. */
-    void awaitNewList() {
+    void awaitNewReplicaSet() {
         awaitGrowth(
                 "slots of " + target.name(), () -> cluster.shareOf(target).longField("slots", 0));
     }
 
     /** Waits until the source still stores slots that have moved away. */
-    void awaitLeftovers() {
+    void awaitStaleSlots() {
         Await.until(
                 "leftovers on " + source.name(),
-                PATIENCE,
+                TIMEOUT,
                 () -> source.stat("slots-held") > cluster.shareOf(source).longField("needed", 0));
     }
 
     /** Waits until the count exceeds the lowest value seen so far, because a restarted node counts from zero again. */
     private static void awaitGrowth(String what, Count count) {
-        long[] least = {Long.MAX_VALUE};
-        Await.until("more " + what, PATIENCE, () -> {
+        long[] minimum = {Long.MAX_VALUE};
+        Await.until("more " + what, TIMEOUT, () -> {
             long now = count.now();
-            least[0] = Math.min(least[0], now);
-            return now > least[0];
+            minimum[0] = Math.min(minimum[0], now);
+            return now > minimum[0];
         });
     }
 }

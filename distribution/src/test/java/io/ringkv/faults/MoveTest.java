@@ -11,40 +11,40 @@ import org.junit.jupiter.api.Test;
  * A node receives slots and is drained, while each participant is killed, paused or partitioned in each phase of the
  * migration.
  */
-class MoveTest extends UnderFault {
-    private static final double AWAY_SECONDS = 1;
+class MoveTest extends FaultTestBase {
+    private static final double DOWN_SECONDS = 1;
     private static final double LONGER_THAN_NODE_TIMEOUT_SECONDS = 6;
 
     private static void kill(RealServer victim) {
         victim.kill9();
-        hold(AWAY_SECONDS);
+        hold(DOWN_SECONDS);
         victim.start();
     }
 
     private static void killAtEachStep(
             Move move, RealServer whileCopied, RealServer asTermsBegin, RealServer whileDropped) {
-        move.awaitCopies();
+        move.awaitTransfers();
         kill(whileCopied);
-        move.awaitNewList();
+        move.awaitNewReplicaSet();
         kill(asTermsBegin);
-        move.awaitLeftovers();
+        move.awaitStaleSlots();
         kill(whileDropped);
     }
 
     /** The node is drained before it has all its slots, which is faster and also cancels moves in progress. */
     @Test
     @Tag("faults-short")
-    void oneDiesAtEachStepWhileANodeIsFilled() throws Exception {
+    void oneParticipantIsKilledInEachPhaseWhileANodeReceivesSlots() throws Exception {
         run("kill -9 of coordinator, target or source at each step of moves", () -> {
             ExtraNode extra = ExtraNode.join(cluster);
             Move filling = new Move(cluster, node(0), extra.server());
             killAtEachStep(filling, cluster.coordinator(), filling.target(), filling.source());
-            extra.leave();
+            extra.drainAndRemove();
         });
     }
 
     @Test
-    void theOthersDieAtEachStepWhileANodeIsFilledAndEmptied() throws Exception {
+    void theOtherParticipantsAreKilledInEachPhaseOfFillingAndDrainingANode() throws Exception {
         run("kill -9 of the other two at each step of moves, to and back", () -> {
             ExtraNode extra = ExtraNode.join(cluster);
             Move filling = new Move(cluster, node(0), extra.server());
@@ -53,22 +53,22 @@ class MoveTest extends UnderFault {
             extra.drain();
             Move emptying = new Move(cluster, extra.server(), node(0));
             killAtEachStep(emptying, emptying.source(), cluster.coordinator(), emptying.target());
-            extra.stay();
+            extra.cancelDrain();
             extra.awaitFull();
-            extra.leave();
+            extra.drainAndRemove();
         });
     }
 
     @Test
-    void theTargetSleepsWhileSlotsMove() throws Exception {
+    void theTargetIsPausedWhileSlotsMove() throws Exception {
         run("SIGSTOP of the target of moves for 6 s", () -> {
             ExtraNode extra = ExtraNode.join(cluster);
-            new Move(cluster, node(0), extra.server()).awaitCopies();
+            new Move(cluster, node(0), extra.server()).awaitTransfers();
             extra.server().pause();
             hold(LONGER_THAN_NODE_TIMEOUT_SECONDS);
             extra.server().resume();
             extra.awaitFull();
-            extra.leave();
+            extra.drainAndRemove();
         });
     }
 
@@ -77,14 +77,14 @@ class MoveTest extends UnderFault {
         run("a source of moves cut off from all others for 6 s", () -> {
             ExtraNode extra = ExtraNode.join(cluster);
             RealServer source = node(0);
-            new Move(cluster, source, extra.server()).awaitCopies();
+            new Move(cluster, source, extra.server()).awaitTransfers();
             network.cut(
                     source, cluster.all().stream().filter(one -> one != source).toList());
             hold(LONGER_THAN_NODE_TIMEOUT_SECONDS);
             assertThat(network.dropped()).as("packets dropped").isPositive();
             network.heal();
             extra.awaitFull();
-            extra.leave();
+            extra.drainAndRemove();
         });
     }
 }

@@ -25,7 +25,7 @@ final class Network implements RealCluster.Machines {
     private static final String PREFIX = "10.213.0.";
     private static final int FIRST_ADDRESS = 11;
     private static final int NODES_MAX = 10;
-    private static final String NAMES = "rkv-" + ProcessHandle.current().pid() + "-";
+    private static final String NAMESPACE_PREFIX = "rkv-" + ProcessHandle.current().pid() + "-";
 
     private static final Pattern DROPPED = Pattern.compile("packets (\\d+)");
 
@@ -47,9 +47,9 @@ final class Network implements RealCluster.Machines {
     /**
      * Returns the options that processes need to form a cluster across machines.
      *
-     * @param ofNodes additional options for the nodes
+     * @param nodeOptions additional options for the nodes
      */
-    static RealCluster.Options options(String... ofNodes) {
+    static RealCluster.Options options(String... nodeOptions) {
         try {
             Path secret = Files.createTempFile(
                     "ringkv-secret",
@@ -59,7 +59,7 @@ final class Network implements RealCluster.Machines {
             secret.toFile().deleteOnExit();
             Files.writeString(secret, "secret-of-a-tested-cluster\n");
             return new RealCluster.Options(
-                    Map.of(), List.of("--secret-file=" + secret), List.of(ofNodes));
+                    Map.of(), List.of("--secret-file=" + secret), List.of(nodeOptions));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -68,12 +68,12 @@ final class Network implements RealCluster.Machines {
     @Override
     public void prepare(Path where, List<String> processes) {
         dir = where;
-        Tools.demand("ip", "nft", "ss", "unshare", "nc");
+        Tools.requireInstalled("ip", "nft", "ss", "unshare", "nc");
         assertThat(System.getenv("RINGKV_OWN_NETWORK"))
                 .as("the fault tests run in a network namespace of their own, which takes root;"
                         + " run them with ./mvnw -Pfaults verify")
                 .isEqualTo("yes");
-        sweep();
+        deleteStaleNamespaces();
         shell("ip link set lo up; ip link add rkv-bridge type bridge"
                 + " && ip address add " + PREFIX + "1/24 dev rkv-bridge"
                 + " && ip link set rkv-bridge up");
@@ -84,7 +84,7 @@ final class Network implements RealCluster.Machines {
      * Deletes the namespaces that a killed test run left behind. The number in a namespace's name is that run's process
      * id.
      */
-    private void sweep() {
+    private void deleteStaleNamespaces() {
         for (String line :
                 Tool.run(dir, "", "ip", "netns", "list").out().lines().toList()) {
             String name = line.split(" ")[0];
@@ -108,7 +108,7 @@ final class Network implements RealCluster.Machines {
     }
 
     static String namespace(String process) {
-        return NAMES + process;
+        return NAMESPACE_PREFIX + process;
     }
 
     @Override
@@ -137,7 +137,7 @@ final class Network implements RealCluster.Machines {
     }
 
     /** Drops this share of the packets between any two of the servers, in each direction. */
-    void lose(int percent, List<RealServer> servers) {
+    void losePackets(int percent, List<RealServer> servers) {
         for (RealServer to : servers) {
             for (RealServer from : servers) {
                 if (from != to) {

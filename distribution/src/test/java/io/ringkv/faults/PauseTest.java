@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /** Processes are paused with SIGSTOP, and resume with stale state. */
-class PauseTest extends UnderFault {
+class PauseTest extends FaultTestBase {
     private static final int[] SECONDS = {1, 4, 10, 2, 20};
     private static final int LONGEST_SECONDS = 60;
     private static final double SLOW_STOPS_SECONDS = 0.4;
     private static final double SLOW_RUNS_SECONDS = 0.1;
 
-    private void sleep(RealServer server, double seconds) {
+    private void pauseFor(RealServer server, double seconds) {
         server.pause();
         hold(seconds);
         server.resume();
     }
 
-    private void nodesSleepInTurn() {
-        for (int i = 0; goesOn(); i++) {
-            sleep(node(i), SECONDS[i % SECONDS.length]);
+    private void pauseNodesInTurn() {
+        for (int i = 0; hasTimeLeft(); i++) {
+            pauseFor(node(i), SECONDS[i % SECONDS.length]);
             hold(1);
         }
     }
@@ -31,7 +31,7 @@ class PauseTest extends UnderFault {
     @Test
     @Tag("faults-short")
     void aNodeSleepsAndWakes() throws Exception {
-        run("SIGSTOP of a node for 1 to 20 s", this::nodesSleepInTurn);
+        run("SIGSTOP of a node for 1 to 20 s", this::pauseNodesInTurn);
     }
 
     /** The node resumes with leases that had not expired when it was paused. */
@@ -39,14 +39,14 @@ class PauseTest extends UnderFault {
     void aNodeThatReadsByLeasesSleepsAndWakes() throws Exception {
         List<String> byLeases = List.of("KV_READS=lease");
         start(Map.of("n1", byLeases, "n2", byLeases, "n3", byLeases));
-        run("SIGSTOP of a node for 1 to 20 s, with `--reads=lease`", this::nodesSleepInTurn);
+        run("SIGSTOP of a node for 1 to 20 s, with `--reads=lease`", this::pauseNodesInTurn);
     }
 
     @Test
     void theCoordinatorSleepsAndWakes() throws Exception {
         run("SIGSTOP of the coordinator for 1 to 20 s", () -> {
-            for (int i = 0; goesOn(); i++) {
-                sleep(cluster.coordinator(), SECONDS[i % SECONDS.length]);
+            for (int i = 0; hasTimeLeft(); i++) {
+                pauseFor(cluster.coordinator(), SECONDS[i % SECONDS.length]);
                 hold(1);
             }
         });
@@ -54,22 +54,22 @@ class PauseTest extends UnderFault {
 
     @Test
     void aNodeSleepsForAMinute() throws Exception {
-        run("SIGSTOP of a node for 60 s", () -> sleep(node(0), LONGEST_SECONDS));
+        run("SIGSTOP of a node for 60 s", () -> pauseFor(node(0), LONGEST_SECONDS));
     }
 
     @Test
     void theCoordinatorSleepsForAMinute() throws Exception {
         run(
                 "SIGSTOP of the coordinator for 60 s",
-                () -> sleep(cluster.coordinator(), LONGEST_SECONDS));
+                () -> pauseFor(cluster.coordinator(), LONGEST_SECONDS));
     }
 
     /** Each pause is too short for the node to be declared DOWN, so requests that need it wait repeatedly. */
     @Test
     void aNodeIsSlow() throws Exception {
         run("a node that runs for 0.1 s of every 0.5 s", () -> {
-            while (goesOn()) {
-                sleep(node(1), SLOW_STOPS_SECONDS);
+            while (hasTimeLeft()) {
+                pauseFor(node(1), SLOW_STOPS_SECONDS);
                 hold(SLOW_RUNS_SECONDS);
             }
         });

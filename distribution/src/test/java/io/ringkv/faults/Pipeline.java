@@ -19,9 +19,9 @@ final class Pipeline {
     static final String READ = "read";
     static final int KEYS = 64;
 
-    private static final int OPEN_MAX = 256;
-    private static final int TELLS_EVERY = 500;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int IN_FLIGHT_MAX = 256;
+    private static final int REPORT_EVERY = 500;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Wire wire;
     private final Version[] versions = new Version[KEYS];
@@ -36,14 +36,14 @@ final class Pipeline {
     /** @param arguments host, port */
     public static void main(String[] arguments) throws IOException {
         EndOfInput end = new EndOfInput();
-        try (Wire wire = Wire.open(arguments[0], Integer.parseInt(arguments[1]), PATIENCE)) {
+        try (Wire wire = Wire.open(arguments[0], Integer.parseInt(arguments[1]), TIMEOUT)) {
             Pipeline pipeline = new Pipeline(wire);
             while (!end.reached()) {
                 pipeline.fill();
-                pipeline.takeOne();
+                pipeline.readReply();
             }
             while (pipeline.acknowledged < pipeline.sent) {
-                pipeline.takeOne();
+                pipeline.readReply();
             }
             pipeline.readAll();
         }
@@ -51,7 +51,7 @@ final class Pipeline {
 
     private void fill() throws IOException {
         StringBuilder lines = new StringBuilder();
-        while (sent - acknowledged < OPEN_MAX) {
+        while (sent - acknowledged < IN_FLIGHT_MAX) {
             lines.append("PUT pipe:")
                     .append(sent % KEYS)
                     .append(" value-")
@@ -62,7 +62,7 @@ final class Pipeline {
         wire.send(lines.toString());
     }
 
-    private void takeOne() throws IOException {
+    private void readReply() throws IOException {
         Reply reply = wire.reply();
         Version version = Version.parse(String.valueOf(reply.field("v")));
         int key = (int) (acknowledged % KEYS);
@@ -72,7 +72,7 @@ final class Pipeline {
         }
         versions[key] = version;
         acknowledged++;
-        if (acknowledged % TELLS_EVERY == 0) {
+        if (acknowledged % REPORT_EVERY == 0) {
             System.out.println(ACKNOWLEDGED + " " + acknowledged);
         }
     }

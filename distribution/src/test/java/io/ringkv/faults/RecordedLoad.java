@@ -34,7 +34,7 @@ final class RecordedLoad implements AutoCloseable {
         private final int number;
         private final Caller caller;
         private final Random random;
-        private final Map<String, Caller.Answer> seen = new HashMap<>();
+        private final Map<String, Caller.CallResult> lastSeen = new HashMap<>();
         private final List<Operation> operations = new ArrayList<>();
         private final List<String> unanswered = new ArrayList<>();
         private int values;
@@ -48,39 +48,39 @@ final class RecordedLoad implements AutoCloseable {
         @Override
         public void run() {
             while (!stopped) {
-                one("k" + random.nextInt(KEYS));
+                randomOperation("k" + random.nextInt(KEYS));
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
             for (int i = 0; i < KEYS && !abandoned; i++) {
                 String key = "k" + i;
                 if (!Await.holdsWithin(
                         ANSWERED_WITHIN,
-                        () -> abandoned || ask(Kind.GET, key).status() == Status.OK)) {
+                        () -> abandoned || execute(Kind.GET, key).status() == Status.OK)) {
                     unanswered.add("client " + number + " about " + key);
                 }
             }
             caller.close();
         }
 
-        private void one(String key) {
+        private void randomOperation(String key) {
             int chance = random.nextInt(100);
-            if (chance < 45 || !seen.containsKey(key)) {
-                ask(Kind.GET, key);
+            if (chance < 45 || !lastSeen.containsKey(key)) {
+                execute(Kind.GET, key);
             } else if (chance < 70) {
-                ask(Kind.PUT, key);
+                execute(Kind.PUT, key);
             } else if (chance < 95) {
-                ask(Kind.CAS, key);
+                execute(Kind.CAS, key);
             } else {
-                ask(Kind.DELETE, key);
+                execute(Kind.DELETE, key);
             }
         }
 
-        private Caller.Answer ask(Kind kind, String key) {
+        private Caller.CallResult execute(Kind kind, String key) {
             String input = kind == Kind.PUT || kind == Kind.CAS ? number + "." + values++ : null;
-            Caller.Answer last =
-                    seen.getOrDefault(key, new Caller.Answer(Status.OK, null, Version.NONE));
+            Caller.CallResult last =
+                    lastSeen.getOrDefault(key, new Caller.CallResult(Status.OK, null, Version.NONE));
             long called = System.nanoTime();
-            Caller.Answer answer = switch (kind) {
+            Caller.CallResult answer = switch (kind) {
                 case GET -> caller.get(key);
                 case PUT -> caller.put(key, input);
                 case DELETE -> caller.delete(key);
@@ -102,7 +102,7 @@ final class RecordedLoad implements AutoCloseable {
                     called,
                     status == Status.UNKNOWN ? Long.MAX_VALUE : returned));
             if (answer.status() == Status.OK) {
-                seen.put(key, answer);
+                lastSeen.put(key, answer);
                 succeeded.incrementAndGet();
             }
             return answer;

@@ -11,22 +11,22 @@ import java.util.List;
 
 /** Connections that request much more data than they read. They read a little in turn, or nothing at all. */
 final class SlowReaders implements AutoCloseable {
-    private static final int QUESTIONS = 200;
+    private static final int REQUESTS = 200;
     private static final int CONNECT_WITHIN_MS = 5_000;
 
     private final List<Socket> sockets = new ArrayList<>();
-    private final byte[] little = new byte[16 << 10];
+    private final byte[] smallBuffer = new byte[16 << 10];
     private long bytesRead;
 
     /** @param key a key with a large value */
     SlowReaders(List<RealServer> nodes, int each, String key) throws IOException {
-        byte[] questions = ("GET " + key + "\n").repeat(QUESTIONS).getBytes(StandardCharsets.UTF_8);
+        byte[] requests = ("GET " + key + "\n").repeat(REQUESTS).getBytes(StandardCharsets.UTF_8);
         for (RealServer node : nodes) {
             for (int i = 0; i < each; i++) {
                 Socket socket = new Socket();
                 sockets.add(socket);
                 socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_WITHIN_MS);
-                socket.getOutputStream().write(questions);
+                socket.getOutputStream().write(requests);
             }
         }
     }
@@ -36,7 +36,7 @@ final class SlowReaders implements AutoCloseable {
         for (Socket socket : sockets) {
             try {
                 if (socket.getInputStream().available() > 0) {
-                    bytesRead += Math.max(0, socket.getInputStream().read(little));
+                    bytesRead += Math.max(0, socket.getInputStream().read(smallBuffer));
                 }
             } catch (IOException e) {
                 // The server closed this connection.

@@ -20,12 +20,12 @@ import java.util.Map;
 /**
  * The disk of one node after the other fills up, fails, loses power, is wiped or is corrupted, and is then repaired.
  */
-class StorageFaultTest extends UnderFault {
+class StorageFaultTest extends FaultTestBase {
     private static final int WRITERS = 2;
     private static final int KEYS = 400;
     private static final int DOWN_SECONDS = 4;
     private static final long LAST_BYTES = 12L << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** About a third of the 16384 slots. */
     private static final int MOST_OF_ITS_SLOTS = 4_000;
@@ -40,15 +40,15 @@ class StorageFaultTest extends UnderFault {
 
     /** In addition to the recorded load, writers with private keys check the last value of each key at the end. */
     private void runOnDisks(String name, String durability, DiskFault fault) throws Exception {
-        Network alone = new Network(Map.of());
+        Network isolated = new Network(Map.of());
         start(
-                alone,
-                new WholeMachines(alone, power),
+                isolated,
+                new IsolatedMachines(isolated, power),
                 Network.options("--durability=" + durability));
         run(name, () -> {
             try (Writers writers = new Writers(cluster.nodes(), WRITERS, KEYS)) {
                 writers.awaitMore(KEYS);
-                for (int i = 0; goesOn(); i++) {
+                for (int i = 0; hasTimeLeft(); i++) {
                     fault.happenTo(node(i), power.diskOf(node(i)));
                     cluster.awaitHealthy();
                 }
@@ -63,7 +63,7 @@ class StorageFaultTest extends UnderFault {
     void aDiskIsFullAndHasSpaceAgain() throws Exception {
         runOnDisks("disk of a node full", "interval", (node, disk) -> {
             disk.fillNearly();
-            Await.until("it is nobody's primary", PATIENCE, () -> node.stat("slots-primary") == 0);
+            Await.until("it is nobody's primary", TIMEOUT, () -> node.stat("slots-primary") == 0);
             hold(DOWN_SECONDS);
             disk.fillUpTo(LAST_BYTES);
             hold(DOWN_SECONDS);
@@ -76,7 +76,7 @@ class StorageFaultTest extends UnderFault {
             disk.giveSpaceBack();
             Await.until(
                     "its primaries are back",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> node.stat("slots-primary") > MOST_OF_ITS_SLOTS);
         });
     }
@@ -88,7 +88,7 @@ class StorageFaultTest extends UnderFault {
     }
 
     @Test
-    void thePowerOfAMachineFailsAndNotAllWasSynced() throws Exception {
+    void aPowerCutLosesWritesThatWereNotSynced() throws Exception {
         runOnDisks("power cut of a node, --durability=interval", "interval", (node, disk) -> {
             cutAndRestore(node);
             awaitLine(node, "this store may have lost its newest writes");
@@ -96,7 +96,7 @@ class StorageFaultTest extends UnderFault {
     }
 
     @Test
-    void thePowerOfAMachineFailsAndAllWasSynced() throws Exception {
+    void aPowerCutWithFsyncLosesNothing() throws Exception {
         runOnDisks("power cut of a node, --durability=fsync", "fsync", (node, disk) -> {
             cutAndRestore(node);
             assertThat(node.logged()).doesNotContain("may have lost");
@@ -107,7 +107,7 @@ class StorageFaultTest extends UnderFault {
     void aDiskFailsUnderItsNode() throws Exception {
         runOnDisks("input/output errors end a node, --durability=fsync", "fsync", (node, disk) -> {
             disk.cutPower();
-            node.awaitEnd(PATIENCE);
+            node.awaitEnd(TIMEOUT);
             assertThat(node.process().exitValue()).isEqualTo(1);
             assertThat(node.logged()).containsIgnoringCase("input/output error");
             hold(DOWN_SECONDS);
@@ -152,7 +152,7 @@ class StorageFaultTest extends UnderFault {
             node.start();
             Await.until(
                     "the store is put aside",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> files.quarantined().size() == before + 1);
             awaitLine(node, "starts empty and copies its data");
         });
@@ -168,7 +168,7 @@ class StorageFaultTest extends UnderFault {
     private static void awaitLine(RealServer server, String line) {
         Await.until(
                 server.name() + " says: " + line,
-                PATIENCE,
+                TIMEOUT,
                 () -> server.logged().contains(line));
     }
 }

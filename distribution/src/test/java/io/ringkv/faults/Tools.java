@@ -11,11 +11,11 @@ final class Tools {
     private Tools() {}
 
     /** Fails with the name of the first program that is not installed. */
-    static void demand(String... tools) {
+    static void requireInstalled(String... tools) {
         for (String tool : tools) {
-            boolean there = Stream.of((System.getenv("PATH") + ":/usr/sbin:/sbin").split(":"))
+            boolean installed = Stream.of((System.getenv("PATH") + ":/usr/sbin:/sbin").split(":"))
                     .anyMatch(dir -> Files.isExecutable(Path.of(dir, tool)));
-            assertThat(there)
+            assertThat(installed)
                     .as("the program %s, which the fault tests need, is installed", tool)
                     .isTrue();
         }

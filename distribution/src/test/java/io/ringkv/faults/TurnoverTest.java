@@ -16,16 +16,16 @@ class TurnoverTest {
     private static final int WRITERS = 4;
     private static final int KEYS = 50_000;
     private static final int WRITES = 200_000;
-    private static final int COPIES = 3;
+    private static final int REPLICAS = 3;
 
     @Test
-    void whatWasAcknowledgedOutlivesEveryNodeAndThenAKillOfAllProcesses() throws Exception {
+    void acknowledgedWritesSurviveTheReplacementOfEveryNodeAndAKillOfAllProcesses() throws Exception {
         try (RealCluster cluster =
-                        RealCluster.start(COPIES, Network.options(), new Network(Map.of()));
+                        RealCluster.start(REPLICAS, Network.options(), new Network(Map.of()));
                 Writers writers = new Writers(cluster.nodes(), WRITERS, KEYS)) {
-            for (int i = 0; i < COPIES || writers.acknowledged() < WRITES; i++) {
+            for (int i = 0; i < REPLICAS || writers.acknowledged() < WRITES; i++) {
                 ExtraNode.join(cluster).awaitSlots();
-                new ExtraNode(cluster, cluster.nodes().get(0)).leave();
+                new ExtraNode(cluster, cluster.nodes().get(0)).drainAndRemove();
             }
             writers.close();
             System.out.printf("%,d writes acknowledged%n", writers.acknowledged());
@@ -35,7 +35,7 @@ class TurnoverTest {
             cluster.startAll();
             cluster.awaitHealthy();
             assertThat(writers.check()).isEqualTo(KEYS);
-            Copies.verify(cluster);
+            ReplicaComparison.verify(cluster);
         }
     }
 }

@@ -15,13 +15,13 @@ import java.util.Random;
 
 /** Uses a raw socket to a random node, and reconnects to a random node after each error. It never retries a request. */
 final class WireCaller implements Caller {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final int MOVES_AFTER = 200;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int RECONNECT_EVERY = 200;
 
     private final List<RealServer> nodes;
     private final Random random;
     private Wire wire;
-    private int asked;
+    private int requestCount;
 
     WireCaller(List<RealServer> nodes, long seed) {
         this.nodes = nodes;
@@ -29,62 +29,62 @@ final class WireCaller implements Caller {
     }
 
     @Override
-    public Answer get(String key) {
-        return ask("GET " + key, null);
+    public CallResult get(String key) {
+        return send("GET " + key, null);
     }
 
     @Override
-    public Answer put(String key, String value) {
-        return ask("PUT " + key + " " + value, value);
+    public CallResult put(String key, String value) {
+        return send("PUT " + key + " " + value, value);
     }
 
     @Override
-    public Answer delete(String key) {
-        return ask("DELETE " + key, null);
+    public CallResult delete(String key) {
+        return send("DELETE " + key, null);
     }
 
     @Override
-    public Answer compareAndSet(String key, Version expected, String value) {
+    public CallResult compareAndSet(String key, Version expected, String value) {
         String condition = expected.isNone() ? "absent" : expected.toString();
-        return ask("PUT --if=" + condition + " " + key + " " + value, value);
+        return send("PUT --if=" + condition + " " + key + " " + value, value);
     }
 
-    private Answer ask(String line, String written) {
-        if (++asked % MOVES_AFTER == 0) {
+    private CallResult send(String line, String written) {
+        if (++requestCount % RECONNECT_EVERY == 0) {
             close();
         }
         try {
             if (wire == null) {
                 RealServer node = nodes.get(random.nextInt(nodes.size()));
-                wire = Wire.open(node.host(), node.port(), PATIENCE);
+                wire = Wire.open(node.host(), node.port(), TIMEOUT);
             }
         } catch (IOException e) {
-            return Answer.of(Status.FAIL);
+            return CallResult.of(Status.FAIL);
         }
         try {
-            return answer(wire.ask(line), written);
+            return toResult(wire.ask(line), written);
         } catch (IOException e) {
             close();
-            return Answer.of(Status.UNKNOWN);
+            return CallResult.of(Status.UNKNOWN);
         }
     }
 
-    private Answer answer(Reply reply, String written) {
+    private CallResult toResult(Reply reply, String written) {
         Version version = Version.parse(String.valueOf(reply.field("v")));
         return switch (reply.status()) {
             case VALUE ->
-                new Answer(Status.OK, new String(reply.block(), StandardCharsets.UTF_8), version);
-            case NOT_FOUND -> Answer.of(Status.OK);
+                new CallResult(Status.OK, new String(reply.block(), StandardCharsets.UTF_8), version);
+            case NOT_FOUND -> CallResult.of(Status.OK);
             case OK ->
-                written == null ? Answer.of(Status.OK) : new Answer(Status.OK, written, version);
-            case CONFLICT -> Answer.of(Status.CONFLICT);
-            default -> refused(reply);
+                written == null ? CallResult.of(Status.OK) : new CallResult(Status.OK, written, version);
+            case CONFLICT -> CallResult.of(Status.CONFLICT);
+            default -> onError(reply);
         };
     }
 
-    private Answer refused(Reply reply) {
+    private CallResult onError(Reply reply) {
         close();
-        return Answer.of(reply.errorClass() == ErrorClass.UNKNOWN ? Status.UNKNOWN : Status.FAIL);
+        return CallResult.of(reply.errorClass() == ErrorClass.UNKNOWN ? Status.UNKNOWN : Status.FAIL);
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Gives each process its own network namespace and its own disk, which can fail independently. */
-record WholeMachines(Network network, PowerStrip power) implements RealCluster.Machines {
+record IsolatedMachines(Network network, PowerStrip power) implements RealCluster.Machines {
     @Override
     public void prepare(Path dir, List<String> processes) throws IOException {
-        Tools.demand("mkfs.xfs", "xfs_io", "losetup", "fallocate", "mount", "umount");
+        Tools.requireInstalled("mkfs.xfs", "xfs_io", "losetup", "fallocate", "mount", "umount");
         power.prepare(dir, processes);
         network.prepare(dir, processes);
     }

@@ -31,20 +31,20 @@ import java.util.Objects;
  * replica of every slot, so all must have the same rows, byte for byte. Tombstones are ignored, because one node may
  * have purged them just before another was killed.
  */
-final class Copies {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+final class ReplicaComparison {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The row spaces that are equal on all replicas. A slot's watermarks are local to each replica. */
-    private static final List<RowSpace> SHARED = List.of(RowSpace.DATA, RowSpace.REQUEST);
+    private static final List<RowSpace> REPLICATED_SPACES = List.of(RowSpace.DATA, RowSpace.REQUEST);
 
-    private record Place(RowSpace space, int slot, String key) {}
+    private record RowId(RowSpace space, int slot, String key) {}
 
-    private Copies() {}
+    private ReplicaComparison() {}
 
     /** Lets the running nodes compare their replicas, with {@code kv verify}. */
     static void verify(RealCluster cluster) {
-        RealServer asked = cluster.coordinator();
-        String server = "--server=" + asked.host() + ":" + asked.port();
+        RealServer coordinator = cluster.coordinator();
+        String server = "--server=" + coordinator.host() + ":" + coordinator.port();
         Tool.Result verified = Tool.run(cluster.dir(), "", Tool.KV, "verify", server);
         assertThat(verified.exitCode()).as(verified.toString()).isZero();
     }
@@ -56,7 +56,7 @@ final class Copies {
         }
         cluster.killAll();
         RealServer first = cluster.nodes().get(0);
-        Map<Place, ByteBuffer> expected = rows(cluster, first);
+        Map<RowId, ByteBuffer> expected = rows(cluster, first);
         assertThat(expected).as("rows of %s", first.name()).isNotEmpty();
         for (RealServer other : cluster.others(first)) {
             assertSame(first.name(), expected, other.name(), rows(cluster, other));
@@ -67,14 +67,14 @@ final class Copies {
     /** Writes one record at level all. A replica that has this record also has everything that was sent before it. */
     private static void awaitReplicas(RealCluster cluster, RealServer primary) throws IOException {
         String key = cluster.keysOf(primary, 1).get(0);
-        Await.until("all replicas have what " + primary.name() + " sent", PATIENCE, () -> {
+        Await.until("all replicas have what " + primary.name() + " sent", TIMEOUT, () -> {
             try (Wire wire = primary.wire()) {
                 return wire.ask("PUT --level=all " + key + " last").isOk();
             }
         });
     }
 
-    private static Map<Place, ByteBuffer> rows(RealCluster cluster, RealServer node)
+    private static Map<RowId, ByteBuffer> rows(RealCluster cluster, RealServer node)
             throws IOException {
         StoreKind kind =
                 Objects.requireNonNull(DataDirectory.kindIn(new StoreFiles(cluster, node).data()));
@@ -88,15 +88,15 @@ final class Copies {
                 "-r",
                 new StoreFiles(cluster, node).store().toString(),
                 store.toString());
-        Map<Place, ByteBuffer> rows = new HashMap<>();
+        Map<RowId, ByteBuffer> rows = new HashMap<>();
         try (KeyValueStore open = kind.open(store)) {
-            for (RowSpace space : SHARED) {
+            for (RowSpace space : REPLICATED_SPACES) {
                 try (RowCursor cursor = open.scanAll(space)) {
                     while (cursor.next()) {
                         String key = new String(cursor.key(), StandardCharsets.ISO_8859_1);
                         if (space != RowSpace.DATA || !Row.of(cursor.row()).isTombstone()) {
                             rows.put(
-                                    new Place(space, cursor.slot(), key),
+                                    new RowId(space, cursor.slot(), key),
                                     ByteBuffer.wrap(cursor.row()));
                         }
                     }
@@ -109,9 +109,9 @@ final class Copies {
 
     private static void assertSame(
             String one,
-            Map<Place, ByteBuffer> expected,
+            Map<RowId, ByteBuffer> expected,
             String other,
-            Map<Place, ByteBuffer> actual) {
+            Map<RowId, ByteBuffer> actual) {
         assertThat(actual.keySet())
                 .as("rows of %s, and of %s", other, one)
                 .isEqualTo(expected.keySet());

@@ -22,11 +22,11 @@ import java.util.concurrent.locks.LockSupport;
  * and checks the result.
  */
 @Tag("faults")
-abstract class UnderFault {
+abstract class FaultTestBase {
     /** How long a fault lasts. */
     protected static final int SECONDS = Integer.getInteger("ringkv.faults.seconds", 30);
 
-    private static final int WARM = 300;
+    private static final int WARM_UP_OPERATIONS = 300;
 
     /** The fault that is injected while clients work. */
     @FunctionalInterface
@@ -37,12 +37,12 @@ abstract class UnderFault {
     protected Network network;
     protected RealCluster cluster;
     protected RecordedLoad load;
-    private long ends;
+    private long deadline;
 
     /** Starts the cluster with these environment variables, by process name. */
     protected void start(Map<String, List<String>> variables) throws IOException {
-        Network alone = new Network(variables);
-        start(alone, alone, Network.options());
+        Network isolated = new Network(variables);
+        start(isolated, isolated, Network.options());
     }
 
     protected void startWithThreeCoordinators() throws IOException {
@@ -52,9 +52,9 @@ abstract class UnderFault {
 
     /** @param machines the network, or machines that wrap it */
     protected void start(
-            Network itsNetwork, RealCluster.Machines machines, RealCluster.Options options)
+            Network testNetwork, RealCluster.Machines machines, RealCluster.Options options)
             throws IOException {
-        network = itsNetwork;
+        network = testNetwork;
         cluster = RealCluster.start(3, options, machines);
     }
 
@@ -65,60 +65,60 @@ abstract class UnderFault {
         if (cluster == null) {
             start(Map.of());
         }
-        boolean good = false;
+        boolean passed = false;
         try {
-            History history = judged(name, fault);
+            History history = runAndCheck(name, fault);
             assertThat(cluster.all()).allMatch(RealServer::runs);
-            compareCopies();
-            good = true;
+            compareReplicas();
+            passed = true;
             return history;
         } finally {
-            if (!good) {
-                keepLogs(name);
+            if (!passed) {
+                saveLogs(name);
             }
         }
     }
 
-    protected void compareCopies() throws IOException {
-        Copies.assertEqual(cluster);
+    protected void compareReplicas() throws IOException {
+        ReplicaComparison.assertEqual(cluster);
     }
 
-    private History judged(String name, Fault fault) throws Exception {
+    private History runAndCheck(String name, Fault fault) throws Exception {
         load = new RecordedLoad(cluster.all(), List.copyOf(cluster.nodes()));
-        load.awaitMore(WARM);
-        ends = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+        load.awaitMore(WARM_UP_OPERATIONS);
+        deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         fault.happen();
         network.heal();
         cluster.all().stream().filter(RealServer::runs).forEach(RealServer::resume);
         cluster.startAll();
         cluster.awaitHealthy();
-        load.awaitMore(WARM);
+        load.awaitMore(WARM_UP_OPERATIONS);
         History history = load.finish();
-        history.tell(name);
+        history.printSummary(name);
         if (!history.linearizable()) {
-            history.write(kept(name).resolve("history.jsonl"));
+            history.write(artifactDir(name).resolve("history.jsonl"));
         }
-        history.assertGood();
+        history.assertLinearizableAndLive();
         return history;
     }
 
-    private static Path kept(String name) throws IOException {
+    private static Path artifactDir(String name) throws IOException {
         return Files.createDirectories(Tool.ROOT
                 .resolve("distribution/target/faults")
                 .resolve(name.replaceAll("\\W+", "-")));
     }
 
-    private void keepLogs(String name) throws IOException {
-        Path kept = kept(name);
+    private void saveLogs(String name) throws IOException {
+        Path artifactDir = artifactDir(name);
         for (RealServer server : cluster.all()) {
-            Files.writeString(kept.resolve(server.name() + ".log"), server.logged());
+            Files.writeString(artifactDir.resolve(server.name() + ".log"), server.logged());
         }
-        System.out.println("kept in " + kept);
+        System.out.println("kept in " + artifactDir);
     }
 
     /** Whether there is time for another round of the fault; always true for the first round. */
-    protected boolean goesOn() {
-        return ends - System.nanoTime() > 0;
+    protected boolean hasTimeLeft() {
+        return deadline - System.nanoTime() > 0;
     }
 
     /** Sleeps for this long, while the clients keep working. */
@@ -129,8 +129,8 @@ abstract class UnderFault {
         }
     }
 
-    protected void holdToTheEnd() {
-        while (goesOn()) {
+    protected void holdUntilDeadline() {
+        while (hasTimeLeft()) {
             hold(0.1);
         }
     }
