@@ -62,7 +62,7 @@ class ChaosTest extends FaultTestBase {
                 }
                 hold(SECONDS);
                 network.heal();
-                victims.stream().filter(RealServer::runs).forEach(RealServer::resume);
+                victims.stream().filter(RealServer::isRunning).forEach(RealServer::resume);
                 cluster.startAll();
                 cluster.awaitHealthy();
                 hold(BETWEEN_SECONDS);
@@ -73,7 +73,7 @@ class ChaosTest extends FaultTestBase {
     /** With five replicas, two nodes may fail at once. */
     private void useFiveReplicas() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            wire.ask("SET_REPLICAS " + REPLICAS);
+            wire.call("SET_REPLICAS " + REPLICAS);
         }
         Await.until("each slot has its copies", Duration.ofSeconds(60), cluster::isBalanced);
     }

@@ -72,7 +72,7 @@ class ClientsTest extends FaultTestBase {
     private void putLarge() throws IOException {
         try (Wire wire = node(0).wire()) {
             String large = "x".repeat(1 << 20);
-            assertThat(wire.ask("PUT --length=" + large.length() + " " + LARGE + "\n" + large)
+            assertThat(wire.call("PUT --length=" + large.length() + " " + LARGE + "\n" + large)
                             .isOk())
                     .isTrue();
         }

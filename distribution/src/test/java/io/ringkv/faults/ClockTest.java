@@ -65,7 +65,7 @@ class ClockTest extends FaultTestBase {
 
     private static Duration clockOffset(RealServer server) throws IOException {
         try (Wire wire = server.wire()) {
-            return wire.ask("INFO process").items().stream()
+            return wire.call("INFO process").items().stream()
                     .filter(item -> item.word(0).equals("clock"))
                     .map(item -> Duration.ofMillis(
                             Long.parseLong(item.word(1)) - System.currentTimeMillis()))
@@ -101,6 +101,6 @@ class ClockTest extends FaultTestBase {
     }
 
     private void assertNoNodeMarkedDown() {
-        assertThat(cluster.coordinator().logged()).doesNotContain(" DOWN");
+        assertThat(cluster.coordinator().logText()).doesNotContain(" DOWN");
     }
 }

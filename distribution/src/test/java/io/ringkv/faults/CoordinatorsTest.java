@@ -32,7 +32,7 @@ class CoordinatorsTest extends FaultTestBase {
 
     private RealServer findLeader() {
         for (RealServer one : cluster.coordinators()) {
-            if (one.runs() && one.name().equals(replyField(one, "INFO", "leader"))) {
+            if (one.isRunning() && one.name().equals(replyField(one, "INFO", "leader"))) {
                 return one;
             }
         }
@@ -41,7 +41,7 @@ class CoordinatorsTest extends FaultTestBase {
 
     private static String replyField(RealServer server, String line, String field) {
         try (Wire wire = server.wire(Duration.ofSeconds(1))) {
-            return String.valueOf(wire.ask(line).field(field));
+            return String.valueOf(wire.call(line).field(field));
         } catch (IOException away) {
             return "";
         }
@@ -74,7 +74,7 @@ class CoordinatorsTest extends FaultTestBase {
             System.out.printf("%d operations without them%n", load.succeeded() - before);
             load.awaitMore(100);
             assertThat(replyField(node(0), "STATUS", "health")).isNotEqualTo("");
-            assertThat(node(0).logged())
+            assertThat(node(0).logText())
                     .contains("reads and writes go on, joining and failover wait");
             cluster.coordinators().forEach(RealServer::start);
             leader();
@@ -94,9 +94,9 @@ class CoordinatorsTest extends FaultTestBase {
                     ExtraNode joins = ExtraNode.join(cluster);
                     load.awaitMore(100);
                     holdUntilDeadline();
-                    assertThat(joins.server().logged()).contains("no coordinator answers at");
+                    assertThat(joins.server().logText()).contains("no coordinator answers at");
                     try (Wire wire = joins.server().wire()) {
-                        assertThat(wire.ask("PUT k v").text()).contains("has not joined");
+                        assertThat(wire.call("PUT k v").text()).contains("has not joined");
                     }
                     cluster.coordinators().forEach(RealServer::start);
                     RealServer leader = leader();
@@ -112,7 +112,7 @@ class CoordinatorsTest extends FaultTestBase {
     private static void awaitState(RealServer asked, RealServer node, String state) {
         Await.until(node.name() + " is " + state, STATE_CHANGE_WITHIN, () -> {
             try (Wire wire = asked.wire()) {
-                return wire.ask("LIST_NODES").items().stream()
+                return wire.call("LIST_NODES").items().stream()
                         .anyMatch(item -> item.word(1).equals(node.name())
                                 && state.equals(item.field("state")));
             }

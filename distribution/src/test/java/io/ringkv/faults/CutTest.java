@@ -67,9 +67,9 @@ class CutTest extends FaultTestBase {
     private void assertOthersServeKey(RealServer partitioned, String key) throws IOException {
         hold(CUT_SECONDS);
         try (Wire other = cluster.others(partitioned).get(0).wire()) {
-            assertThat(other.ask("PUT " + key + " meanwhile").isOk()).isTrue();
+            assertThat(other.call("PUT " + key + " meanwhile").isOk()).isTrue();
         }
-        assertThat(cluster.coordinator().logged())
+        assertThat(cluster.coordinator().logText())
                 .contains(partitioned.name() + " has no connection to ")
                 .doesNotContain(" is DOWN");
         assertDroppedAndHeal();
@@ -89,7 +89,7 @@ class CutTest extends FaultTestBase {
                 network.breakConnections(node(i), cluster.coordinator());
                 hold(LESS_THAN_NODE_TIMEOUT_SECONDS);
                 assertDroppedAndHeal();
-                assertThat(cluster.coordinator().logged()).doesNotContain(" is DOWN");
+                assertThat(cluster.coordinator().logText()).doesNotContain(" is DOWN");
             }
         });
     }

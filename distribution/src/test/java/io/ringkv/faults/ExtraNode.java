@@ -60,11 +60,11 @@ final class ExtraNode {
         awaitEmpty();
         requestUntilOk("REMOVE_NODE " + server.name());
         Await.until("what it had is dropped", TIMEOUT, () -> server.stat("slots-held") == 0);
-        cluster.dismiss(server);
+        cluster.stopAndForget(server);
     }
 
     private long slots() throws IOException {
-        return cluster.shareOf(server).longField("slots", -1);
+        return cluster.rebalanceStatusOf(server).longField("slots", -1);
     }
 
     /** Retries the request, because its reply may be lost. */
@@ -74,7 +74,7 @@ final class ExtraNode {
 
     private Reply request(String line) throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            return wire.ask(line);
+            return wire.call(line);
         }
     }
 }

@@ -68,7 +68,7 @@ abstract class FaultTestBase {
         boolean passed = false;
         try {
             History history = runAndCheck(name, fault);
-            assertThat(cluster.all()).allMatch(RealServer::runs);
+            assertThat(cluster.all()).allMatch(RealServer::isRunning);
             compareReplicas();
             passed = true;
             return history;
@@ -89,7 +89,7 @@ abstract class FaultTestBase {
         deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         fault.happen();
         network.heal();
-        cluster.all().stream().filter(RealServer::runs).forEach(RealServer::resume);
+        cluster.all().stream().filter(RealServer::isRunning).forEach(RealServer::resume);
         cluster.startAll();
         cluster.awaitHealthy();
         load.awaitMore(WARM_UP_OPERATIONS);
@@ -111,7 +111,7 @@ abstract class FaultTestBase {
     private void saveLogs(String name) throws IOException {
         Path artifactDir = artifactDir(name);
         for (RealServer server : cluster.all()) {
-            Files.writeString(artifactDir.resolve(server.name() + ".log"), server.logged());
+            Files.writeString(artifactDir.resolve(server.name() + ".log"), server.logText());
         }
         System.out.println("kept in " + artifactDir);
     }

@@ -52,7 +52,7 @@ class FlippedBitTest {
             // The scrub makes each node read all its rows. The damaged node exits, and quarantines
             // its store at the next start.
             Tool.run(cluster.dir(), "", Tool.KV, "repair", "start", "--wait", server(cluster));
-            damaged.awaitEnd(TIMEOUT);
+            damaged.awaitExit(TIMEOUT);
             damaged.start();
             cluster.awaitHealthy();
             assertThat(files.quarantined()).as("the damage was found").hasSize(1);

@@ -92,7 +92,7 @@ final class Incrementer {
             if (wire == null) {
                 wire = Wire.open("127.0.0.1", port, TIMEOUT);
             }
-            return wire.ask(line);
+            return wire.call(line);
         } catch (IOException e) {
             disconnect();
             return null;

@@ -71,7 +71,7 @@ class LostRepliesTest extends FaultTestBase {
         long sum = 0;
         try (Wire wire = node(1).wire()) {
             for (int i = 0; i < COUNTERS; i++) {
-                sum += Incrementer.number(wire.ask("GET counter" + i));
+                sum += Incrementer.number(wire.call("GET counter" + i));
             }
         }
         return sum;

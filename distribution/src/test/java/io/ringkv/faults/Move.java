@@ -22,7 +22,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     /** Waits until the target is a learner of some slots, and the source is sending data. */
     void awaitTransfers() {
         Await.until("learners on " + target.name(), TIMEOUT, () -> {
-            Item share = cluster.shareOf(target);
+            Item share = cluster.rebalanceStatusOf(target);
             return share.longField("needed", 0) > share.longField("slots", 0);
         });
         awaitGrowth("bytes of copies from " + source.name(), () -> source.stat("copy-bytes-sent"));
@@ -31,7 +31,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     /** Waits until some slots have started a term whose replica set includes the target. */
     void awaitNewReplicaSet() {
         awaitGrowth(
-                "slots of " + target.name(), () -> cluster.shareOf(target).longField("slots", 0));
+                "slots of " + target.name(), () -> cluster.rebalanceStatusOf(target).longField("slots", 0));
     }
 
     /** Waits until the source still stores slots that have moved away. */
@@ -39,7 +39,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
         Await.until(
                 "leftovers on " + source.name(),
                 TIMEOUT,
-                () -> source.stat("slots-held") > cluster.shareOf(source).longField("needed", 0));
+                () -> source.stat("slots-held") > cluster.rebalanceStatusOf(source).longField("needed", 0));
     }
 
     /** Waits until the count exceeds the lowest value seen so far, because a restarted node counts from zero again. */

@@ -214,7 +214,7 @@ final class Network implements RealCluster.Machines {
     }
 
     private void shell(String script) {
-        Tool.demand(dir, "sh", "-c", script);
+        Tool.runOrFail(dir, "sh", "-c", script);
     }
 
     @Override

@@ -81,7 +81,7 @@ final class Pipeline {
         for (int key = 0; key < KEYS; key++) {
             // The keys are written round-robin, so this is the last write of this key.
             long last = acknowledged - 1 - Math.floorMod(acknowledged - 1 - key, KEYS);
-            Reply reply = wire.ask("GET pipe:" + key);
+            Reply reply = wire.call("GET pipe:" + key);
             byte[] value = reply.block();
             if (value == null
                     || !new String(value, StandardCharsets.UTF_8).equals("value-" + last)) {

@@ -69,7 +69,7 @@ final class ReplicaComparison {
         String key = cluster.keysOf(primary, 1).get(0);
         Await.until("all replicas have what " + primary.name() + " sent", TIMEOUT, () -> {
             try (Wire wire = primary.wire()) {
-                return wire.ask("PUT --level=all " + key + " last").isOk();
+                return wire.call("PUT --level=all " + key + " last").isOk();
             }
         });
     }
@@ -82,7 +82,7 @@ final class ReplicaComparison {
         Path store = copy.resolve("store");
         // Work on a copy: opening a store modifies it, and leaves RocksDB's native library next to
         // it, in use.
-        Tool.demand(
+        Tool.runOrFail(
                 copy,
                 "cp",
                 "-r",

@@ -70,10 +70,10 @@ class StorageFaultTest extends FaultTestBase {
             node.kill9();
             node.start();
             hold(DOWN_SECONDS);
-            assertThat(node.runs())
-                    .as("a node starts on a full disk: %s", node.logged())
+            assertThat(node.isRunning())
+                    .as("a node starts on a full disk: %s", node.logText())
                     .isTrue();
-            disk.giveSpaceBack();
+            disk.freeSpace();
             Await.until(
                     "its primaries are back",
                     TIMEOUT,
@@ -99,7 +99,7 @@ class StorageFaultTest extends FaultTestBase {
     void aPowerCutWithFsyncLosesNothing() throws Exception {
         runOnDisks("power cut of a node, --durability=fsync", "fsync", (node, disk) -> {
             cutAndRestore(node);
-            assertThat(node.logged()).doesNotContain("may have lost");
+            assertThat(node.logText()).doesNotContain("may have lost");
         });
     }
 
@@ -107,9 +107,9 @@ class StorageFaultTest extends FaultTestBase {
     void aDiskFailsUnderItsNode() throws Exception {
         runOnDisks("input/output errors end a node, --durability=fsync", "fsync", (node, disk) -> {
             disk.cutPower();
-            node.awaitEnd(TIMEOUT);
+            node.awaitExit(TIMEOUT);
             assertThat(node.process().exitValue()).isEqualTo(1);
-            assertThat(node.logged()).containsIgnoringCase("input/output error");
+            assertThat(node.logText()).containsIgnoringCase("input/output error");
             hold(DOWN_SECONDS);
             disk.unmount();
             power.restore(List.of(node));
@@ -145,7 +145,7 @@ class StorageFaultTest extends FaultTestBase {
             StoreFiles.flipABitInTheMiddle(
                     files.largest(inTable ? StoreFiles.TABLE : StoreFiles.LOG));
             hold(1);
-            if (node.runs()) {
+            if (node.isRunning()) {
                 node.kill9();
             }
             hold(DOWN_SECONDS);
@@ -169,6 +169,6 @@ class StorageFaultTest extends FaultTestBase {
         Await.until(
                 server.name() + " says: " + line,
                 TIMEOUT,
-                () -> server.logged().contains(line));
+                () -> server.logText().contains(line));
     }
 }

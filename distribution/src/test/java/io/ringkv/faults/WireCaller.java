@@ -62,7 +62,7 @@ final class WireCaller implements Caller {
             return CallResult.of(Status.FAIL);
         }
         try {
-            return toResult(wire.ask(line), written);
+            return toResult(wire.call(line), written);
         } catch (IOException e) {
             close();
             return CallResult.of(Status.UNKNOWN);

@@ -31,7 +31,7 @@ import java.util.List;
 @Tag("process")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AnyDoorTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private static RealCluster cluster;
 
@@ -48,14 +48,14 @@ class AnyDoorTest {
     }
 
     @BeforeEach
-    void whole() {
+    void restoreCluster() {
         cluster.startAll();
         cluster.awaitHealthy();
     }
 
     @AfterEach
-    void endOthers() {
-        started.stream().filter(RealServer::runs).forEach(RealServer::kill9);
+    void killExtraServers() {
+        started.stream().filter(RealServer::isRunning).forEach(RealServer::kill9);
     }
 
     private static String addressOf(RealServer server) {
@@ -63,7 +63,7 @@ class AnyDoorTest {
     }
 
     /** Starts a node in the directory of the cluster {@code of}, with this server as its only seed address. */
-    private RealServer node(String id, int port, RealCluster of, RealServer door) {
+    private RealServer node(String id, int port, RealCluster of, RealServer seed) {
         RealServer node = new RealServer(
                 id,
                 port,
@@ -74,16 +74,16 @@ class AnyDoorTest {
                         "--id=" + id,
                         "--port=" + port,
                         "--data-dir=" + of.dir().resolve(id),
-                        "--coordinator=" + addressOf(door)));
+                        "--coordinator=" + addressOf(seed)));
         started.add(node);
         node.start();
         return node;
     }
 
     private void awaitUp(String id) {
-        Await.until(id + " is UP", PATIENCE, () -> {
+        Await.until(id + " is UP", TIMEOUT, () -> {
             try (Wire wire = cluster.coordinator().wire()) {
-                return wire.ask("LIST_NODES").items().stream()
+                return wire.call("LIST_NODES").items().stream()
                         .anyMatch(item ->
                                 item.word(1).equals(id) && "UP".equals(item.field("state")));
             }
@@ -94,24 +94,24 @@ class AnyDoorTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void aNodeJoinsThroughAnotherAndComesBackWithoutIt() {
-        RealServer door = cluster.nodes().get(0);
-        RealServer joined = node("n4", Tool.freePort(), cluster, door);
+        RealServer seed = cluster.nodes().get(0);
+        RealServer joined = node("n4", Tool.freePort(), cluster, seed);
         awaitUp("n4");
         Tool.Result asked = Tool.run(
                 cluster.dir(), "", Tool.KV, "rebalance", "status", "--server=" + addressOf(joined));
         assertThat(asked.exitCode()).as("%s", asked).isZero();
         joined.kill9();
-        door.kill9();
+        seed.kill9();
         joined.start();
         Await.until(
                 "it registers with a coordinator that its saved view names",
-                PATIENCE,
-                () -> joined.logged().split("registered with a coordinator", -1).length == 3);
+                TIMEOUT,
+                () -> joined.logText().split("registered with a coordinator", -1).length == 3);
         awaitUp("n4");
     }
 
     @Test
-    void aClientGoesOnWhenEveryAddressThatItWasGivenIsGone() {
+    void aClientContinuesWhenAllItsSeedServersAreDown() {
         RealServer given = cluster.nodes().get(0);
         HostAndPort address = new HostAndPort(given.host(), given.port());
         try (RingKvClient client = RingKvClient.connect(List.of(address))) {
@@ -119,7 +119,7 @@ class AnyDoorTest {
             given.kill9();
             Await.until(
                     "it writes",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> client.put("k".getBytes(UTF_8), "w".getBytes(UTF_8))
                             .handle((written, failure) -> failure == null)
                             .join());
@@ -131,44 +131,44 @@ class AnyDoorTest {
     @Test
     void aMemberOfAnotherClusterIsRefusedByNodesAndCoordinators() throws IOException {
         try (RealCluster other = RealCluster.embedded(1)) {
-            RealServer astray = other.nodes().get(0);
-            assertThat(astray.stop(PATIENCE)).isZero();
-            for (RealServer door : List.of(cluster.nodes().get(0), cluster.coordinator())) {
-                RealServer refused = node("n1", astray.port(), other, door);
-                refused.awaitEnd(PATIENCE);
+            RealServer foreign = other.nodes().get(0);
+            assertThat(foreign.stop(TIMEOUT)).isZero();
+            for (RealServer seed : List.of(cluster.nodes().get(0), cluster.coordinator())) {
+                RealServer refused = node("n1", foreign.port(), other, seed);
+                refused.awaitExit(TIMEOUT);
                 assertThat(refused.process().exitValue()).isEqualTo(1);
-                assertThat(refused.logged()).contains("kv node: ", "belongs to cluster ");
+                assertThat(refused.logText()).contains("kv node: ", "belongs to cluster ");
             }
             try (Wire wire = cluster.coordinator().wire()) {
-                assertThat(wire.ask("LIST_NODES").longField("nodes", 0)).isEqualTo(3);
+                assertThat(wire.call("LIST_NODES").longField("nodes", 0)).isEqualTo(3);
             }
         }
     }
 
     @Test
-    void aCoordinatorOfAnotherClusterIsNoPeer() throws IOException {
+    void aCoordinatorOfAnotherClusterIsRefusedAsAPeer() throws IOException {
         try (RealCluster other = RealCluster.embedded(1)) {
-            RealServer astray = other.coordinator();
-            assertThat(astray.stop(PATIENCE)).isZero();
+            RealServer foreign = other.coordinator();
+            assertThat(foreign.stop(TIMEOUT)).isZero();
             // A coordinator that is known to have run standalone refuses any peers.
             Path identity = other.dir().resolve("coordinator/coordinator.properties");
             Files.writeString(identity, Files.readString(identity).replace("standalone=yes\n", ""));
             RealServer refused = new RealServer(
                     "astray",
-                    astray.port(),
+                    foreign.port(),
                     other.dir(),
                     List.of(
                             Tool.KV,
                             "coordinator",
                             "--id=c1",
-                            "--peers=c1=" + addressOf(astray) + "/" + other.logPort() + ",c2="
+                            "--peers=c1=" + addressOf(foreign) + "/" + other.logPort() + ",c2="
                                     + addressOf(cluster.coordinator()),
                             "--data-dir=" + other.dir().resolve("coordinator")));
             started.add(refused);
             refused.start();
-            refused.awaitEnd(PATIENCE);
+            refused.awaitExit(TIMEOUT);
             assertThat(refused.process().exitValue()).isEqualTo(1);
-            assertThat(refused.logged())
+            assertThat(refused.logText())
                     .contains("kv coordinator: ", addressOf(cluster.coordinator()), "another one");
         }
     }

@@ -22,27 +22,27 @@ public final class Await {
 
     private Await() {}
 
-    public static void until(String what, Duration atMost, Condition condition) {
+    public static void until(String what, Duration timeout, Condition condition) {
         AtomicReference<Exception> last = new AtomicReference<>();
-        if (!holdsWithin(atMost, condition, last::set)) {
-            fail("not within " + atMost.toSeconds() + " s: " + what, last.get());
+        if (!holdsWithin(timeout, condition, last::set)) {
+            fail("not within " + timeout.toSeconds() + " s: " + what, last.get());
         }
     }
 
     /** Retries the action until it returns without an exception, and returns its result. */
-    static <T> T answer(String what, Duration atMost, Callable<T> question) {
-        List<T> answers = new ArrayList<>();
-        until(what, atMost, () -> answers.add(question.call()));
-        return answers.get(0);
+    static <T> T result(String what, Duration timeout, Callable<T> action) {
+        List<T> results = new ArrayList<>();
+        until(what, timeout, () -> results.add(action.call()));
+        return results.get(0);
     }
 
-    public static boolean holdsWithin(Duration atMost, Condition condition) {
-        return holdsWithin(atMost, condition, notYet -> {});
+    public static boolean holdsWithin(Duration timeout, Condition condition) {
+        return holdsWithin(timeout, condition, notYet -> {});
     }
 
     private static boolean holdsWithin(
-            Duration atMost, Condition condition, Consumer<Exception> thrown) {
-        long deadline = System.nanoTime() + atMost.toNanos();
+            Duration timeout, Condition condition, Consumer<Exception> thrown) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
                 if (condition.holds()) {

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 @Tag("process")
 class BackupTest {
     private static final int KEYS = 2_000;
-    private static final WriteOptions PATIENT =
+    private static final WriteOptions LONG_TIMEOUT =
             WriteOptions.DEFAULT.withTimeout(Duration.ofSeconds(30));
 
     @TempDir
@@ -38,22 +38,22 @@ class BackupTest {
 
     private static void fill(RingKvClient client) {
         for (int database = 0; database < 2; database++) {
-            RingKvClient there = client.database(database);
+            RingKvClient inDatabase = client.database(database);
             CompletableFuture.allOf(IntStream.range(0, KEYS)
-                            .mapToObj(i -> there.put("key" + i, "value " + i, PATIENT))
+                            .mapToObj(i -> inDatabase.put("key" + i, "value " + i, LONG_TIMEOUT))
                             .toArray(CompletableFuture[]::new))
                     .join();
         }
-        client.put("lasts", "a day", PATIENT.timeToLive(Duration.ofDays(1))).join();
+        client.put("lasts", "a day", LONG_TIMEOUT.timeToLive(Duration.ofDays(1))).join();
         client.put(new byte[] {0, -1, '\n'}, new byte[] {-1, 0}).join();
     }
 
     /** Repeatedly writes a number to one key, and only then to a second key on another node. */
-    private static CompletableFuture<Void> count(RingKvClient client, AtomicBoolean stop) {
+    private static CompletableFuture<Void> writeSequence(RingKvClient client, AtomicBoolean stop) {
         return CompletableFuture.runAsync(() -> {
             for (int i = 1; !stop.get(); i++) {
-                client.put("first", "" + i, PATIENT).join();
-                client.put("second", "" + i, PATIENT).join();
+                client.put("first", "" + i, LONG_TIMEOUT).join();
+                client.put("second", "" + i, LONG_TIMEOUT).join();
             }
         });
     }
@@ -63,7 +63,7 @@ class BackupTest {
     }
 
     @Test
-    void aClusterThatIsWrittenToIsRestoredIntoOneOfAnotherSizeAndStore() throws Exception {
+    void aBackupUnderWriteLoadIsRestoredIntoAClusterOfAnotherSizeAndStore() throws Exception {
         RealCluster.Options rocksDb =
                 new RealCluster.Options(Map.of(), List.of(), List.of("--store=rocksdb"));
         String backup;
@@ -75,7 +75,7 @@ class BackupTest {
                             .exitCode())
                     .isZero();
             AtomicBoolean stop = new AtomicBoolean();
-            CompletableFuture<Void> counting = count(client, stop);
+            CompletableFuture<Void> counting = writeSequence(client, stop);
             Tool.Result created = Tool.kv(
                     dir,
                     address(cluster),
@@ -88,7 +88,7 @@ class BackupTest {
             counting.join();
             assertThat(created.exitCode()).as(created.err()).isZero();
             backup = created.out().strip();
-            afterBackup = client.put("key0", "later", PATIENT).join().version();
+            afterBackup = client.put("key0", "later", LONG_TIMEOUT).join().version();
             assertThat(cluster.nodes())
                     .anyMatch(node -> HttpTest.send(node, "GET", "/metrics", "")
                             .body()
@@ -111,7 +111,7 @@ class BackupTest {
             assertThat(client.database(1).count().join()).isEqualTo(KEYS);
             assertThat(client.get("lasts").join().orElseThrow().timeToLive()).isPresent();
 
-            client.put("extra", "x", PATIENT).join();
+            client.put("extra", "x", LONG_TIMEOUT).join();
             Tool.Result again = Tool.kv(
                     dir,
                     address(cluster),
@@ -133,7 +133,7 @@ class BackupTest {
             throws IOException {
         byte[] value = new byte[Limits.VALUE_BYTES_CEILING];
         Arrays.fill(value, (byte) 0xFF);
-        client.put(new byte[] {'z'}, value, PATIENT).join();
+        client.put(new byte[] {'z'}, value, LONG_TIMEOUT).join();
         String script = """
                 set -e
                 "$0" backup verify "$("$0" backup create large --server="$1")"

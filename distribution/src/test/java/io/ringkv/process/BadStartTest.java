@@ -25,7 +25,7 @@ import java.util.List;
 class BadStartTest {
     private static final int CANNOT_START = 1;
     private static final int USAGE = 2;
-    private static final String NOWHERE = "--coordinator=127.0.0.1:1";
+    private static final String UNREACHABLE_COORDINATOR = "--coordinator=127.0.0.1:1";
 
     private Path dir;
     private final List<RealServer> started = new ArrayList<>();
@@ -37,7 +37,7 @@ class BadStartTest {
 
     @AfterEach
     void end() throws IOException {
-        started.stream().filter(RealServer::runs).forEach(RealServer::kill9);
+        started.stream().filter(RealServer::isRunning).forEach(RealServer::kill9);
         Tool.delete(dir);
     }
 
@@ -100,12 +100,12 @@ class BadStartTest {
         Await.until(
                 server.name() + " is ready",
                 Duration.ofSeconds(40),
-                () -> server.logged().contains("ready "));
+                () -> server.logText().contains("ready "));
     }
 
     /** As happens when containers start one after the other. */
     @Test
-    void aCoordinatorWaitsForOneWhoseNameIsNotKnownYet() {
+    void aCoordinatorWaitsForAPeerWhoseNameDoesNotResolveYet() {
         int port = Tool.freePort();
         int logPort = Tool.freePort();
         String peers = "c1=127.0.0.1:" + port + "/" + logPort + ",c2=c2.invalid:5000/5100";
@@ -120,21 +120,21 @@ class BadStartTest {
         Await.until(
                 "it waits",
                 Duration.ofSeconds(40),
-                () -> first.logged().contains("waits for c2") || !first.runs());
-        assertThat(first.runs()).as(first.logged()).isTrue();
+                () -> first.logText().contains("waits for c2") || !first.isRunning());
+        assertThat(first.isRunning()).as(first.logText()).isTrue();
     }
 
     @Test
     void aCoordinatorWithoutNodesTellsRedisClientsSo() throws IOException {
         try (RespWire wire = new RespWire(coordinator("c").port())) {
-            assertThat(wire.ask("DBSIZE"))
+            assertThat(wire.call("DBSIZE"))
                     .startsWith("-ERR this is a coordinator")
                     .contains("none is up");
         }
     }
 
     @Test
-    void aSearchPathForDirectoriesDoesNotHideOurOwn() {
+    void theLauncherWorksWithCdpathSet() {
         Tool.Result result =
                 Tool.run(Tool.ROOT, "", "env", "CDPATH=.:/", "sh", "bin/kv", "--version");
         assertThat(result.exitCode()).as(result.err()).isZero();
@@ -149,7 +149,7 @@ class BadStartTest {
     }
 
     @Test
-    void aClosedInputIsNoEmptyValue() {
+    void aClosedStdinIsNotAnEmptyValue() {
         Tool.Result result = Tool.run(dir, "", "sh", "-c", "exec '" + Tool.KV + "' put k - <&-");
         assertThat(result.exitCode()).isEqualTo(USAGE);
         assertThat(result.err()).contains("standard input: it is closed; nothing was written");
@@ -160,7 +160,7 @@ class BadStartTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             assertRefused(
-                    kv("node", "--data-dir=n", NOWHERE, "--port=" + port),
+                    kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--port=" + port),
                     CANNOT_START,
                     "127.0.0.1:" + port,
                     "another process",
@@ -184,7 +184,7 @@ class BadStartTest {
     @Test
     void oneBadOption() {
         assertRefused(
-                kv("node", "--data-dir=n", NOWHERE, "--nonsense"),
+                kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--nonsense"),
                 USAGE,
                 "unknown option",
                 "--nonsense");
@@ -194,7 +194,7 @@ class BadStartTest {
                 "--port=abc",
                 "number from 0 to 65535");
         assertRefused(
-                kv("node", "--data-dir=n", NOWHERE, "--port=65536"),
+                kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--port=65536"),
                 USAGE,
                 "--port=65536",
                 "65535");
@@ -236,7 +236,7 @@ class BadStartTest {
     }
 
     @Test
-    void aNodeTimeoutThatNoNodeCouldKeep() {
+    void aNodeTimeoutThatIsTooShort() {
         assertRefused(
                 kv("coordinator", "--data-dir=c", "--node-timeout=999ms"),
                 USAGE,
@@ -247,13 +247,13 @@ class BadStartTest {
 
     @Test
     void valuesThatTheHeapCannotHold() {
-        String[] said = {"--max-value-bytes=67108864", "448 MiB", "KV_JAVA_OPTS=-Xmx448m"};
+        String[] expected = {"--max-value-bytes=67108864", "448 MiB", "KV_JAVA_OPTS=-Xmx448m"};
         assertRefused(
-                kv("node", "--data-dir=n", NOWHERE, "--max-value-bytes=67108864"), USAGE, said);
+                kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--max-value-bytes=67108864"), USAGE, expected);
         Tool.Result two =
                 kv("node", "--data-dir=n", "--max-value-bytes=67108864", "--coordinator=x");
         assertThat(two.exitCode()).isEqualTo(USAGE);
-        assertThat(two.err()).contains(said).contains("--coordinator");
+        assertThat(two.err()).contains(expected).contains("--coordinator");
     }
 
     @Test
@@ -271,7 +271,7 @@ class BadStartTest {
         Files.writeString(dir.resolve("file"), "x");
         for (String path : List.of("file", "file/below")) {
             assertRefused(
-                    kv("node", NOWHERE, "--data-dir=" + path), USAGE, path, "file", "directory");
+                    kv("node", UNREACHABLE_COORDINATOR, "--data-dir=" + path), USAGE, path, "file", "directory");
             assertRefused(
                     kv("coordinator", "--data-dir=" + path), USAGE, path, "file", "directory");
         }
@@ -279,18 +279,18 @@ class BadStartTest {
 
     @Test
     void aDirectoryThatCannotBeMade() {
-        String[] said = {"/proc/foo cannot be created", "--data-dir", "choose another"};
-        assertRefused(kv("node", "--data-dir=/proc/foo", NOWHERE, "--port=0"), CANNOT_START, said);
+        String[] expected = {"/proc/foo cannot be created", "--data-dir", "choose another"};
+        assertRefused(kv("node", "--data-dir=/proc/foo", UNREACHABLE_COORDINATOR, "--port=0"), CANNOT_START, expected);
         assertRefused(
                 kv("coordinator", "--data-dir=/proc/foo", "--port=" + Tool.freePort()),
                 CANNOT_START,
-                said);
+                expected);
     }
 
     @Test
     void aFileThatIsNotThere() {
-        String[] said = {"--secret-file=/nowhere", "there is no such file", "check the path"};
-        assertRefused(kv("node", "--data-dir=n", NOWHERE, "--secret-file=/nowhere"), USAGE, said);
+        String[] expected = {"--secret-file=/nowhere", "there is no such file", "check the path"};
+        assertRefused(kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--secret-file=/nowhere"), USAGE, expected);
     }
 
     @Test
@@ -303,13 +303,13 @@ class BadStartTest {
                 "--id=n1",
                 "--port=" + Tool.freePort(),
                 "--data-dir=" + dir.resolve("n1"),
-                NOWHERE);
+                UNREACHABLE_COORDINATOR);
         awaitReady(node);
-        assertThat(Await.holdsWithin(Duration.ofSeconds(2), () -> !node.runs())).isFalse();
+        assertThat(Await.holdsWithin(Duration.ofSeconds(2), () -> !node.isRunning())).isFalse();
         assertThat(node.stop(Duration.ofSeconds(10))).isZero();
-        assertThat(node.logged()).doesNotContain("\tat ");
+        assertThat(node.logText()).doesNotContain("\tat ");
         assertRefused(
-                kv("node", "--id=other", "--data-dir=" + dir.resolve("n1"), NOWHERE, "--port=0"),
+                kv("node", "--id=other", "--data-dir=" + dir.resolve("n1"), UNREACHABLE_COORDINATOR, "--port=0"),
                 CANNOT_START,
                 "belongs to node n1, not to other",
                 "start it as n1");
@@ -321,7 +321,7 @@ class BadStartTest {
         RealServer node = node("n1", first);
         Await.until("the node has joined", Duration.ofSeconds(30), () -> {
             try (Wire wire = node.wire()) {
-                return wire.ask("PUT k v").isOk();
+                return wire.call("PUT k v").isOk();
             }
         });
         String data = "--data-dir=" + dir.resolve("n1");
@@ -336,7 +336,7 @@ class BadStartTest {
                 "in use",
                 "stop that one");
         assertRefused(
-                kv("node", "--data-dir=first", NOWHERE, "--port=0"),
+                kv("node", "--data-dir=first", UNREACHABLE_COORDINATOR, "--port=0"),
                 CANNOT_START,
                 "belongs to a coordinator",
                 "of its own");
@@ -356,7 +356,7 @@ class BadStartTest {
     }
 
     @Test
-    void aCommandWithoutAServerOrWithAWrongWord() {
+    void aCommandWithoutAServerOrWithAWrongArgument() {
         assertRefusedCommand(kv("get", "a", "--server=127.0.0.1:1"), 3, "127.0.0.1:1");
         assertRefusedCommand(kv("get", "a", "--server=foo"), USAGE, "foo");
         assertRefusedCommand(kv("frobnicate"), USAGE, "frobnicate");

@@ -19,7 +19,7 @@ import java.util.List;
  */
 @Tag("process")
 class BegunAnewTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir
     private Path dir;
@@ -29,7 +29,7 @@ class BegunAnewTest {
 
     @AfterEach
     void end() {
-        if (running != null && running.runs()) {
+        if (running != null && running.isRunning()) {
             running.kill9();
         }
     }
@@ -41,22 +41,22 @@ class BegunAnewTest {
         running.start();
         Await.until(
                 name + " is ready",
-                PATIENCE,
-                () -> running.logged().lines().anyMatch(line -> line.startsWith("ready ")));
-        running.stop(PATIENCE);
-        return running.logged();
+                TIMEOUT,
+                () -> running.logText().lines().anyMatch(line -> line.startsWith("ready ")));
+        running.stop(TIMEOUT);
+        return running.logText();
     }
 
-    private static String readyLine(String said) {
-        return said.lines()
+    private static String readyLine(String output) {
+        return output.lines()
                 .filter(line -> line.startsWith("ready "))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static void assertSaidTwice(String said, String what) {
-        assertThat(readyLine(said)).contains("with " + what);
-        assertThat(said).contains("begins with " + what);
+    private static void assertInReadyLineAndLog(String output, String text) {
+        assertThat(readyLine(output)).contains("with " + text);
+        assertThat(output).contains("begins with " + text);
     }
 
     @Test
@@ -64,8 +64,8 @@ class BegunAnewTest {
         String[] words = {Tool.KV, "server", "--port=" + port, "--data-dir=data"};
         String first = start("server", words);
         Path data = dir.toRealPath().resolve("data");
-        assertSaidTwice(first, "a new, empty directory " + data.resolve("node"));
-        assertSaidTwice(first, "a new, empty directory " + data.resolve("coordinator"));
+        assertInReadyLineAndLog(first, "a new, empty directory " + data.resolve("node"));
+        assertInReadyLineAndLog(first, "a new, empty directory " + data.resolve("coordinator"));
         assertThat(start("server", words)).doesNotContain("new, empty");
     }
 
@@ -82,9 +82,9 @@ class BegunAnewTest {
         Path data = dir.toRealPath().resolve("n1");
         String first = start("node", words);
         assertThat(readyLine(first)).startsWith("ready node n1 on 127.0.0.1:" + port);
-        assertSaidTwice(first, "a new, empty directory " + data);
+        assertInReadyLineAndLog(first, "a new, empty directory " + data);
         Tool.delete(data.resolve("store"));
-        assertSaidTwice(start("node", words), "a new, empty store " + data.resolve("store"));
+        assertInReadyLineAndLog(start("node", words), "a new, empty store " + data.resolve("store"));
     }
 
     @Test
@@ -97,9 +97,9 @@ class BegunAnewTest {
             "--data-dir=c1"
         };
         Path data = dir.toRealPath().resolve("c1");
-        assertSaidTwice(start("coordinator", words), "a new, empty directory " + data);
+        assertInReadyLineAndLog(start("coordinator", words), "a new, empty directory " + data);
         assertThat(start("coordinator", words)).doesNotContain("new, empty");
         Tool.delete(data.resolve("log"));
-        assertSaidTwice(start("coordinator", words), "a new, empty log in " + data);
+        assertInReadyLineAndLog(start("coordinator", words), "a new, empty log in " + data);
     }
 }

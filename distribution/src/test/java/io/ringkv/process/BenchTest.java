@@ -18,13 +18,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs short {@code kv bench} loads against a cluster that requires a login. */
 @Tag("process")
-class BenchTest extends AtOneNode {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+class BenchTest extends SharedClusterTestBase {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static Path password;
 
     @BeforeAll
-    static void closeTheCluster() throws IOException {
+    static void requireLogin() throws IOException {
         password = Files.writeString(cluster.dir().resolve("password"), "s3cret");
         String file = "--new-password-file=" + password;
         Tool.Result admin = Tool.kv(
@@ -34,7 +34,7 @@ class BenchTest extends AtOneNode {
     }
 
     @AfterAll
-    static void openItAgain() {
+    static void allowAnonymousAgain() {
         assertThat(kv("users", "set", "default", "on").exitCode()).isZero();
         assertThat(Tool.kv(cluster.dir(), server(), "", "users", "delete", "admin")
                         .exitCode())
@@ -56,7 +56,7 @@ class BenchTest extends AtOneNode {
     }
 
     @Test
-    void a_run_measures_reads_and_writes_and_leaves_no_key_but_those_of_others() {
+    void a_run_measures_reads_and_writes_and_deletes_only_its_own_keys() {
         assertThat(kv("put", "kv-bench:mine", "x").exitCode()).isZero();
         Tool.Result run = kv(
                 "bench",
@@ -86,9 +86,9 @@ class BenchTest extends AtOneNode {
                 .redirectError(err.toFile())
                 .start();
         try {
-            Await.until("it runs", PATIENCE, () -> Files.readString(err).contains("wrote 50 keys"));
+            Await.until("it runs", TIMEOUT, () -> Files.readString(err).contains("wrote 50 keys"));
             process.destroy();
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {
             process.destroyForcibly();
         }

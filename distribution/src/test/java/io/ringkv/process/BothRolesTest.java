@@ -22,7 +22,7 @@ import java.util.List;
 @Tag("process")
 @Tag("machine")
 class BothRolesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final Duration STOP = Duration.ofSeconds(12);
 
     private final List<RealServer> servers = new ArrayList<>();
@@ -50,7 +50,7 @@ class BothRolesTest {
         return server;
     }
 
-    private List<RealServer> three(String... inThisJvm) {
+    private List<RealServer> startThree(String... inThisJvm) {
         embedded = List.of(inThisJvm);
         List<Integer> ports = new ArrayList<>();
         List<String> peers = new ArrayList<>();
@@ -74,41 +74,41 @@ class BothRolesTest {
     private void awaitHealthy(int nodes) {
         Await.until(
                 "all are healthy",
-                PATIENCE,
+                TIMEOUT,
                 () -> servers.stream()
-                        .filter(RealServer::runs)
-                        .allMatch(one -> isHealthy(said(one, "STATUS"), nodes)));
+                        .filter(RealServer::isRunning)
+                        .allMatch(one -> isHealthy(replyText(one, "STATUS"), nodes)));
     }
 
     private static boolean isHealthy(String status, int nodes) {
         return status.contains("health=HEALTHY") && status.contains("nodes=" + nodes + " ");
     }
 
-    private static String said(RealServer server, String line) {
+    private static String replyText(RealServer server, String line) {
         try (Wire wire = server.wire(Duration.ofSeconds(2))) {
-            return wire.ask(line).toString();
+            return wire.call(line).toString();
         } catch (IOException e) {
             return "";
         }
     }
 
     @Test
-    void oneAloneIsAClusterAndKeepsItsData() throws IOException {
+    void aStandaloneServerIsAClusterAndKeepsItsData() throws IOException {
         int port = Tool.freePort();
         String[] ports = {"--coordinator-port=" + Tool.freePort(), "--log-port=" + Tool.freePort()};
         RealServer alone = server("s1", port, ports);
         awaitHealthy(1);
         try (Wire wire = alone.wire()) {
-            assertThat(wire.ask("PUT k v").field("acks")).isEqualTo("1/1");
+            assertThat(wire.call("PUT k v").field("acks")).isEqualTo("1/1");
         }
-        assertThat(alone.logged()).contains("ready server s1: ready node s1 on 127.0.0.1:" + port);
+        assertThat(alone.logText()).contains("ready server s1: ready node s1 on 127.0.0.1:" + port);
         assertThat(dir.resolve("ringkv-s1/coordinator/log")).isDirectory();
         assertThat(dir.resolve("ringkv-s1/node/identity.properties")).exists();
         assertThat(alone.stop(STOP)).isZero();
         alone.start();
         awaitHealthy(1);
         try (Wire wire = alone.wire()) {
-            assertThat(wire.ask("GET k").block()).asString().isEqualTo("v");
+            assertThat(wire.call("GET k").block()).asString().isEqualTo("v");
         }
     }
 
@@ -131,92 +131,92 @@ class BothRolesTest {
                 secret,
                 "--data-dir=" + dir.resolve("s1"));
         awaitHealthy(1);
-        assertThat(first.stop(PATIENCE)).isZero();
+        assertThat(first.stop(TIMEOUT)).isZero();
 
         first.start(peers);
-        first.awaitEnd(PATIENCE);
-        assertThat(first.logged()).contains("s1 has run standalone", "kv coordinators add");
+        first.awaitExit(TIMEOUT);
+        assertThat(first.logText()).contains("s1 has run standalone", "kv coordinators add");
 
         first.start();
         server("s2", two[0], peers, secret, "--data-dir=" + dir.resolve("s2"));
-        Await.until("both warnings", PATIENCE, () -> {
+        Await.until("both warnings", TIMEOUT, () -> {
             String found = Tool.kv(dir, first.address(), "", "doctor").out();
             return found.contains("kv coordinators add " + added)
                     && found.contains("only one replica");
         });
-        untilDone("coordinators", "add", added);
+        runUntilSuccess("coordinators", "add", added);
         assertThat(Tool.kv(dir, first.address(), "", "status").out())
                 .doesNotContain("kv coordinators add");
 
         for (String[] more : new String[][] {{}, {peers}}) {
-            assertThat(first.stop(PATIENCE)).isZero();
+            assertThat(first.stop(TIMEOUT)).isZero();
             Files.delete(first.log());
             first.start(more);
-            Await.until("s1 starts", PATIENCE, () -> first.logged().contains("ready server"));
+            Await.until("s1 starts", TIMEOUT, () -> first.logText().contains("ready server"));
         }
     }
 
     @Test
-    void noneOfThreeIsNeeded() throws IOException {
-        three();
+    void anyOneOfThreeServersCanFail() throws IOException {
+        startThree();
         for (RealServer lost : List.copyOf(servers)) {
             String key = "without:" + lost.name();
             lost.kill9();
             for (RealServer left : servers) {
-                if (left.runs()) {
+                if (left.isRunning()) {
                     Await.until(
                             left.name() + " takes a write",
-                            PATIENCE,
-                            () -> said(left, "PUT --level=quorum " + key + " v").contains("2/3"));
+                            TIMEOUT,
+                            () -> replyText(left, "PUT --level=quorum " + key + " v").contains("2/3"));
                 }
             }
             lost.start();
             awaitHealthy(3);
-            assertThat(said(lost, "EXISTS " + key)).contains("OK");
+            assertThat(replyText(lost, "EXISTS " + key)).contains("OK");
         }
     }
 
     @Test
-    void oneThatIsToldToStopHandsBothRolesOver() {
-        three("s2", "s3");
+    void aGracefulStopHandsOffBothRoles() {
+        startThree("s2", "s3");
         RealServer stopped = servers.get(0);
         assertThat(stopped.stop(STOP)).isZero();
-        assertThat(stopped.logged()).contains("NodeProcess stopped", "CoordinatorProcess stopped");
-        assertThat(stopped.logged().indexOf("NodeProcess stopped"))
-                .isLessThan(stopped.logged().indexOf("CoordinatorProcess stopped"));
-        assertThat(said(servers.get(1), "PUT k v")).contains("OK", "acks=2/3");
+        assertThat(stopped.logText()).contains("NodeProcess stopped", "CoordinatorProcess stopped");
+        assertThat(stopped.logText().indexOf("NodeProcess stopped"))
+                .isLessThan(stopped.logText().indexOf("CoordinatorProcess stopped"));
+        assertThat(replyText(servers.get(1), "PUT k v")).contains("OK", "acks=2/3");
     }
 
-    private void untilDone(String... words) {
+    private void runUntilSuccess(String... words) {
         String server = "127.0.0.1:" + servers.get(0).port();
         Await.until(
                 String.join(" ", words),
-                PATIENCE,
+                TIMEOUT,
                 () -> Tool.kv(dir, server, "", words).exitCode() == 0);
     }
 
     @Test
-    void whoseCoordinatorIsRemovedEndsAndWhoseNodeWasIsNotStartedAgain() {
-        three("s1", "s3");
+    void aServerExitsWhenItsCoordinatorIsRemovedAndCannotRestartAfterItsNodeIsRemoved() {
+        startThree("s1", "s3");
         RealServer removed = servers.get(2);
-        untilDone("set-replicas", "2");
-        untilDone("remove", "s3");
-        assertThat(removed.runs()).isTrue();
+        runUntilSuccess("set-replicas", "2");
+        runUntilSuccess("remove", "s3");
+        assertThat(removed.isRunning()).isTrue();
         assertThat(removed.stop(STOP)).isZero();
         removed.embedded(false).start();
-        removed.awaitEnd(PATIENCE);
-        assertThat(removed.logged()).contains("kv server: ", "s3 was removed from the cluster");
-        untilDone("coordinators", "remove", "s3");
+        removed.awaitExit(TIMEOUT);
+        assertThat(removed.logText()).contains("kv server: ", "s3 was removed from the cluster");
+        runUntilSuccess("coordinators", "remove", "s3");
         Tool.Result kept = Tool.kv(
                 dir, "127.0.0.1:" + servers.get(0).port(), "", "coordinators", "remove", "s2");
         assertThat(kept.err()).contains("s2 also runs a node with data", "kv drain s2");
         assertThat(kept.exitCode()).isNotZero();
-        untilDone("set-replicas", "1");
-        untilDone("drain", "s2");
-        untilDone("coordinators", "remove", "s2");
-        servers.get(1).awaitEnd(PATIENCE);
-        assertThat(servers.get(1).logged()).contains("kv server: ", "have removed this one");
-        assertThat(servers.get(0).runs()).isTrue();
+        runUntilSuccess("set-replicas", "1");
+        runUntilSuccess("drain", "s2");
+        runUntilSuccess("coordinators", "remove", "s2");
+        servers.get(1).awaitExit(TIMEOUT);
+        assertThat(servers.get(1).logText()).contains("kv server: ", "have removed this one");
+        assertThat(servers.get(0).isRunning()).isTrue();
     }
 
     @Test
@@ -227,14 +227,14 @@ class BothRolesTest {
                 "s1", port, "--coordinator-port=" + coordinator, "--log-port=" + Tool.freePort());
         awaitHealthy(1);
         RealServer same = server("s2", Tool.freePort(), "--coordinator-port=" + coordinator);
-        same.awaitEnd(PATIENCE);
+        same.awaitExit(TIMEOUT);
         assertThat(same.process().exitValue()).isEqualTo(1);
-        assertThat(same.logged())
+        assertThat(same.logText())
                 .contains("kv server: cannot start: cannot listen on 127.0.0.1:" + coordinator);
         Files.createFile(Files.createDirectory(dir.resolve("n")).resolve("identity.properties"));
         RealServer foreign = server("s3", Tool.freePort(), "--data-dir=" + dir.resolve("n"));
-        foreign.awaitEnd(PATIENCE);
-        assertThat(foreign.logged()).contains("belongs to a storage node; give this server a dir");
-        assertThat(other.runs()).isTrue();
+        foreign.awaitExit(TIMEOUT);
+        assertThat(foreign.logText()).contains("belongs to a storage node; give this server a dir");
+        assertThat(other.isRunning()).isTrue();
     }
 }

@@ -36,7 +36,7 @@ class ClassArchiveTest {
 
     /** Each dump would use a second of CPU time in the background, while the user runs the first commands. */
     @Test
-    void ofManyFirstCommandsOneMakesIt() throws IOException {
+    void onlyOneOfManyConcurrentFirstCommandsCreatesTheArchive() throws IOException {
         Path kv = Path.of(Tool.KV).toAbsolutePath();
         Files.createDirectory(home.resolve("bin"));
         Files.copy(kv, home.resolve("bin/kv"));

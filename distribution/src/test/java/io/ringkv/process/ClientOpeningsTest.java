@@ -20,24 +20,24 @@ import java.util.List;
 
 /** Replays the exact handshakes of Redis clients in other languages, and checks the replies as those clients do. */
 @Tag("process")
-class ClientOpeningsTest extends AtOneNode {
+class ClientOpeningsTest extends SharedClusterTestBase {
     private static final int SLOTS = 16_384;
 
     /** redis/redis-py v8.1.0: on_connect_check_health in redis/connection.py, initialize in redis/cluster.py. */
     @Test
     void redisPy8GetsWhatItChecks() throws IOException {
-        for (int port : List.of(node.port(), node.port() + SECOND_PORT)) {
+        for (int port : List.of(node.port(), node.port() + CLUSTER_PORT_OFFSET)) {
             try (RespWire wire = new RespWire(port)) {
-                assertThat(protocolOf(ask(wire, "HELLO 3"))).isEqualTo(3L);
+                assertThat(protocolOf(call(wire, "HELLO 3"))).isEqualTo(3L);
                 // The client accepts any error reply here, as long as the connection stays open.
-                assertThat(wire.ask(words(
+                assertThat(wire.call(words(
                                 "CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type internal-ip")))
                         .startsWith("-ERR ");
-                assertThat(wire.ask(words("CLIENT SETINFO LIB-NAME redis-py")))
+                assertThat(wire.call(words("CLIENT SETINFO LIB-NAME redis-py")))
                         .isEqualTo("+OK\r\n");
-                assertThat(wire.ask(words("CLIENT SETINFO LIB-VER 8.1.0"))).isEqualTo("+OK\r\n");
-                checkSlots(ask(wire, "CLUSTER SLOTS"));
-                checkCommands(ask(wire, "COMMAND"));
+                assertThat(wire.call(words("CLIENT SETINFO LIB-VER 8.1.0"))).isEqualTo("+OK\r\n");
+                checkSlots(call(wire, "CLUSTER SLOTS"));
+                checkCommands(call(wire, "COMMAND"));
             }
         }
     }
@@ -45,31 +45,31 @@ class ClientOpeningsTest extends AtOneNode {
     /** redis/go-redis v9.22.0: initConn in redis.go, readReply of CommandsInfoCmd and ClusterSlotsCmd in command.go. */
     @Test
     void goRedis9GetsWhatItChecks() throws IOException {
-        for (int port : List.of(node.port(), node.port() + SECOND_PORT)) {
+        for (int port : List.of(node.port(), node.port() + CLUSTER_PORT_OFFSET)) {
             try (RespWire wire = new RespWire(port)) {
-                assertThat(protocolOf(ask(wire, "hello 3"))).isEqualTo(3L);
-                assertThat(wire.ask(words(
+                assertThat(protocolOf(call(wire, "hello 3"))).isEqualTo(3L);
+                assertThat(wire.call(words(
                                 "client maint_notifications on moving-endpoint-type internal-ip")))
                         .startsWith("-ERR ");
                 wire.send(RespWire.command(words("client setinfo LIB-NAME go-redis(,go1.25.0)"))
                         + RespWire.command(words("client setinfo LIB-VER 9.22.0")));
-                assertThat(wire.answer()).isEqualTo("+OK\r\n");
-                assertThat(wire.answer()).isEqualTo("+OK\r\n");
-                checkSlots(ask(wire, "cluster slots"));
-                checkCommands(ask(wire, "command"));
+                assertThat(wire.readReply()).isEqualTo("+OK\r\n");
+                assertThat(wire.readReply()).isEqualTo("+OK\r\n");
+                checkSlots(call(wire, "cluster slots"));
+                checkCommands(call(wire, "command"));
             }
         }
     }
 
     @Test
-    void noSlotIsMissingWhileAnotherNodeTakesOver() throws IOException {
+    void noSlotIsMissingDuringAFailover() throws IOException {
         RealServer killed = cluster.others(node).get(0);
-        Object killedPort = (long) killed.port() + SECOND_PORT;
+        Object killedPort = (long) killed.port() + CLUSTER_PORT_OFFSET;
         try (RespWire wire = new RespWire(node.port())) {
-            assertThat(checkSlots(ask(wire, "CLUSTER SLOTS"))).contains(killedPort);
+            assertThat(checkSlots(call(wire, "CLUSTER SLOTS"))).contains(killedPort);
             killed.kill9();
             Await.until("others have its slots", Duration.ofSeconds(60), () -> {
-                List<Object> ports = checkSlots(ask(wire, "CLUSTER SLOTS"));
+                List<Object> ports = checkSlots(call(wire, "CLUSTER SLOTS"));
                 return !ports.contains(killedPort);
             });
         } finally {
@@ -84,8 +84,8 @@ class ClientOpeningsTest extends AtOneNode {
 
     /** Returns the decoded reply: numbers, strings as bytes, and lists, which also represent sets and maps. */
     @SuppressWarnings("deprecation") // The other method is for connections with pushes.
-    private static List<?> ask(RespWire wire, String command) throws IOException {
-        byte[] answer = wire.ask(words(command)).getBytes(StandardCharsets.ISO_8859_1);
+    private static List<?> call(RespWire wire, String command) throws IOException {
+        byte[] answer = wire.call(words(command)).getBytes(StandardCharsets.ISO_8859_1);
         return (List<?>) Protocol.read(new RedisInputStream(new ByteArrayInputStream(answer)));
     }
 

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /** Tests which port a node opens for Redis Cluster clients, and its replies there. */
 @Tag("process")
 class ClusterPortTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-    private static final int ABOVE = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final int CLUSTER_PORT_OFFSET = 10_000;
 
     private static RealCluster cluster;
 
@@ -36,40 +36,40 @@ class ClusterPortTest {
     private static String ping(int port) throws IOException {
         try (RespWire wire = new RespWire(port)) {
             // An inline command, as on a Redis port.
-            return wire.send("PING\r\n").answer();
+            return wire.send("PING\r\n").readReply();
         }
     }
 
-    private static ServerSocket taken(int port) throws IOException {
+    private static ServerSocket occupy(int port) throws IOException {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
     }
 
     @Test
-    void itIsTheUsualPortPlusTenThousand() throws IOException {
+    void theDefaultIsTheMainPortPlusTenThousand() throws IOException {
         // The other tests add nodes to the shared cluster, and those take slots.
         try (RealCluster own = RealCluster.embedded(1);
-                RespWire wire = new RespWire(own.nodes().get(0).port() + ABOVE)) {
-            int port = own.nodes().get(0).port() + ABOVE;
+                RespWire wire = new RespWire(own.nodes().get(0).port() + CLUSTER_PORT_OFFSET)) {
+            int port = own.nodes().get(0).port() + CLUSTER_PORT_OFFSET;
             assertThat(ping(port)).isEqualTo("+PONG\r\n");
-            assertThat(wire.ask("SET", "a", "1")).isEqualTo("+OK\r\n");
-            assertThat(wire.ask("MGET", "a", "b"))
+            assertThat(wire.call("SET", "a", "1")).isEqualTo("+OK\r\n");
+            assertThat(wire.call("MGET", "a", "b"))
                     .isEqualTo("-CROSSSLOT Keys in request don't hash to the same slot\r\n");
-            assertThat(wire.ask("CLUSTER", "SLOTS"))
+            assertThat(wire.call("CLUSTER", "SLOTS"))
                     .startsWith("*1\r\n*3\r\n:0\r\n:16383\r\n*4\r\n$9\r\n127.0.0.1\r\n:" + port
                             + "\r\n$40\r\n");
-            assertThat(wire.ask("CLUSTER", "INFO")).contains("cluster_state:ok\r\n");
+            assertThat(wire.call("CLUSTER", "INFO")).contains("cluster_state:ok\r\n");
         }
     }
 
     @Test
-    void aRedisPortThatIsTakenEndsANodeUnlessItIsOptional() throws IOException {
-        try (ServerSocket other = taken(Tool.freePort())) {
+    void aNodeExitsIfItsRedisPortIsTakenUnlessThePortIsOptional() throws IOException {
+        try (ServerSocket other = occupy(Tool.freePort())) {
             String option = "--redis-port=" + other.getLocalPort();
             RealServer node = cluster.node("n9", Tool.freePort(), option);
             node.start();
-            node.awaitEnd(PATIENCE);
+            node.awaitExit(TIMEOUT);
             assertThat(node.process().exitValue()).isEqualTo(1);
-            assertThat(node.logged()).contains("stop it, or choose another --redis-port");
+            assertThat(node.logText()).contains("stop it, or choose another --redis-port");
 
             RealServer alone = new RealServer(
                     "n10",
@@ -84,8 +84,8 @@ class ClusterPortTest {
                             option));
             alone.start("--redis-port-if-free");
             try {
-                Await.until("it is ready", PATIENCE, () -> alone.logged().contains("ready node"));
-                assertThat(alone.logged()).contains("is taken").doesNotContain("; Redis port");
+                Await.until("it is ready", TIMEOUT, () -> alone.logText().contains("ready node"));
+                assertThat(alone.logText()).contains("is taken").doesNotContain("; Redis port");
             } finally {
                 alone.kill9();
             }
@@ -95,19 +95,19 @@ class ClusterPortTest {
     @Test
     void aNodeWhoseDefaultIsTakenTakesAFreePortAndNamesIt() throws IOException {
         int port = Tool.freePort();
-        try (ServerSocket other = taken(port + ABOVE)) {
+        try (ServerSocket other = occupy(port + CLUSTER_PORT_OFFSET)) {
             RealServer node = cluster.node("n7", port);
             node.start();
             Pattern named = Pattern.compile("WARN .* on port ([0-9]+), because port "
                     + other.getLocalPort() + " is taken; --cluster-port");
             Await.until(
                     "the node names its port",
-                    PATIENCE,
-                    () -> named.matcher(node.logged()).find());
-            Matcher found = named.matcher(node.logged());
+                    TIMEOUT,
+                    () -> named.matcher(node.logText()).find());
+            Matcher found = named.matcher(node.logText());
             assertThat(found.find()).isTrue();
             int free = Integer.parseInt(found.group(1));
-            Await.until("it answers there", PATIENCE, () -> ping(free).equals("+PONG\r\n"));
+            Await.until("it answers there", TIMEOUT, () -> ping(free).equals("+PONG\r\n"));
             node.kill9();
         }
     }
@@ -115,12 +115,12 @@ class ClusterPortTest {
     @Test
     void aNodeWhoseChosenPortIsTakenDoesNotStart() throws IOException {
         int chosen = Tool.freePort();
-        try (ServerSocket other = taken(chosen)) {
+        try (ServerSocket other = occupy(chosen)) {
             RealServer node = cluster.node("n8", Tool.freePort(), "--cluster-port=" + chosen);
             node.start();
-            node.awaitEnd(PATIENCE);
+            node.awaitExit(TIMEOUT);
             assertThat(node.process().exitValue()).isEqualTo(1);
-            assertThat(node.logged())
+            assertThat(node.logText())
                     .contains(
                             "kv node: cannot start: cannot listen on 127.0.0.1:"
                                     + other.getLocalPort()
@@ -143,12 +143,12 @@ class ClusterPortTest {
                         "--log-port=" + Tool.freePort(),
                         "--data-dir=" + cluster.dir().resolve("s1")));
         server.start();
-        Await.until("it serves every slot", PATIENCE, () -> {
-            try (RespWire wire = new RespWire(port + ABOVE)) {
-                return wire.ask("CLUSTER", "INFO").contains("cluster_state:ok")
-                        && wire.ask("SET", "a", "1").equals("+OK\r\n");
+        Await.until("it serves every slot", TIMEOUT, () -> {
+            try (RespWire wire = new RespWire(port + CLUSTER_PORT_OFFSET)) {
+                return wire.call("CLUSTER", "INFO").contains("cluster_state:ok")
+                        && wire.call("SET", "a", "1").equals("+OK\r\n");
             }
         });
-        assertThat(server.stop(PATIENCE)).isZero();
+        assertThat(server.stop(TIMEOUT)).isZero();
     }
 }

@@ -29,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
  * idempotent.
  */
 final class ClusterRounds implements AutoCloseable {
-    private static final int ENOUGH = 10;
+    private static final int ROUNDS_TO_AWAIT = 10;
     /** Slot moves yield to client load, so the clients pause between rounds. */
     private static final long PAUSE_NANOS = 50_000_000;
 
@@ -38,7 +38,7 @@ final class ClusterRounds implements AutoCloseable {
 
     /** Waits until every client has completed more rounds. */
     void awaitMore() {
-        all.forEach(rounds -> rounds.awaitMore(ENOUGH));
+        all.forEach(rounds -> rounds.awaitMore(ROUNDS_TO_AWAIT));
     }
 
     /** Stops the rounds, and checks through this port that every acknowledged write is present. */
@@ -60,7 +60,7 @@ final class ClusterRounds implements AutoCloseable {
     }
 
     private void add(String name, int seed, RespRounds.Client client) {
-        all.add(new RespRounds(name + seed, List.of(seed), port -> new Lasting() {
+        all.add(new RespRounds(name + seed, List.of(seed), port -> new PersistentClient() {
             @Override
             public void round(String id) throws RespRounds.Interrupted {
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -70,7 +70,7 @@ final class ClusterRounds implements AutoCloseable {
     }
 
     /** A client that is reused for all rounds. */
-    private abstract static class Lasting implements RespRounds.Client {
+    private abstract static class PersistentClient implements RespRounds.Client {
         @Override
         public void close() {
             // The client stays open for the next round.
@@ -81,7 +81,7 @@ final class ClusterRounds implements AutoCloseable {
         redis.clients.jedis.RedisClusterClient jedis =
                 redis.clients.jedis.RedisClusterClient.create(new HostAndPort("127.0.0.1", seed));
         clients.add(jedis);
-        add("jedis", seed, new Lasting() {
+        add("jedis", seed, new PersistentClient() {
             @Override
             public void round(String id) throws RespRounds.Interrupted {
                 try {
@@ -111,7 +111,7 @@ final class ClusterRounds implements AutoCloseable {
                 .build());
         RedisAdvancedClusterCommands<String, String> redis = client.connect().sync();
         clients.add(client::shutdown);
-        add("lettuce", seed, new Lasting() {
+        add("lettuce", seed, new PersistentClient() {
             @Override
             public void round(String id) throws RespRounds.Interrupted {
                 try {
@@ -133,14 +133,14 @@ final class ClusterRounds implements AutoCloseable {
 
     /** Uses redis-cli: each command is a new process, which contacts the seed node first. */
     void commandLine(Path dir, int seed) {
-        add("cli", seed, new Lasting() {
+        add("cli", seed, new PersistentClient() {
             @Override
             public void round(String id) throws RespRounds.Interrupted {
-                assertThat(ask("SET", id, id, "EX", "5000")).isEqualTo("OK");
-                assertThat(ask("GET", id)).isEqualTo(id);
+                assertThat(call("SET", id, id, "EX", "5000")).isEqualTo("OK");
+                assertThat(call("GET", id)).isEqualTo(id);
             }
 
-            private String ask(String... words) throws RespRounds.Interrupted {
+            private String call(String... words) throws RespRounds.Interrupted {
                 List<String> command = new ArrayList<>(List.of(
                         "timeout", "10", "redis-cli", "-c", "-e", "-p", Integer.toString(seed)));
                 command.addAll(Arrays.asList(words));

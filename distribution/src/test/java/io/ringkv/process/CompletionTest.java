@@ -84,7 +84,7 @@ class CompletionTest {
     }
 
     @Test
-    void bashAsksTheScriptForKv() {
+    void theScriptRegistersItselfForKvInBash() {
         String run = "source '" + script("bash") + "'; complete -p kv";
         assertThat(Tool.run(dir, "", "bash", "-c", run).out()).contains("-F _kv kv");
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 @Tag("load")
 class CoordinatorGroupTest {
     private static final int KEYS = 400;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LONGER_THAN_ELECTIONS = Duration.ofSeconds(5);
 
     private RealCluster cluster;
@@ -33,15 +33,15 @@ class CoordinatorGroupTest {
         for (RealServer one : cluster.coordinators()) {
             Await.until(
                     one.name() + " has the log",
-                    Tool.PATIENCE,
-                    () -> ask(one, "LIST_NODES").items().size() == 3);
+                    Tool.TIMEOUT,
+                    () -> request(one, "LIST_NODES").items().size() == 3);
         }
     }
 
     /** Stops a follower. Its next start is in a separate process. */
     private RealServer stoppedFollower() {
         RealServer follower = follower();
-        assertThat(follower.stop(PATIENCE)).isZero();
+        assertThat(follower.stop(TIMEOUT)).isZero();
         return follower.embedded(false);
     }
 
@@ -52,16 +52,16 @@ class CoordinatorGroupTest {
 
     private static String leaderAsSeenBy(RealServer coordinator) throws IOException {
         try (Wire wire = coordinator.wire(Duration.ofSeconds(1))) {
-            return String.valueOf(wire.ask("INFO").field("leader"));
+            return String.valueOf(wire.call("INFO").field("leader"));
         }
     }
 
     private static boolean leads(RealServer coordinator) throws IOException {
-        return coordinator.runs() && leaderAsSeenBy(coordinator).equals(coordinator.name());
+        return coordinator.isRunning() && leaderAsSeenBy(coordinator).equals(coordinator.name());
     }
 
     private RealServer leader() {
-        Await.until("a leader", PATIENCE, () -> findLeader() != null);
+        Await.until("a leader", TIMEOUT, () -> findLeader() != null);
         return findLeader();
     }
 
@@ -81,7 +81,7 @@ class CoordinatorGroupTest {
     private RealServer follower() {
         RealServer leader = leader();
         return cluster.coordinators().stream()
-                .filter(one -> one != leader && one.runs())
+                .filter(one -> one != leader && one.isRunning())
                 .findFirst()
                 .orElseThrow();
     }
@@ -89,18 +89,18 @@ class CoordinatorGroupTest {
     /** Only prints the election time, because a busy machine takes longer than the intended two seconds. */
     private void awaitNewLeader(String what) {
         long began = System.nanoTime();
-        Await.until(what, PATIENCE, () -> findLeader() != null);
+        Await.until(what, TIMEOUT, () -> findLeader() != null);
         System.out.printf("%s after %d ms%n", what, (System.nanoTime() - began) / 1_000_000);
     }
 
-    private static Reply ask(RealServer server, String line) throws IOException {
+    private static Reply request(RealServer server, String line) throws IOException {
         try (Wire wire = server.wire()) {
-            return wire.ask(line);
+            return wire.call(line);
         }
     }
 
     /** Returns a second process with the same id on other ports, as if an operator had copied the command. */
-    private RealServer elsewhere(RealServer one, Path dir) {
+    private RealServer duplicateOf(RealServer one, Path dir) {
         int port = Tool.freePort();
         String peers = cluster.coordinators().stream()
                 .map(each -> each == one
@@ -127,17 +127,17 @@ class CoordinatorGroupTest {
         }
     }
 
-    private void awaitNodeState(RealServer asked, RealServer node, String state) {
+    private void awaitNodeState(RealServer coordinatorToQuery, RealServer node, String state) {
         Await.until(
                 node.name() + " is " + state,
-                PATIENCE,
-                () -> ask(asked, "LIST_NODES").items().stream()
+                TIMEOUT,
+                () -> request(coordinatorToQuery, "LIST_NODES").items().stream()
                         .anyMatch(item -> item.word(1).equals(node.name())
                                 && state.equals(item.field("state"))));
     }
 
     @Test
-    void whenTheLeaderIsKilledWritesGoOnAndTheNextOneSeesANodeDie() throws IOException {
+    void writesContinueWhenTheLeaderIsKilledAndTheNewLeaderDetectsADeadNode() throws IOException {
         start("c1", "c2", "c3", "n1");
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
@@ -147,7 +147,7 @@ class CoordinatorGroupTest {
             writers.awaitMore(300);
             Await.until(
                     "the status names who is away",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> RealCluster.status(follower())
                             .items()
                             .toString()
@@ -168,18 +168,18 @@ class CoordinatorGroupTest {
     }
 
     @Test
-    void anyCoordinatorAnswersAndPassesChangesOn() throws IOException {
+    void anyCoordinatorRepliesAndForwardsChanges() throws IOException {
         start();
         RealServer follower = follower();
-        assertThat(ask(follower, "LIST_NODES").items()).hasSize(3);
-        assertThat(ask(follower, "STATUS").field("health")).isEqualTo("HEALTHY");
-        assertThat(ask(follower, "SET_REPLICAS 2").isOk()).isTrue();
+        assertThat(request(follower, "LIST_NODES").items()).hasSize(3);
+        assertThat(request(follower, "STATUS").field("health")).isEqualTo("HEALTHY");
+        assertThat(request(follower, "SET_REPLICAS 2").isOk()).isTrue();
         Await.until(
                 "everybody knows",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.coordinators().stream()
                         .allMatch(one -> statusField(one, "replicas").equals("2")));
-        Tool.demand(
+        Tool.runOrFail(
                 cluster.dir(),
                 Tool.KV,
                 "drain",
@@ -188,12 +188,12 @@ class CoordinatorGroupTest {
                 "--timeout=60s",
                 "--server=127.0.0.1:" + follower.port());
         awaitNodeState(leader(), cluster.nodes().get(0), "DRAINING");
-        assertThat(ask(follower, "LIST_COORDINATORS").items()).hasSize(3);
+        assertThat(request(follower, "LIST_COORDINATORS").items()).hasSize(3);
     }
 
-    private static String statusField(RealServer asked, String field) {
+    private static String statusField(RealServer coordinatorToQuery, String field) {
         try {
-            return String.valueOf(RealCluster.status(asked).field(field));
+            return String.valueOf(RealCluster.status(coordinatorToQuery).field(field));
         } catch (IOException e) {
             return "";
         }
@@ -210,7 +210,7 @@ class CoordinatorGroupTest {
             gone.forEach(RealServer::kill9);
             Await.until(
                     "the one that is left says so",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> RealCluster.status(left).items().toString().contains("no majority"));
             writers.awaitMore(300);
             left.kill9();
@@ -225,7 +225,7 @@ class CoordinatorGroupTest {
     }
 
     @Test
-    void oneWhoseDiskWasLostIsTakenInAnew() throws IOException {
+    void aCoordinatorWhoseDiskWasLostRejoins() throws IOException {
         start("c1", "c2", "c3");
         RealServer lost = follower();
         lost.kill9();
@@ -233,16 +233,16 @@ class CoordinatorGroupTest {
         lost.start();
         Await.until(
                 "it is taken in",
-                PATIENCE,
-                () -> lost.logged().contains(lost.name() + " is one of the coordinators again"));
+                TIMEOUT,
+                () -> lost.logText().contains(lost.name() + " is one of the coordinators again"));
         Await.until(
                 "it knows the nodes",
-                PATIENCE,
-                () -> ask(lost, "LIST_NODES").items().size() == 3);
+                TIMEOUT,
+                () -> request(lost, "LIST_NODES").items().size() == 3);
         leader().kill9();
         awaitNewLeader("a new leader");
         Await.until(
-                "a change", PATIENCE, () -> ask(follower(), "SET_REPLICAS 2").isOk());
+                "a change", TIMEOUT, () -> request(follower(), "SET_REPLICAS 2").isOk());
     }
 
     /**
@@ -250,12 +250,12 @@ class CoordinatorGroupTest {
      * yet.
      */
     @Test
-    void oneThatEndedWhileItWasTakenInIsTakenInByTheNextStart() throws IOException {
+    void anInterruptedRejoinCompletesAtTheNextStart() throws IOException {
         start();
         RealServer lost = stoppedFollower().embedded(true);
         RealServer leader = leader();
-        assertThat(ask(leader, "REMOVE_COORDINATOR " + lost.name()).isOk()).isTrue();
-        String known = ask(leader, "INFO").field("cluster");
+        assertThat(request(leader, "REMOVE_COORDINATOR " + lost.name()).isOk()).isTrue();
+        String known = request(leader, "INFO").field("cluster");
         Path directory = cluster.dir().resolve(lost.name());
         Tool.delete(directory);
         Files.createDirectories(directory);
@@ -266,16 +266,16 @@ class CoordinatorGroupTest {
         lost.start();
         Await.until(
                 "it is taken in",
-                PATIENCE,
-                () -> lost.logged().contains(lost.name() + " is one of the coordinators again"));
-        assertThat(ask(leader(), "LIST_COORDINATORS").items()).hasSize(3);
+                TIMEOUT,
+                () -> lost.logText().contains(lost.name() + " is one of the coordinators again"));
+        assertThat(request(leader(), "LIST_COORDINATORS").items()).hasSize(3);
     }
 
     /**
      * Together with a coordinator that missed the last change, it would form a majority, and that change would be lost.
      */
     @Test
-    void aDirectoryThatAnotherOneTookThePlaceOfHasNoVote() throws IOException {
+    void aReplacedDataDirectoryCannotVote() throws IOException {
         start("c1", "c2", "c3");
         RealServer replaced = follower();
         Path home = cluster.dir().resolve(replaced.name());
@@ -285,8 +285,8 @@ class CoordinatorGroupTest {
         replaced.start();
         Await.until(
                 "it is taken in",
-                PATIENCE,
-                () -> replaced.logged()
+                TIMEOUT,
+                () -> replaced.logText()
                         .contains(replaced.name() + " is one of the coordinators again"));
         RealServer newest = leader();
         RealServer behind = cluster.coordinators().stream()
@@ -294,7 +294,7 @@ class CoordinatorGroupTest {
                 .findFirst()
                 .orElseThrow();
         behind.kill9();
-        Await.until("a change", PATIENCE, () -> ask(newest, "SET_REPLICAS 2").isOk());
+        Await.until("a change", TIMEOUT, () -> request(newest, "SET_REPLICAS 2").isOk());
         newest.kill9();
         replaced.kill9();
         Tool.delete(home);
@@ -306,16 +306,16 @@ class CoordinatorGroupTest {
         newest.start();
         awaitNewLeader("a leader with the newest log");
         Await.until(
-                "the change", PATIENCE, () -> ask(newest, "STATUS").longField("replicas", 0) == 2);
-        replaced.awaitEnd(PATIENCE);
-        assertThat(replaced.logged()).contains("another directory has replaced this one");
+                "the change", TIMEOUT, () -> request(newest, "STATUS").longField("replicas", 0) == 2);
+        replaced.awaitExit(TIMEOUT);
+        assertThat(replaced.logText()).contains("another directory has replaced this one");
     }
 
     @Test
-    void oneThatWasRemovedWhileItWasAwayEndsAndSaysSo() throws IOException {
+    void aCoordinatorThatWasRemovedWhileDownExitsAndSaysWhy() throws IOException {
         start();
         RealServer removed = stoppedFollower();
-        Tool.demand(
+        Tool.runOrFail(
                 cluster.dir(),
                 Tool.KV,
                 "coordinators",
@@ -324,8 +324,8 @@ class CoordinatorGroupTest {
                 "--timeout=60s",
                 "--server=127.0.0.1:" + leader().port());
         removed.start();
-        removed.awaitEnd(PATIENCE);
-        assertThat(removed.logged())
+        removed.awaitExit(TIMEOUT);
+        assertThat(removed.logText())
                 .contains(
                         "was removed from the coordinators",
                         "remove " + cluster.dir().resolve(removed.name()) + ", start it");
@@ -333,65 +333,65 @@ class CoordinatorGroupTest {
     }
 
     @Test
-    void nobodyIsAddedWhereNobodyAnswers() throws IOException {
+    void anUnreachableCoordinatorIsNotAdded() throws IOException {
         start();
-        Reply reply = ask(follower(), "ADD_COORDINATOR c4 127.0.0.1 1");
+        Reply reply = request(follower(), "ADD_COORDINATOR c4 127.0.0.1 1");
         assertThat(reply.text()).contains("no coordinator answers at 127.0.0.1:1");
-        assertThat(ask(follower(), "LIST_COORDINATORS").items()).hasSize(3);
+        assertThat(request(follower(), "LIST_COORDINATORS").items()).hasSize(3);
     }
 
     @Test
-    void whoseDirectoryVanishesEnds() throws IOException {
+    void aServerExitsWhenItsDirectoryVanishes() throws IOException {
         start("c1", "n1");
         for (RealServer server : List.of(cluster.coordinator(), cluster.nodes().get(0))) {
             // Move the directory atomically, because the server would create new files while it is
             // deleted file by file.
             Path dir = cluster.dir().resolve(server.name());
             Files.move(dir, cluster.dir().resolve(server.name() + "-elsewhere"));
-            server.awaitEnd(PATIENCE);
-            assertThat(server.logged()).contains("was removed or replaced while it was in use");
+            server.awaitExit(TIMEOUT);
+            assertThat(server.logText()).contains("was removed or replaced while it was in use");
         }
     }
 
     @Test
-    void aLeaderThatIsToldToStopHandsTheLeadOver() throws IOException {
+    void aLeaderTransfersLeadershipOnAGracefulStop() throws IOException {
         start();
         RealServer stopped = leader();
         assertThat(stopped.stop(Duration.ofSeconds(9))).isZero();
-        assertThat(stopped.logged()).contains("leads from now on");
+        assertThat(stopped.logText()).contains("leads from now on");
         awaitNewLeader("the next leader");
     }
 
     @Test
-    void whoIsNotTheOneThatTheOthersKnowIsRefused() throws IOException {
+    void aCoordinatorWithTheWrongIdentityIsRefused() throws IOException {
         start();
         RealServer one = stoppedFollower();
         Path identity = cluster.dir().resolve(one.name()).resolve("coordinator.properties");
         String known = Files.readString(identity);
         Files.writeString(identity, known.replaceAll("(?m)^cluster=.*$", "cluster=another"));
         one.start();
-        one.awaitEnd(PATIENCE);
-        assertThat(one.logged()).contains("belongs to cluster another", "start", "--data-dir");
+        one.awaitExit(TIMEOUT);
+        assertThat(one.logText()).contains("belongs to cluster another", "start", "--data-dir");
         Files.writeString(identity, known.replaceAll("(?m)^id=.*$", "id=c9"));
         one.start();
-        one.awaitEnd(PATIENCE);
-        assertThat(one.logged()).contains("belongs to coordinator c9");
+        one.awaitExit(TIMEOUT);
+        assertThat(one.logText()).contains("belongs to coordinator c9");
         Files.writeString(identity, known);
 
         Path copy = cluster.dir().resolve("copy");
         copyOf(cluster.dir().resolve(one.name()), copy);
         one.embedded(true).start();
         for (Path dir : List.of(copy, cluster.dir().resolve("empty"))) {
-            RealServer twin = elsewhere(one, dir);
+            RealServer twin = duplicateOf(one, dir);
             twin.start();
-            twin.awaitEnd(PATIENCE);
-            assertThat(twin.logged())
+            twin.awaitExit(TIMEOUT);
+            assertThat(twin.logText())
                     .contains(
                             "the others know coordinator " + one.name() + " at 127.0.0.1:"
                                     + one.port(),
                             "To move");
         }
-        assertThat(ask(leader(), "LIST_COORDINATORS").items()).hasSize(3);
-        assertThat(one.runs()).isTrue();
+        assertThat(request(leader(), "LIST_COORDINATORS").items()).hasSize(3);
+        assertThat(one.isRunning()).isTrue();
     }
 }

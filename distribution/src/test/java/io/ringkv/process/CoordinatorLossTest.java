@@ -19,7 +19,7 @@ import java.time.Duration;
 @Tag("load")
 class CoordinatorLossTest {
     private static final int KEYS = 400;
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private RealCluster cluster;
 
@@ -47,11 +47,11 @@ class CoordinatorLossTest {
             cluster.coordinator().start();
             for (RealServer node : cluster.nodes()) {
                 awaitLine(node, "reads and writes go on without this coordinator");
-                assertThat(node.logged())
+                assertThat(node.logText())
                         .contains("belongs to cluster " + before.field("cluster"), "--rebuild");
             }
             writers.awaitMore(300);
-            assertThat(cluster.nodes()).allMatch(RealServer::runs);
+            assertThat(cluster.nodes()).allMatch(RealServer::isRunning);
 
             loseTheCoordinator();
             cluster.coordinator().start("--rebuild");
@@ -76,7 +76,7 @@ class CoordinatorLossTest {
     }
 
     @Test
-    void nodesThatWereAllDownCarryItOnTheirDisksAndWhoIsMissingIsNamed() throws IOException {
+    void aRebuildAfterAllNodesWereDownUsesTheirSavedViewsAndNamesMissingNodes() throws IOException {
         start("coordinator", "n1", "n2", "n3");
         Writers writers = new Writers(cluster.nodes(), 4, KEYS);
         writers.awaitMore(500);
@@ -95,7 +95,7 @@ class CoordinatorLossTest {
     }
 
     @Test
-    void whoIsLostForGoodIsNotWaitedFor() throws IOException {
+    void aRebuildDoesNotWaitForANodeThatIsDeclaredLost() throws IOException {
         start("coordinator", "n1", "n2", "n3");
         Writers writers = new Writers(cluster.nodes(), 4, KEYS);
         writers.awaitMore(500);
@@ -106,9 +106,9 @@ class CoordinatorLossTest {
         RealServer gone = cluster.nodes().get(1);
         cluster.coordinator().start("--rebuild", "--rebuild-without=" + gone.name());
         cluster.others(gone).forEach(RealServer::start);
-        Await.until("writes go on", PATIENCE, () -> {
+        Await.until("writes go on", TIMEOUT, () -> {
             try (Wire wire = cluster.nodes().get(0).wire()) {
-                return wire.ask("PUT after loss").isOk();
+                return wire.call("PUT after loss").isOk();
             }
         });
         // The node was not lost after all.
@@ -120,7 +120,7 @@ class CoordinatorLossTest {
     private static void awaitLine(RealServer server, String line) {
         Await.until(
                 server.name() + " says: " + line,
-                PATIENCE,
-                () -> server.logged().contains(line));
+                TIMEOUT,
+                () -> server.logText().contains(line));
     }
 }

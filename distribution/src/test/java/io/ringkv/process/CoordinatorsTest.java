@@ -16,7 +16,7 @@ import java.util.List;
 @Tag("process")
 @Tag("load")
 class CoordinatorsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REMOVED_WITHIN = Duration.ofSeconds(90);
 
     private RealCluster cluster;
@@ -29,11 +29,11 @@ class CoordinatorsTest {
 
     @AfterEach
     void stop() throws IOException {
-        added.stream().filter(RealServer::runs).forEach(RealServer::kill9);
+        added.stream().filter(RealServer::isRunning).forEach(RealServer::kill9);
         cluster.close();
     }
 
-    private RealServer started(String id) {
+    private RealServer startAndAdd(String id) {
         int port = Tool.freePort();
         int logPort = Tool.freePort();
         RealServer one = new RealServer(
@@ -52,14 +52,14 @@ class CoordinatorsTest {
         added.add(one);
         Await.until(
                 id + " waits to be added",
-                PATIENCE,
-                () -> one.logged().contains("waits to be added to the coordinators"));
+                TIMEOUT,
+                () -> one.logText().contains("waits to be added to the coordinators"));
         one.kill9();
         one.start();
         Await.until(
                 id + " waits again",
-                PATIENCE,
-                () -> one.logged().split("waits to be added to the coordinators", -1).length == 3);
+                TIMEOUT,
+                () -> one.logText().split("waits to be added to the coordinators", -1).length == 3);
         kv("add", id + "=127.0.0.1:" + port + "/" + logPort);
         return one;
     }
@@ -92,18 +92,18 @@ class CoordinatorsTest {
     }
 
     @Test
-    void oneBecomesThreeAndOneAgain() throws IOException {
+    void theCoordinatorsGrowFromOneToThreeAndShrinkAgain() throws IOException {
         try (Writers writers = new Writers(cluster.nodes(), 4, 400)) {
             writers.awaitMore(200);
-            RealServer second = started("c2");
-            RealServer third = started("c3");
+            RealServer second = startAndAdd("c2");
+            RealServer third = startAndAdd("c3");
             assertThat(kv("list")).contains("c1", "c2", "c3", "leader");
             cluster.awaitHealthy();
 
             cluster.coordinator().kill9();
             Await.until(
                     "the others go on",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> RealCluster.status(third).items().toString().contains("coordinator c1"));
             writers.awaitMore(200);
             assertThat(throughANode("status"))
@@ -115,10 +115,10 @@ class CoordinatorsTest {
             cluster.awaitHealthy();
 
             remove("c3");
-            third.awaitEnd(PATIENCE);
-            assertThat(third.logged()).contains("have removed this one");
+            third.awaitExit(TIMEOUT);
+            assertThat(third.logText()).contains("have removed this one");
             remove("c2");
-            second.awaitEnd(PATIENCE);
+            second.awaitExit(TIMEOUT);
             assertThat(kv("list")).contains("c1").doesNotContain("c2");
             cluster.awaitHealthy();
             writers.close();

@@ -13,11 +13,11 @@ import java.util.List;
 /** The directories of a running coordinator and node are copied, and the copies are started on other ports. */
 @Tag("process")
 class CopiedClusterTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static String slots(RealCluster cluster, RealServer node) throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            return wire.ask("LIST_NODES").items().stream()
+            return wire.call("LIST_NODES").items().stream()
                     .filter(item -> item.word(1).equals(node.name()))
                     // Primaries may still be returning to their nodes.
                     .map(item -> item.toString().replaceAll(" primaries=[0-9]+", ""))
@@ -27,12 +27,12 @@ class CopiedClusterTest {
     }
 
     @Test
-    void aCopyIsRefusedByNameAndTheNodeItselfIsLeftAlone() throws IOException {
+    void aCopiedNodeIsRefusedAndTheOriginalIsUnaffected() throws IOException {
         try (RealCluster cluster = RealCluster.embedded(3)) {
             RealServer node = cluster.nodes().get(0);
             String before = slots(cluster, node);
             for (RealServer copied : List.of(cluster.coordinator(), node)) {
-                Tool.demand(cluster.dir(), "cp", "-r", copied.name(), copied.name() + "-copy");
+                Tool.runOrFail(cluster.dir(), "cp", "-r", copied.name(), copied.name() + "-copy");
             }
             int port = Tool.freePort();
             RealServer coordinator =
@@ -48,13 +48,13 @@ class CopiedClusterTest {
                 stray.start();
                 Await.until(
                         "the copy to be refused by both others",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> cluster.others(node).stream()
-                                .allMatch(other -> stray.logged()
+                                .allMatch(other -> stray.logText()
                                         .contains(other.name() + " refuses this node: "
                                                 + node.name() + " runs at ")));
                 try (Wire wire = node.wire()) {
-                    assertThat(wire.ask("PUT city Bern").isOk()).isTrue();
+                    assertThat(wire.call("PUT city Bern").isOk()).isTrue();
                 }
                 assertThat(cluster.status().field("health")).isEqualTo("HEALTHY");
                 assertThat(slots(cluster, node)).isEqualTo(before);

@@ -17,7 +17,7 @@ import java.util.Map;
 @Tag("process")
 @Tag("machine")
 class DashboardTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static RealCluster cluster;
 
@@ -33,7 +33,7 @@ class DashboardTest {
     }
 
     /** Returns the page's DOM after a few seconds, and saves a screenshot in {@code target}. */
-    private static String page(RealServer server, String picture, String... looks) {
+    private static String page(RealServer server, String screenshot, String... browserOptions) {
         List<String> command = new ArrayList<>(List.of(
                 "chromium",
                 "--headless",
@@ -45,18 +45,18 @@ class DashboardTest {
                 "--disable-sync",
                 "--user-data-dir=" + cluster.dir().resolve("browser-" + server.name()),
                 "--virtual-time-budget=8000",
-                "--screenshot=" + Tool.ROOT.resolve("distribution/target/" + picture + ".png"),
+                "--screenshot=" + Tool.ROOT.resolve("distribution/target/" + screenshot + ".png"),
                 "--dump-dom"));
-        command.addAll(List.of(looks));
+        command.addAll(List.of(browserOptions));
         if (System.getProperty("user.name").equals("root")) {
             command.add("--no-sandbox");
         }
         command.add("http://127.0.0.1:" + server.httpPort() + "/");
-        return Tool.run(cluster.dir(), "", PATIENCE, command).out();
+        return Tool.run(cluster.dir(), "", TIMEOUT, command).out();
     }
 
     @Test
-    void it_shows_health_nodes_moves_and_events_and_takes_keys_for_text() {
+    void it_shows_health_nodes_moves_and_events_and_escapes_keys() {
         RealServer node = cluster.nodes().get(0);
         String key = "<img/src=x/onerror=document.title=1>";
         String server = "127.0.0.1:" + node.port();
@@ -72,7 +72,7 @@ class DashboardTest {
         RealServer joins = cluster.join();
         Await.until(
                 "moves are due",
-                PATIENCE,
+                TIMEOUT,
                 () -> !HttpTest.send(cluster.coordinator(), "GET", "/v1/moves", "")
                         .body()
                         .contains("\"copies\":0"));

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** Databases 1–15: each supports atomic operations on any of its keys, and keeps its keys when its primary dies. */
 @Tag("process")
-class DatabasesTest extends AtOneNode {
+class DatabasesTest extends SharedClusterTestBase {
     private static final int KEYS = 200;
 
     @TempDir
@@ -26,7 +26,7 @@ class DatabasesTest extends AtOneNode {
 
     private static RespWire database(RealServer server, int number) throws IOException {
         RespWire wire = new RespWire(server.port());
-        assertThat(wire.ask("SELECT", Integer.toString(number))).isEqualTo("+OK\r\n");
+        assertThat(wire.call("SELECT", Integer.toString(number))).isEqualTo("+OK\r\n");
         return wire;
     }
 
@@ -41,7 +41,7 @@ class DatabasesTest extends AtOneNode {
 
     private static RealServer primary(int database) throws IOException {
         try (Wire wire = node.wire()) {
-            String id = wire.ask("GET_NODES_FOR_KEY --db=" + database + " any")
+            String id = wire.call("GET_NODES_FOR_KEY --db=" + database + " any")
                     .items()
                     .get(0)
                     .word(1);
@@ -53,28 +53,28 @@ class DatabasesTest extends AtOneNode {
     }
 
     @Test
-    void aDatabaseKeepsItsKeysApartAndWholeWhenItsPrimaryDies() throws Exception {
+    void aDatabaseIsIsolatedAndKeepsItsKeysWhenItsPrimaryDies() throws Exception {
         RealServer first = primary(3);
         List<RealServer> others = cluster.others(first);
         try (RespWire zero = new RespWire(others.get(0).port());
                 RespWire three = database(others.get(0), 3)) {
-            assertThat(zero.ask("SET", "key1", "of 0")).isEqualTo("+OK\r\n");
-            assertThat(three.ask("EXISTS", "key1")).isEqualTo(":0\r\n");
-            assertThat(three.ask(pairs("MSETNX", "a"))).isEqualTo(":1\r\n");
-            assertThat(three.ask(pairs("MSETNX", "b"))).isEqualTo(":0\r\n");
+            assertThat(zero.call("SET", "key1", "of 0")).isEqualTo("+OK\r\n");
+            assertThat(three.call("EXISTS", "key1")).isEqualTo(":0\r\n");
+            assertThat(three.call(pairs("MSETNX", "a"))).isEqualTo(":1\r\n");
+            assertThat(three.call(pairs("MSETNX", "b"))).isEqualTo(":0\r\n");
             first.kill9();
             Await.until(
                     "the next primary serves",
-                    Tool.PATIENCE,
-                    () -> three.ask("DBSIZE").equals(":" + KEYS + "\r\n"));
-            assertThat(three.ask("RENAME", "key0", "renamed")).isEqualTo("+OK\r\n");
-            assertThat(three.ask("MGET", "renamed", "key0", "key1"))
+                    Tool.TIMEOUT,
+                    () -> three.call("DBSIZE").equals(":" + KEYS + "\r\n"));
+            assertThat(three.call("RENAME", "key0", "renamed")).isEqualTo("+OK\r\n");
+            assertThat(three.call("MGET", "renamed", "key0", "key1"))
                     .isEqualTo("*3\r\n$1\r\na\r\n$-1\r\n$1\r\na\r\n");
-            assertThat(zero.ask("GET", "key1")).isEqualTo("$4\r\nof 0\r\n");
-            assertThat(zero.ask("INFO", "keyspace")).contains("db0:keys=", "db3:keys=" + KEYS);
-            assertThat(three.ask("FLUSHDB")).isEqualTo("+OK\r\n");
-            assertThat(zero.ask("GET", "key1")).isEqualTo("$4\r\nof 0\r\n");
-            assertThat(zero.ask("INFO", "keyspace")).doesNotContain("db3");
+            assertThat(zero.call("GET", "key1")).isEqualTo("$4\r\nof 0\r\n");
+            assertThat(zero.call("INFO", "keyspace")).contains("db0:keys=", "db3:keys=" + KEYS);
+            assertThat(three.call("FLUSHDB")).isEqualTo("+OK\r\n");
+            assertThat(zero.call("GET", "key1")).isEqualTo("$4\r\nof 0\r\n");
+            assertThat(zero.call("INFO", "keyspace")).doesNotContain("db3");
         } finally {
             cluster.startAll();
             cluster.awaitHealthy();
@@ -82,7 +82,7 @@ class DatabasesTest extends AtOneNode {
     }
 
     @Test
-    void allWaysToADatabaseSeeTheSame() throws Exception {
+    void allInterfacesSeeTheSameDatabase() throws Exception {
         String server = "127.0.0.1:" + node.port();
         try (RingKvClient client = RingKvClient.connect(server);
                 RespWire redis = database(node, 7);
@@ -91,21 +91,21 @@ class DatabasesTest extends AtOneNode {
             seven.apply(new Batch().put("one", "1").put("two", "2")).join();
             assertThat(client.get("one").join()).isEmpty();
             assertThat(seven.count().join()).isEqualTo(2);
-            assertThat(redis.ask("MGET", "one", "two")).isEqualTo("*2\r\n$1\r\n1\r\n$1\r\n2\r\n");
-            assertThat(text(typed.ask("GET --db=7 two"))).isEqualTo("2");
+            assertThat(redis.call("MGET", "one", "two")).isEqualTo("*2\r\n$1\r\n1\r\n$1\r\n2\r\n");
+            assertThat(text(typed.call("GET --db=7 two"))).isEqualTo("2");
             String lines = "put three 3\nput --database=8 other 8\nnodes\n";
             assertThat(Tool.kv(dir, server, lines, "--database=7").exitCode()).isZero();
             Tool.Result listed = Tool.kv(dir, server, "", "scan", "--database=7");
             assertThat(listed.out().lines()).containsExactly("one", "three", "two");
             assertThat(client.database(8).get("other").join()).isPresent();
-            assertThat(redis.ask("FLUSHALL")).isEqualTo("+OK\r\n");
+            assertThat(redis.call("FLUSHALL")).isEqualTo("+OK\r\n");
             assertThat(seven.count().join()).isZero();
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
-    void commandsAboutAllKeysKeepTheirPlaceInAPipeline(int number) throws IOException {
+    void keyspaceWideCommandsKeepTheirOrderInAPipeline(int number) throws IOException {
         String slow = "for i=1,2000000 do end return redis.call('incr',KEYS[1])";
         String[][] script = {
             {"+OK", "SET", "early", "1"},
@@ -129,22 +129,22 @@ class DatabasesTest extends AtOneNode {
             commands.append(RespWire.command(List.of(step).subList(1, step.length)));
         }
         try (RespWire wire = database(node, number)) {
-            assertThat(wire.send(commands.toString()).finishSending().rest())
+            assertThat(wire.send(commands.toString()).finishSending().readToEnd())
                     .isEqualTo(answers.toString());
         }
     }
 
     @Test
-    void databasesOutliveTheWholeCluster() throws IOException {
+    void databasesSurviveAKillOfAllNodes() throws IOException {
         try (RespWire fifteen = database(node, 15)) {
-            assertThat(fifteen.ask(pairs("MSET", "a"))).isEqualTo("+OK\r\n");
+            assertThat(fifteen.call(pairs("MSET", "a"))).isEqualTo("+OK\r\n");
         }
         cluster.nodes().forEach(RealServer::kill9);
         cluster.startAll();
         cluster.awaitHealthy();
         try (RespWire fifteen = database(node, 15)) {
-            assertThat(fifteen.ask("DBSIZE")).isEqualTo(":" + KEYS + "\r\n");
-            assertThat(fifteen.ask("KEYS", "key19?")).startsWith("*10\r\n");
+            assertThat(fifteen.call("DBSIZE")).isEqualTo(":" + KEYS + "\r\n");
+            assertThat(fifteen.call("KEYS", "key19?")).startsWith("*10\r\n");
         }
     }
 }

@@ -81,14 +81,14 @@ class DebianPackageTest {
                         "--log-port=" + Tool.freePort(),
                         "--cluster-port=" + Tool.freePort()));
         server.start();
-        assertThat(Await.holdsWithin(Tool.PATIENCE, () -> server.logged().contains("ready ")))
-                .as("it serves; its log: %s", server.logged())
+        assertThat(Await.holdsWithin(Tool.TIMEOUT, () -> server.logText().contains("ready ")))
+                .as("it serves; its log: %s", server.logText())
                 .isTrue();
         String address = "127.0.0.1:" + port;
         run("/usr/bin/kv", "put", "k", "from the package", "--server", address);
         assertThat(run("/usr/bin/kv", "get", "k", "--server", address).out())
                 .isEqualTo("from the package");
-        assertThat(server.stop(Tool.PATIENCE)).isZero();
+        assertThat(server.stop(Tool.TIMEOUT)).isZero();
         assertThat(dpkg("--purge", "ringkv").out()).contains("the data stays in " + DATA);
         assertThat(Path.of("/opt/ringkv")).doesNotExist();
         assertThat(Path.of("/etc/ringkv")).doesNotExist();

@@ -28,7 +28,7 @@ class DebianScriptsTest {
                 .replaceAll("/(etc|opt|run|var)/", root + "/$1/");
         List<String> command = new ArrayList<>(List.of("sh", "-c", STUBS + text, script));
         command.addAll(List.of(arguments));
-        Tool.Result result = Tool.run(root, "", Tool.PATIENCE, command);
+        Tool.Result result = Tool.run(root, "", Tool.TIMEOUT, command);
         assertThat(result.exitCode()).as("%s", result).isZero();
         return result.out();
     }

@@ -19,7 +19,7 @@ import java.util.Map;
 @Tag("load")
 class DiskFaultTest {
     private static final int KEYS = 400;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private PowerStrip machines;
     private RealCluster cluster;
@@ -41,27 +41,27 @@ class DiskFaultTest {
     private void awaitPrimariesBack(RealServer node) {
         assertThat(Await.holdsWithin(
                         Duration.ofMinutes(4), () -> node.stat("slots-primary") > 4_000))
-                .as(() -> "its primaries are back: " + cluster.lastWords())
+                .as(() -> "its primaries are back: " + cluster.logTails())
                 .isTrue();
     }
 
     private void assertAllRun() {
-        assertThat(cluster.all()).allMatch(RealServer::runs);
+        assertThat(cluster.all()).allMatch(RealServer::isRunning);
     }
 
     @Test
-    void aFullDiskOfOneCostsNoWriteItsPrimariesMoveAwayAndComeBack() throws IOException {
+    void oneFullDiskLosesNoWriteAndItsPrimariesMoveAwayAndBack() throws IOException {
         start("coordinator", "n2", "n3");
         RealServer full = cluster.nodes().get(0);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
             machines.diskOf(full).fillNearly();
-            Await.until("it is nobody's primary", PATIENCE, () -> full.stat("slots-primary") == 0);
-            assertThat(full.logged()).contains("puts are refused, deletes go through");
+            Await.until("it is nobody's primary", TIMEOUT, () -> full.stat("slots-primary") == 0);
+            assertThat(full.logText()).contains("puts are refused, deletes go through");
             assertThat(cluster.status().items().toString()).contains("its store is full");
             writers.awaitMore(500);
             assertAllRun();
-            machines.diskOf(full).giveSpaceBack();
+            machines.diskOf(full).freeSpace();
             awaitPrimariesBack(full);
             cluster.awaitHealthy();
             writers.awaitMore(300);
@@ -72,7 +72,7 @@ class DiskFaultTest {
     }
 
     @Test
-    void aReplicaWithTheLastOfItsDiskGoesOnAndIsBroughtInSyncWhenThereIsSpace() throws IOException {
+    void aReplicaWithAnExhaustedDiskKeepsRunningAndCatchesUpWhenThereIsSpace() throws IOException {
         start("coordinator", "n3");
         RealServer full = cluster.nodes().get(0);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
@@ -80,11 +80,11 @@ class DiskFaultTest {
             machines.diskOf(full).fillUpTo(12L << 20);
             Await.until(
                     "values are refused",
-                    PATIENCE,
-                    () -> full.logged().contains("values from other primaries are refused"));
+                    TIMEOUT,
+                    () -> full.logText().contains("values from other primaries are refused"));
             writers.awaitMore(500);
             assertAllRun();
-            machines.diskOf(full).giveSpaceBack();
+            machines.diskOf(full).freeSpace();
             awaitPrimariesBack(full);
             cluster.awaitHealthy();
             RealServer other = cluster.nodes().get(1);
@@ -98,21 +98,21 @@ class DiskFaultTest {
     }
 
     @Test
-    void whenAllDisksAreFullPutsAreRefusedDeletesGoOnAndSpaceBringsItBack() throws IOException {
+    void whenAllDisksAreFullOnlyPutsAreRefusedUntilThereIsSpace() throws IOException {
         start("coordinator");
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
-                assertThat(wire.ask("PUT k:" + i + " v" + i).isOk()).isTrue();
+                assertThat(wire.call("PUT k:" + i + " v" + i).isOk()).isTrue();
             }
             cluster.nodes().forEach(each -> machines.diskOf(each).fillNearly());
-            Await.until("every put is refused", PATIENCE, () -> refusedEverywhere());
-            Reply refused = wire.ask("PUT k:0 more");
+            Await.until("every put is refused", TIMEOUT, () -> refusedEverywhere());
+            Reply refused = wire.call("PUT k:0 more");
             assertThat(refused.errorCode()).isEqualTo("DISK_FULL");
             for (int i = 0; i < KEYS; i += 2) {
-                assertThat(wire.ask("DELETE k:" + i).isOk()).isTrue();
+                assertThat(wire.call("DELETE k:" + i).isOk()).isTrue();
             }
             for (int i = 0; i < KEYS; i++) {
-                Reply reply = wire.ask("GET k:" + i);
+                Reply reply = wire.call("GET k:" + i);
                 assertThat(reply.block() == null).as("%s", reply).isEqualTo(i % 2 == 0);
             }
             assertAllRun();
@@ -120,14 +120,14 @@ class DiskFaultTest {
             RealServer node = cluster.nodes().get(1);
             node.kill9();
             node.start();
-            cluster.nodes().forEach(each -> machines.diskOf(each).giveSpaceBack());
+            cluster.nodes().forEach(each -> machines.diskOf(each).freeSpace());
             Await.until(
                     "puts are accepted",
-                    PATIENCE,
-                    () -> wire.ask("PUT k:0 more").isOk());
+                    TIMEOUT,
+                    () -> wire.call("PUT k:0 more").isOk());
             cluster.awaitHealthy();
             for (int i = 0; i < KEYS; i++) {
-                assertThat(wire.ask("PUT k:" + i + " again").isOk()).isTrue();
+                assertThat(wire.call("PUT k:" + i + " again").isOk()).isTrue();
             }
         }
         assertAllRun();
@@ -137,7 +137,7 @@ class DiskFaultTest {
         for (RealServer node : cluster.nodes()) {
             try (Wire wire = node.wire()) {
                 for (String key : cluster.keysOf(node, 1)) {
-                    if (!"DISK_FULL".equals(wire.ask("PUT " + key + " x").errorCode())) {
+                    if (!"DISK_FULL".equals(wire.call("PUT " + key + " x").errorCode())) {
                         return false;
                     }
                 }
@@ -147,15 +147,15 @@ class DiskFaultTest {
     }
 
     @Test
-    void aDiskThatFailsUnderANodeEndsItAtOnceAndNothingIsLost() throws IOException {
+    void aNodeExitsAtOnceWhenItsDiskFailsAndNothingIsLost() throws IOException {
         start("coordinator", "n1", "n2");
         RealServer victim = cluster.nodes().get(2);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
             machines.diskOf(victim).cutPower();
-            victim.awaitEnd(PATIENCE);
+            victim.awaitExit(TIMEOUT);
             assertThat(victim.process().exitValue()).isEqualTo(1);
-            assertThat(victim.logged().lines().filter(line -> line.startsWith("kv node: ")))
+            assertThat(victim.logText().lines().filter(line -> line.startsWith("kv node: ")))
                     .singleElement()
                     .asString()
                     .contains("cannot", "nput/output error");
@@ -170,7 +170,7 @@ class DiskFaultTest {
     }
 
     @Test
-    void aFileSystemThatTakesNoWritesIsRefusedInOneLine() throws IOException {
+    void aReadOnlyFileSystemIsReportedInOneLine() throws IOException {
         start("n2", "n3");
         RealServer node = cluster.nodes().get(0);
         for (RealServer server : List.of(node, cluster.coordinator())) {
@@ -178,14 +178,14 @@ class DiskFaultTest {
             machines.diskOf(server).unmount();
             machines.diskOf(server).mountReadOnly();
             server.start();
-            server.awaitEnd(PATIENCE);
+            server.awaitExit(TIMEOUT);
             assertThat(server.process().exitValue()).isEqualTo(1);
-            assertThat(server.logged().lines().filter(line -> line.startsWith("kv ")))
+            assertThat(server.logText().lines().filter(line -> line.startsWith("kv ")))
                     .singleElement()
                     .asString()
                     .contains("cannot", machines.diskOf(server).directory().toString())
                     .containsIgnoringCase("read-only");
-            assertThat(server.logged()).doesNotContain("\tat ");
+            assertThat(server.logText()).doesNotContain("\tat ");
             machines.diskOf(server).unmount();
             machines.diskOf(server).mount();
             server.start();

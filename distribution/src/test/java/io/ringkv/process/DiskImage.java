@@ -12,7 +12,7 @@ import java.time.Duration;
  * which loses all data that was not synced. Needs root and xfsprogs.
  */
 public final class DiskImage implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String FILLER = "filler";
 
     /** Above the 95 % at which a node refuses puts, but with more space left than the tests write. */
@@ -68,11 +68,11 @@ public final class DiskImage implements AutoCloseable {
         if (mounted) {
             Await.until(
                     "nobody holds " + directory,
-                    PATIENCE,
+                    TIMEOUT,
                     () -> exitCode("umount", directory) == 0);
             Await.until(
                     "the loop device of " + image + " is free",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> Tool.run(image.getParent(), "", "losetup", "-j", image.toString())
                             .out()
                             .isEmpty());
@@ -111,7 +111,7 @@ public final class DiskImage implements AutoCloseable {
         }
     }
 
-    public void giveSpaceBack() {
+    public void freeSpace() {
         try {
             Files.deleteIfExists(directory.resolve(FILLER));
         } catch (IOException e) {
@@ -134,6 +134,6 @@ public final class DiskImage implements AutoCloseable {
     }
 
     private void run(String... command) {
-        Tool.demand(image.getParent(), command);
+        Tool.runOrFail(image.getParent(), command);
     }
 }

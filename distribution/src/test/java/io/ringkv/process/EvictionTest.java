@@ -24,7 +24,7 @@ class EvictionTest {
     private static final int VALUES = 1_400;
 
     private static Reply put(Wire wire, String key) throws IOException {
-        return wire.ask(Request.builder(Verb.PUT)
+        return wire.call(Request.builder(Verb.PUT)
                 .key(key.getBytes(StandardCharsets.US_ASCII))
                 .value(new byte[VALUE_BYTES])
                 .build());
@@ -32,7 +32,7 @@ class EvictionTest {
 
     private static long stat(RealServer node, String name) throws IOException {
         try (Wire wire = node.wire()) {
-            for (Item item : wire.ask("STATS").items()) {
+            for (Item item : wire.call("STATS").items()) {
                 if (item.line().words().get(0).equals(name)) {
                     return Long.parseLong(item.line().words().get(1));
                 }
@@ -52,14 +52,14 @@ class EvictionTest {
             assertThat(put(wire, "often").isOk()).isTrue();
             for (int i = 0; i < VALUES; i++) {
                 assertThat(put(wire, "k" + i).toString()).startsWith("OK");
-                assertThat(wire.ask("GET often").toString()).as("after " + i).startsWith("VALUE");
+                assertThat(wire.call("GET often").toString()).as("after " + i).startsWith("VALUE");
             }
             for (RealServer node : cluster.nodes()) {
                 assertThat(stat(node, "store-bytes")).isBetween(LIMIT / 2, LIMIT + LIMIT / 20);
                 assertThat(stat(node, "evicted")).isPositive();
             }
-            assertThat(wire.ask("GET k0").block()).isNull();
-            assertThat(wire.ask("GET k" + (VALUES - 1)).block()).hasSize(VALUE_BYTES);
+            assertThat(wire.call("GET k0").block()).isNull();
+            assertThat(wire.call("GET k" + (VALUES - 1)).block()).hasSize(VALUE_BYTES);
         }
     }
 }

@@ -38,8 +38,8 @@ class FailoverTest {
     }
 
     @BeforeEach
-    void whole() {
-        cluster.all().stream().filter(RealServer::runs).forEach(RealServer::resume);
+    void restoreCluster() {
+        cluster.all().stream().filter(RealServer::isRunning).forEach(RealServer::resume);
         cluster.startAll();
         cluster.awaitHealthy();
     }
@@ -80,9 +80,9 @@ class FailoverTest {
     @Test
     void writesGoOnAfterAPrimaryIsKilled() throws IOException {
         RealServer victim = cluster.nodes().get(0);
-        try (Gaps gaps = new Gaps(cluster.keysOf(victim, 4), cluster.others(victim))) {
+        try (WriteGaps gaps = new WriteGaps(cluster.keysOf(victim, 4), cluster.others(victim))) {
             gaps.awaitMore(50);
-            gaps.forget();
+            gaps.reset();
             victim.kill9();
             gaps.awaitMore(100);
             System.out.println("longest write gap after kill -9 of a primary: "
@@ -93,9 +93,9 @@ class FailoverTest {
     @Test
     void writesGoOnAfterAPrimaryIsPaused() throws IOException {
         RealServer victim = cluster.nodes().get(1);
-        try (Gaps gaps = new Gaps(cluster.keysOf(victim, 4), cluster.others(victim))) {
+        try (WriteGaps gaps = new WriteGaps(cluster.keysOf(victim, 4), cluster.others(victim))) {
             gaps.awaitMore(50);
-            gaps.forget();
+            gaps.reset();
             victim.pause();
             gaps.awaitMore(100);
             System.out.println("longest write gap after SIGSTOP of a primary: "
@@ -104,18 +104,18 @@ class FailoverTest {
     }
 
     @Test
-    void aPrimaryThatWakesServesNothingOld() throws IOException {
-        RealServer sleeper = cluster.nodes().get(2);
-        List<String> keys = cluster.keysOf(sleeper, 20);
-        try (Wire before = sleeper.wire()) {
+    void aResumedPrimaryServesNoStaleValue() throws IOException {
+        RealServer paused = cluster.nodes().get(2);
+        List<String> keys = cluster.keysOf(paused, 20);
+        try (Wire before = paused.wire()) {
             for (String key : keys) {
-                assertThat(before.ask("PUT " + key + " old").isOk()).isTrue();
+                assertThat(before.call("PUT " + key + " old").isOk()).isTrue();
             }
-            sleeper.pause();
+            paused.pause();
             for (String key : keys) {
                 Await.until("a new value of " + key, Duration.ofSeconds(20), () -> {
-                    try (Wire wire = cluster.others(sleeper).get(0).wire()) {
-                        return wire.ask("PUT " + key + " new").isOk();
+                    try (Wire wire = cluster.others(paused).get(0).wire()) {
+                        return wire.call("PUT " + key + " new").isOk();
                     }
                 });
             }
@@ -124,14 +124,14 @@ class FailoverTest {
             for (String key : keys) {
                 before.send("GET " + key + "\n");
             }
-            sleeper.resume();
+            paused.resume();
             List<String> seen = new ArrayList<>();
             for (String key : keys) {
                 seen.add(valueOrError(before.reply()));
             }
-            try (Wire after = sleeper.wire()) {
+            try (Wire after = paused.wire()) {
                 for (String key : keys) {
-                    seen.add(valueOrError(after.ask("GET " + key)));
+                    seen.add(valueOrError(after.call("GET " + key)));
                 }
             }
             assertThat(seen).allMatch(one -> one.equals("new") || one.startsWith("ERR"));
@@ -145,10 +145,10 @@ class FailoverTest {
     }
 
     @Test
-    void dataIsServedWithoutACoordinatorAndItComesBackAsTheSame() throws IOException {
+    void dataIsServedWithoutACoordinatorWhichReturnsWithTheSameState() throws IOException {
         // Primaries that an earlier test displaced return to their preferred nodes in batches, each
         // in a new term.
-        Await.until("every primary to be at home", Duration.ofSeconds(60), this::allAreAtHome);
+        Await.until("every primary to be at home", Duration.ofSeconds(60), this::allPrimariesArePreferred);
         Reply before = cluster.status();
         List<String> terms = terms();
         cluster.coordinator().kill9();
@@ -156,8 +156,8 @@ class FailoverTest {
             try (Wire wire = node.wire()) {
                 for (int i = 0; i < 50; i++) {
                     String key = "alone:" + node.name() + ":" + i;
-                    assertThat(wire.ask("PUT " + key + " x").toString()).startsWith("OK");
-                    assertThat(wire.ask("GET " + key).toString()).startsWith("VALUE");
+                    assertThat(wire.call("PUT " + key + " x").toString()).startsWith("OK");
+                    assertThat(wire.call("GET " + key).toString()).startsWith("VALUE");
                 }
             }
         }
@@ -170,9 +170,9 @@ class FailoverTest {
         assertThat(terms()).isEqualTo(terms);
     }
 
-    private boolean allAreAtHome() throws IOException {
+    private boolean allPrimariesArePreferred() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            return ViewCodec.decode(wire.ask("GET_VIEW").block()).shares().stream()
+            return ViewCodec.decode(wire.call("GET_VIEW").block()).shares().stream()
                     .map(View.Share::assignment)
                     .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
         }
@@ -182,7 +182,7 @@ class FailoverTest {
         List<String> terms = new ArrayList<>();
         try (Wire wire = cluster.coordinator().wire()) {
             for (int i = 0; i < 50; i++) {
-                Reply reply = wire.ask("EXPLAIN term:" + i);
+                Reply reply = wire.call("EXPLAIN term:" + i);
                 terms.add(reply.field("slot") + " " + reply.field("term"));
             }
         }

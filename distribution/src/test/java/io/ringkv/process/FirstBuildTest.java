@@ -18,7 +18,7 @@ class FirstBuildTest {
     private Path clone;
 
     @BeforeEach
-    void cloneIt() throws IOException {
+    void createClone() throws IOException {
         Files.copy(Tool.ROOT.resolve("quickstart.sh"), clone.resolve("quickstart.sh"));
         Files.createDirectory(clone.resolve("bin"));
         program("bin/kv", "echo \"kv $*\"");
@@ -34,7 +34,7 @@ class FirstBuildTest {
     }
 
     @Test
-    void itSaysWhichPartOfHowManyBegins() throws IOException {
+    void itReportsTheProgressOfTheBuild() throws IOException {
         program("mvnw", """
                 echo '[INFO] Building RingKV hashing 0.1.0                             [2/11]'
                 echo '[INFO] Building jar: /a/jar'

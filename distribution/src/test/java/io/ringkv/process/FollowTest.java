@@ -44,8 +44,8 @@ import java.util.stream.Collectors;
 @Tag("load")
 class FollowTest {
     private static final int KEYS = 300;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final WriteOptions PATIENT = WriteOptions.DEFAULT.withTimeout(PATIENCE);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final WriteOptions LONG_TIMEOUT = WriteOptions.DEFAULT.withTimeout(TIMEOUT);
     private static final Pattern EVENT = Pattern.compile(
             "\\{\"event\":\"(changed|deleted)\",\"key\":\"(key[0-9]+)\"(,\"value\":\"([0-9]+)\")?,\"version\":\"[0-9.]+\"\\}");
 
@@ -58,11 +58,11 @@ class FollowTest {
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicInteger written = new AtomicInteger();
     private final List<Path> outputs = new ArrayList<>();
-    private final List<Process> followers = new ArrayList<>();
+    private final List<Process> subscribers = new ArrayList<>();
 
     @AfterEach
-    void endFollowers() {
-        followers.forEach(Process::destroyForcibly);
+    void killSubscribers() {
+        subscribers.forEach(Process::destroyForcibly);
     }
 
     private Process follow(String servers) throws IOException {
@@ -75,13 +75,13 @@ class FollowTest {
                 "follow",
                 "--output=jsonl",
                 "--cursor-file=" + dir.resolve("cursor"));
-        Process follower = Tool.builder(dir, command)
+        Process subscriber = Tool.builder(dir, command)
                 .redirectOutput(output.toFile())
                 .redirectError(
                         ProcessBuilder.Redirect.appendTo(dir.resolve("errors").toFile()))
                 .start();
-        followers.add(follower);
-        return follower;
+        subscribers.add(subscriber);
+        return subscriber;
     }
 
     private CompletableFuture<Void> write(RingKvClient client) {
@@ -92,9 +92,9 @@ class FollowTest {
                 byte[] value = ("" + written.incrementAndGet()).getBytes(UTF_8);
                 try {
                     if (random.nextInt(4) == 0) {
-                        client.delete(key, PATIENT).join();
+                        client.delete(key, LONG_TIMEOUT).join();
                     } else {
-                        client.put(key, value, PATIENT).join();
+                        client.put(key, value, LONG_TIMEOUT).join();
                     }
                 } catch (CompletionException e) {
                     System.out.println("nobody knows whether this was written: " + e.getCause());
@@ -106,39 +106,39 @@ class FollowTest {
 
     private void awaitMore(int writes) {
         int before = written.get();
-        Await.until("more writes", PATIENCE, () -> written.get() >= before + writes);
+        Await.until("more writes", TIMEOUT, () -> written.get() >= before + writes);
     }
 
     /**
      * Returns the keys that result from applying the printed events. A killed process may have truncated its last line.
      */
-    private Map<String, String> copy() throws IOException {
-        Map<String, String> copy = new TreeMap<>();
+    private Map<String, String> replayOutput() throws IOException {
+        Map<String, String> replayOutput = new TreeMap<>();
         for (Path output : outputs) {
             String text = Files.readString(output);
             text.substring(0, text.lastIndexOf('\n') + 1).lines().forEach(line -> {
                 Matcher gap = GAP.matcher(line);
                 if (gap.matches()) {
                     SlotSet slots = SlotSet.parse(gap.group(1));
-                    copy.keySet().removeIf(key -> slots.contains(Slots.of(key.getBytes(UTF_8))));
+                    replayOutput.keySet().removeIf(key -> slots.contains(Slots.of(key.getBytes(UTF_8))));
                     return;
                 }
                 Matcher event = EVENT.matcher(line);
                 assertThat(event.matches()).as(line).isTrue();
                 if (event.group(1).equals("changed")) {
-                    copy.put(event.group(2), event.group(4));
+                    replayOutput.put(event.group(2), event.group(4));
                 } else {
-                    copy.remove(event.group(2));
+                    replayOutput.remove(event.group(2));
                 }
             });
         }
-        return copy;
+        return replayOutput;
     }
 
     /** A mirror of all keys, maintained through the Java library. */
-    private static final class KeptCopy implements ChangeListener {
+    private static final class MirrorListener implements ChangeListener {
         private final Map<String, String> keys = new ConcurrentHashMap<>();
-        private final CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+        private final CompletableFuture<Void> started = new CompletableFuture<>();
 
         @Override
         public void changed(byte[] key, Value value) {
@@ -157,31 +157,31 @@ class FollowTest {
 
         @Override
         public void reached(byte[] cursor) {
-            hasBegun.complete(null);
+            started.complete(null);
         }
     }
 
-    private static Map<String, String> held(RingKvClient client) {
-        Map<String, String> held = new TreeMap<>();
+    private static Map<String, String> storedKeys(RingKvClient client) {
+        Map<String, String> storedKeys = new TreeMap<>();
         for (int i = 0; i < KEYS; i++) {
             String key = "key" + i;
-            client.get(key).join().ifPresent(value -> held.put(key, value.text()));
+            client.get(key).join().ifPresent(value -> storedKeys.put(key, value.text()));
         }
-        return held;
+        return storedKeys;
     }
 
     @Test
-    void everyChangeIsPrintedWhoeverIsKilled() throws Exception {
+    void everyChangeIsPrintedWhicheverProcessIsKilled() throws Exception {
         try (RealCluster cluster = RealCluster.embedded(3, "n1", "n2", "n3")) {
             String servers = cluster.nodes().stream()
                     .map(node -> "127.0.0.1:" + node.port())
                     .collect(Collectors.joining(","));
             try (RingKvClient client = RingKvClient.connect(servers)) {
-                Process follower = follow(servers);
-                Await.until("a cursor", PATIENCE, () -> Files.exists(dir.resolve("cursor")));
-                KeptCopy kept = new KeptCopy();
-                Following following = client.follow("key", kept);
-                kept.hasBegun.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                Process subscriber = follow(servers);
+                Await.until("a cursor", TIMEOUT, () -> Files.exists(dir.resolve("cursor")));
+                MirrorListener mirror = new MirrorListener();
+                Following following = client.follow("key", mirror);
+                mirror.started.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 CompletableFuture<Void> writing = write(client);
                 for (RealServer node : cluster.nodes()) {
                     awaitMore(200);
@@ -190,21 +190,21 @@ class FollowTest {
                     node.start();
                     cluster.awaitHealthy();
                 }
-                follower.destroyForcibly().waitFor();
+                subscriber.destroyForcibly().waitFor();
                 awaitMore(200);
-                follower = follow(servers);
+                subscriber = follow(servers);
                 awaitMore(200);
                 stop.set(true);
                 writing.join();
-                Map<String, String> held = held(client);
-                Await.until("every change", PATIENCE, () -> copy().equals(held));
-                Await.until("every change in Java", PATIENCE, () -> kept.keys.equals(held));
+                Map<String, String> storedKeys = storedKeys(client);
+                Await.until("every change", TIMEOUT, () -> replayOutput().equals(storedKeys));
+                Await.until("every change in Java", TIMEOUT, () -> mirror.keys.equals(storedKeys));
                 assertThat(following.ended()).isNotDone();
                 following.close();
                 assertThat(following.ended()).isCompleted();
                 assertThat(Files.readString(dir.resolve("errors"))).contains("resuming at another");
-                System.out.println(written + " writes, and " + held.size() + " keys in the end");
-                follower.destroyForcibly().waitFor();
+                System.out.println(written + " writes, and " + storedKeys.size() + " keys in the end");
+                subscriber.destroyForcibly().waitFor();
             }
         }
     }

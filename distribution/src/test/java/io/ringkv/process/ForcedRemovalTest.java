@@ -15,7 +15,7 @@ import java.util.List;
 /** Two of five nodes are lost permanently, with three replicas of each key. An operator removes them by force. */
 @Tag("process")
 class ForcedRemovalTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int KEYS = 300;
 
     private RealCluster cluster;
@@ -44,10 +44,10 @@ class ForcedRemovalTest {
     }
 
     @Test
-    void slotsThatLostTheirMajorityGoOnWithTheCopyThatIsLeft() throws IOException {
+    void slotsThatLostTheirMajorityContinueWithTheRemainingReplica() throws IOException {
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
-                assertThat(wire.ask("PUT key" + i + " value" + i).isOk()).isTrue();
+                assertThat(wire.call("PUT key" + i + " value" + i).isOk()).isTrue();
             }
         }
         RealServer first = cluster.nodes().get(3);
@@ -56,28 +56,28 @@ class ForcedRemovalTest {
         second.kill9();
         Tool.delete(cluster.dir().resolve(first.name()));
         Tool.delete(cluster.dir().resolve(second.name()));
-        Await.until("both are DOWN", PATIENCE, () -> isDown(first) && isDown(second));
+        Await.until("both are DOWN", TIMEOUT, () -> isDown(first) && isDown(second));
 
         Tool.Result waitsForTheOther = remove(first.name(), "--force");
         assertThat(waitsForTheOther.exitCode()).as(waitsForTheOther.err()).isZero();
         assertThat(waitsForTheOther.out())
                 .contains("slots are blocked until other nodes that are away come back");
-        Tool.Result unsaid = remove(second.name(), "--force", "--no-wait");
-        assertThat(unsaid.exitCode()).isEqualTo(2);
-        assertThat(unsaid.err()).contains("have lost a majority", "confirm with");
-        String slots = unsaid.err().replaceAll("(?s).*--losing (\\d+).*", "$1");
+        Tool.Result unconfirmed = remove(second.name(), "--force", "--no-wait");
+        assertThat(unconfirmed.exitCode()).isEqualTo(2);
+        assertThat(unconfirmed.err()).contains("have lost a majority", "confirm with");
+        String slots = unconfirmed.err().replaceAll("(?s).*--losing (\\d+).*", "$1");
         assertThat(remove(second.name(), "--force", "--losing=1").exitCode()).isEqualTo(2);
         Tool.Result plan = remove(second.name(), "--force", "--plan", "--output=json");
         assertThat(plan.out()).contains("\"at-risk\":" + slots);
 
-        Tool.Result said = remove(second.name(), "--force", "--losing=" + slots);
-        assertThat(said.exitCode()).as(said.err()).isZero();
-        assertThat(said.out()).contains("REMOVED");
+        Tool.Result confirmed = remove(second.name(), "--force", "--losing=" + slots);
+        assertThat(confirmed.exitCode()).as(confirmed.err()).isZero();
+        assertThat(confirmed.out()).contains("REMOVED");
         assertThat(RealCluster.status(cluster.coordinator()).items().toString())
                 .contains("may be lost");
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
-                assertThat(wire.ask("GET key" + i).block()).asString().isEqualTo("value" + i);
+                assertThat(wire.call("GET key" + i).block()).asString().isEqualTo("value" + i);
             }
         }
     }

@@ -30,21 +30,21 @@ class Format1DataTest {
         try (RealCluster cluster = RealCluster.start(
                         3, RealCluster.Options.NONE, Release.V0_1_0.withItsData());
                 Wire wire = cluster.nodes().get(0).wire()) {
-            assertThat(wire.ask("PUT --request-id=" + SESSION + "-1 request-60 again")
+            assertThat(wire.call("PUT --request-id=" + SESSION + "-1 request-60 again")
                             .field("v"))
                     .isEqualTo("53.1");
-            assertThat(wire.ask("PUT --request-id=" + SESSION + "-2 request-64 again")
+            assertThat(wire.call("PUT --request-id=" + SESSION + "-2 request-64 again")
                             .field("v"))
                     .isEqualTo("53.1");
             assertThat(read(wire, "request-60")).isEqualTo("first");
             assertThat(read(wire, "request-64")).isEqualTo("second");
             assertThat(read(wire, "after-the-stop")).isEqualTo("1");
-            assertThat(wire.ask(get(BINARY_KEY)).block()).isEqualTo(BINARY_VALUE);
-            assertThat(wire.ask("GET large").block()).isEqualTo(large());
+            assertThat(wire.call(get(BINARY_KEY)).block()).isEqualTo(BINARY_VALUE);
+            assertThat(wire.call("GET large").block()).isEqualTo(large());
             for (int i = 0; i < 400; i++) {
-                assertThat(read(wire, "key-" + i)).as("key-%d", i).isEqualTo(stored(i));
+                assertThat(read(wire, "key-" + i)).as("key-%d", i).isEqualTo(expectedValue(i));
             }
-            assertThat(cluster.nodes().get(0).logged())
+            assertThat(cluster.nodes().get(0).logText())
                     .as("a node that was stopped is beyond doubt")
                     .doesNotContain("may have lost its newest writes");
             cluster.nodes()
@@ -60,7 +60,7 @@ class Format1DataTest {
 
     /** Returns null for an absent key. */
     private static String read(Wire wire, String key) throws IOException {
-        Reply reply = wire.ask(get(key.getBytes(StandardCharsets.UTF_8)));
+        Reply reply = wire.call(get(key.getBytes(StandardCharsets.UTF_8)));
         byte[] value = reply.block();
         assertThat(value != null || reply.status() == Status.NOT_FOUND)
                 .as("%s: %s", key, reply)
@@ -69,7 +69,7 @@ class Format1DataTest {
     }
 
     /** Returns the value after the key's last operation in the archive: put, delete, second put, or second delete. */
-    private static String stored(int i) {
+    private static String expectedValue(int i) {
         if (i < 300 && i % 50 == 3) {
             return null;
         }

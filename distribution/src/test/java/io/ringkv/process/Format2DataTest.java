@@ -28,10 +28,10 @@ class Format2DataTest {
                 assertThat(cluster.dir().resolve(node.name()).resolve("quarantine"))
                         .doesNotExist();
             }
-            assertThat(cluster.nodes().get(0).logged())
+            assertThat(cluster.nodes().get(0).logText())
                     .doesNotContain("may have lost its newest writes");
             try (RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
-                assertThat(wire.ask("GETDEL", "after-the-stop")).isEqualTo(bulk("1"));
+                assertThat(wire.call("GETDEL", "after-the-stop")).isEqualTo(bulk("1"));
                 assertHasEverything(wire);
             }
             Tool.Result replicas = kv(cluster, "verify");
@@ -59,28 +59,28 @@ class Format2DataTest {
 
     private static void assertHasEverything(RespWire wire) throws IOException {
         for (int database : List.of(15, 1, 0)) {
-            wire.ask("SELECT", "" + database);
+            wire.call("SELECT", "" + database);
             for (int i = 0; i < NUMBERED_KEYS; i++) {
                 String value = "value-" + database + "-" + i + (i % 10 == 1 ? "-more" : "");
-                assertThat(wire.ask("GET", "key-" + i)).isEqualTo(i % 10 == 0 ? NIL : bulk(value));
+                assertThat(wire.call("GET", "key-" + i)).isEqualTo(i % 10 == 0 ? NIL : bulk(value));
             }
             int keys = NUMBERED_KEYS / 10 * 9 + (database == 0 ? OTHER_KEYS : 0);
-            assertThat(wire.ask("DBSIZE")).isEqualTo(":" + keys + "\r\n");
+            assertThat(wire.call("DBSIZE")).isEqualTo(":" + keys + "\r\n");
         }
-        assertThat(wire.ask("GET", "\0\u00ff\n \r")).isEqualTo(bulk("\1\0\u00ff\n\u00fe\r"));
-        assertThat(wire.ask("GET", "empty")).isEqualTo(bulk(""));
-        assertThat(wire.ask("GET", "large")).isEqualTo(bulk("\0".repeat(999_999) + "x"));
-        assertThat(wire.ask("INCR", "counter")).isEqualTo(":43\r\n");
-        assertThat(wire.ask("EXPIRETIME", "expires-in-2200")).isEqualTo(":7258118400\r\n");
-        assertThat(wire.ask("GET", "expired")).isEqualTo(NIL);
-        assertThat(wire.ask("MGET", "{cart}owner", "{cart}items", "scripted"))
+        assertThat(wire.call("GET", "\0\u00ff\n \r")).isEqualTo(bulk("\1\0\u00ff\n\u00fe\r"));
+        assertThat(wire.call("GET", "empty")).isEqualTo(bulk(""));
+        assertThat(wire.call("GET", "large")).isEqualTo(bulk("\0".repeat(999_999) + "x"));
+        assertThat(wire.call("INCR", "counter")).isEqualTo(":43\r\n");
+        assertThat(wire.call("EXPIRETIME", "expires-in-2200")).isEqualTo(":7258118400\r\n");
+        assertThat(wire.call("GET", "expired")).isEqualTo(NIL);
+        assertThat(wire.call("MGET", "{cart}owner", "{cart}items", "scripted"))
                 .isEqualTo("*3\r\n" + bulk("alice") + bulk("1") + bulk("by a script"));
 
-        assertThat(wire.ask("AUTH", "app", "wrong")).startsWith("-WRONGPASS");
-        assertThat(wire.ask("AUTH", "app", "secret")).isEqualTo("+OK\r\n");
-        assertThat(wire.ask("GET", "key-2")).isEqualTo(bulk("value-0-2"));
-        assertThat(wire.ask("GET", "counter")).startsWith("-NOPERM");
-        assertThat(wire.ask("DEL", "key-2")).startsWith("-NOPERM");
+        assertThat(wire.call("AUTH", "app", "wrong")).startsWith("-WRONGPASS");
+        assertThat(wire.call("AUTH", "app", "secret")).isEqualTo("+OK\r\n");
+        assertThat(wire.call("GET", "key-2")).isEqualTo(bulk("value-0-2"));
+        assertThat(wire.call("GET", "counter")).startsWith("-NOPERM");
+        assertThat(wire.call("DEL", "key-2")).startsWith("-NOPERM");
     }
 
     private static String bulk(String value) {

@@ -32,7 +32,7 @@ class GrpcHealthTest {
     }
 
     @Test
-    void the_service_follows_the_cluster_and_old_tools_can_list_it() throws IOException {
+    void the_health_status_tracks_the_cluster_and_old_tools_can_list_the_service() throws IOException {
         try (RealCluster cluster = RealCluster.embedded(1)) {
             int port = Tool.freePort();
             GrpcCommand command = new GrpcCommand();
@@ -46,7 +46,7 @@ class GrpcHealthTest {
             try {
                 Await.until(
                         "it serves",
-                        Tool.PATIENCE,
+                        Tool.TIMEOUT,
                         () -> health(channel, KEYS) == ServingStatus.SERVING);
                 assertThat(servicesByAlphaReflection(channel)).contains(KEYS);
 
@@ -54,7 +54,7 @@ class GrpcHealthTest {
 
                 Await.until(
                         "it does not serve",
-                        Tool.PATIENCE,
+                        Tool.TIMEOUT,
                         () -> health(channel, KEYS) == ServingStatus.NOT_SERVING);
                 assertThat(health(channel, "")).isEqualTo(ServingStatus.SERVING);
             } finally {

@@ -24,7 +24,7 @@ import javax.net.ssl.SSLSocket;
 /** Tests the port of {@code kv grpc}, without a cluster. */
 @Tag("process")
 class GrpcPortTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir
     private Path dir;
@@ -38,7 +38,7 @@ class GrpcPortTest {
         command.addAll(List.of(options));
         service = new RealServer("grpc", port, dir, command);
         service.start();
-        Await.until("it serves", PATIENCE, () -> service.logged().contains("ready grpc"));
+        Await.until("it serves", TIMEOUT, () -> service.logText().contains("ready grpc"));
     }
 
     @AfterEach
@@ -47,7 +47,7 @@ class GrpcPortTest {
     }
 
     /** Whether the port presents this certificate in a TLS handshake. */
-    private boolean shows(TestCertificate trusted) throws Exception {
+    private boolean presents(TestCertificate trusted) throws Exception {
         try (SSLSocket socket = (SSLSocket)
                 trusted.trusted().getSocketFactory().createSocket("127.0.0.1", service.port())) {
             SSLParameters parameters = socket.getSSLParameters();
@@ -66,24 +66,24 @@ class GrpcPortTest {
         Path certificate = first.writeCertificate(dir.resolve("cert.pem"));
         Path key = first.writeKey(dir.resolve("key.pem"));
         start("--grpc-cert=" + certificate, "--grpc-key=" + key);
-        assertThat(shows(first)).isTrue();
+        assertThat(presents(first)).isTrue();
         TestCertificate second = TestCertificate.make();
         second.writeCertificate(certificate);
         second.writeKey(key);
-        Await.until("it shows the new one", PATIENCE, () -> shows(second));
-        assertThat(shows(first)).isFalse();
+        Await.until("it shows the new one", TIMEOUT, () -> presents(second));
+        assertThat(presents(first)).isFalse();
     }
 
     @Test
-    void a_caller_without_http2_costs_one_line_of_the_log() throws IOException {
+    void a_client_without_http2_causes_one_log_line() throws IOException {
         start();
-        long before = service.logged().lines().count();
+        long before = service.logText().lines().count();
         try (Socket socket = new Socket("127.0.0.1", service.port())) {
             socket.getOutputStream()
                     .write("GET / HTTP/1.1\r\nHost: n\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().readAllBytes()).isNotEmpty();
         }
-        Await.until("it is logged", PATIENCE, () -> service.logged().contains("HTTP/1.x"));
-        assertThat(service.logged().lines().skip(before)).hasSize(1);
+        Await.until("it is logged", TIMEOUT, () -> service.logText().contains("HTTP/1.x"));
+        assertThat(service.logText().lines().skip(before)).hasSize(1);
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 @Tag("process")
 @Tag("machine")
 class HiddenMountsTest {
-    private static final class WithoutList implements RealCluster.Machines {
+    private static final class WithoutMountTable implements RealCluster.Machines {
         @Override
         public List<String> launcher(String process) {
             return List.of(
@@ -28,9 +28,9 @@ class HiddenMountsTest {
     @Test
     void aNodeStartsAndServesWithoutAListOfMounts() throws IOException {
         try (RealCluster cluster =
-                        RealCluster.start(1, RealCluster.Options.NONE, new WithoutList());
+                        RealCluster.start(1, RealCluster.Options.NONE, new WithoutMountTable());
                 Wire wire = cluster.nodes().get(0).wire()) {
-            assertThat(wire.ask("PUT a 1").isOk()).isTrue();
+            assertThat(wire.call("PUT a 1").isOk()).isTrue();
         }
     }
 }

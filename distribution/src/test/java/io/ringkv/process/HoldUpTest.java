@@ -17,9 +17,9 @@ import java.util.List;
 
 /** Clients that idle, do not read, or flood a server with requests do not stall other clients. */
 @Tag("process")
-class HoldUpTest extends AtOneNode {
+class HoldUpTest extends SharedClusterTestBase {
     @Test
-    void twoHundredIdleConnectionsCostNobodyAnything() throws IOException {
+    void twoHundredIdleConnectionsAffectNoOtherClient() throws IOException {
         List<Wire> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 200; i++) {
@@ -27,7 +27,7 @@ class HoldUpTest extends AtOneNode {
             }
             assertOthersAreServed();
             for (Wire wire : idle) {
-                assertThat(wire.ask("GET others").isError()).isFalse();
+                assertThat(wire.call("GET others").isError()).isFalse();
             }
         } finally {
             for (Wire wire : idle) {
@@ -37,22 +37,22 @@ class HoldUpTest extends AtOneNode {
     }
 
     @Test
-    void aClientThatNeverReadsStopsNobodyElse() throws Exception {
+    void aClientThatNeverReadsStallsNoOtherClient() throws Exception {
         Request put = Request.builder(Verb.PUT)
                 .key("large".getBytes(StandardCharsets.US_ASCII))
                 .value(new byte[1 << 20])
                 .build();
         try (Wire wire = node.wire()) {
-            assertThat(wire.ask(put).isOk()).isTrue();
+            assertThat(wire.call(put).isOk()).isTrue();
         }
         byte[] gets = "GET large\n".repeat(100).getBytes(StandardCharsets.US_ASCII);
-        List<Wire> deaf = new ArrayList<>();
+        List<Wire> nonReaders = new ArrayList<>();
         List<Thread> senders = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             Wire wire = node.wire();
-            deaf.add(wire);
+            nonReaders.add(wire);
             Thread sender = new Thread(() -> {
-                for (int k = 0; k < 1_000 && sent(wire, gets); k++) {}
+                for (int k = 0; k < 1_000 && trySend(wire, gets); k++) {}
             });
             sender.setDaemon(true);
             sender.start();
@@ -60,24 +60,24 @@ class HoldUpTest extends AtOneNode {
         }
         try (Wire wire = node.wire(Duration.ofSeconds(5))) {
             for (int i = 0; i < 300; i++) {
-                assertThat(wire.ask("PUT lively:" + i + " x").isOk()).isTrue();
+                assertThat(wire.call("PUT lively:" + i + " x").isOk()).isTrue();
             }
         } catch (SocketTimeoutException e) {
             throw new AssertionError("one that does not read stops the others", e);
         } finally {
-            for (Wire wire : deaf) {
+            for (Wire wire : nonReaders) {
                 wire.close();
             }
             for (Thread sender : senders) {
                 sender.join(5_000);
             }
         }
-        assertThat(node.runs()).as(node.logged()).isTrue();
+        assertThat(node.isRunning()).as(node.logText()).isTrue();
         assertOthersAreServed();
     }
 
     @Test
-    void manyAskersAtOnceHoldUpNobody() throws IOException {
+    void manyConcurrentStatusRequestsStallNoOtherClient() throws IOException {
         String epoch = cluster.status().field("epoch");
         List<Wire> flood = new ArrayList<>();
         try {
@@ -101,7 +101,7 @@ class HoldUpTest extends AtOneNode {
     }
 
     @Test
-    void askersWhoDoNotReadHoldUpNobody() throws IOException {
+    void unreadStatusRepliesStallNoOtherClient() throws IOException {
         List<Wire> flood = new ArrayList<>();
         try {
             for (RealServer server : List.of(cluster.coordinator(), node)) {
@@ -114,7 +114,7 @@ class HoldUpTest extends AtOneNode {
             for (int i = 0; i < 20; i++) {
                 assertOthersAreServed();
                 try (Wire wire = cluster.coordinator().wire()) {
-                    assertThat(wire.ask("STATUS").isOk()).isTrue();
+                    assertThat(wire.call("STATUS").isOk()).isTrue();
                 }
             }
             cluster.awaitHealthy();

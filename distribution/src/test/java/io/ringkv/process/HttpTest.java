@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Tests the HTTP API of a cluster, while one of its nodes dies. */
 @Tag("process")
 class HttpTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private static RealCluster cluster;
@@ -43,7 +43,7 @@ class HttpTest {
     static HttpResponse<String> send(RealServer to, String method, String path, String body) {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + to.httpPort() + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .method(method, BodyPublishers.ofString(body))
                 .build();
         try {
@@ -61,56 +61,56 @@ class HttpTest {
     }
 
     @Test
-    void any_node_has_all_keys_and_goes_on_when_another_dies() {
-        RealServer asked = cluster.nodes().get(0);
-        RealServer dies = cluster.nodes().get(1);
+    void any_node_serves_all_keys_and_continues_when_another_dies() {
+        RealServer contacted = cluster.nodes().get(0);
+        RealServer victim = cluster.nodes().get(1);
         for (int i = 0; i < 50; i++) {
-            assertThat(send(asked, "PUT", "/v1/keys/http:" + i, "v" + i).statusCode())
+            assertThat(send(contacted, "PUT", "/v1/keys/http:" + i, "v" + i).statusCode())
                     .isEqualTo(204);
         }
-        assertThat(get(asked, "/v1/keys?prefix=http:&limit=2"))
+        assertThat(get(contacted, "/v1/keys?prefix=http:&limit=2"))
                 .isEqualTo("{\"keys\":[\"http:0\",\"http:1\"],\"next\":\"http:1\"}");
-        assertThat(get(asked, "/v1/keys?prefix=http:&limit=9&cursor=http:9"))
+        assertThat(get(contacted, "/v1/keys?prefix=http:&limit=9&cursor=http:9"))
                 .isEqualTo("{\"keys\":[],\"next\":null}");
         assertThat(get(cluster.coordinator(), "/metrics"))
                 .contains("ringkv_nodes{state=\"up\"} 3.0", "ringkv_slots_unavailable 0.0");
 
-        dies.kill9();
+        victim.kill9();
         // A request that arrives now waits for the new primary of its key.
-        assertThat(IntStream.range(0, 50).mapToObj(i -> get(asked, "/v1/keys/http:" + i)))
+        assertThat(IntStream.range(0, 50).mapToObj(i -> get(contacted, "/v1/keys/http:" + i)))
                 .containsExactlyElementsOf(
                         IntStream.range(0, 50).mapToObj(i -> "v" + i).toList());
         Await.until(
                 "the dead node is counted",
-                PATIENCE,
+                TIMEOUT,
                 () -> get(cluster.coordinator(), "/metrics")
                         .contains("ringkv_nodes{state=\"down\"} 1.0"));
         assertThat(get(cluster.coordinator(), "/v1/events"))
-                .contains("\"at-ms\":", dies.name(), "DOWN", "primaries changed");
+                .contains("\"at-ms\":", victim.name(), "DOWN", "primaries changed");
         assertThat(get(cluster.coordinator(), "/v1/moves")).contains("\"moves\":\"running\"");
         assertThat(send(cluster.coordinator(), "GET", "/v1/keys/k", "").body())
                 .contains("Use a node's HTTP port");
-        Await.until("the node is ready", PATIENCE, () -> isReady(asked));
-        assertThat(get(asked, "/metrics"))
+        Await.until("the node is ready", TIMEOUT, () -> isReady(contacted));
+        assertThat(get(contacted, "/metrics"))
                 .contains(
                         "ringkv_requests_total{command=\"put\",outcome=\"ok\"} 50.0",
                         "ringkv_build_info{role=\"node\"");
 
-        dies.start();
-        Await.until("the node is ready again", PATIENCE, () -> isReady(dies));
+        victim.start();
+        Await.until("the node is ready again", TIMEOUT, () -> isReady(victim));
     }
 
     @Test
-    void a_cursor_works_as_it_came_whatever_the_keys() {
-        RealServer asked = cluster.nodes().get(2);
+    void a_cursor_can_be_passed_back_verbatim_for_any_keys() {
+        RealServer contacted = cluster.nodes().get(2);
         List<String> keys = List.of(
                 "%20", "%23", "%2541", "%26", "%2B", "%3B", "%3D", "A", "~41", "%FF", "%FF%FF");
-        keys.forEach(key -> send(asked, "PUT", "/v1/keys/p;" + key, "v"));
-        send(asked, "PUT", "/v1/keys/p2", "v");
+        keys.forEach(key -> send(contacted, "PUT", "/v1/keys/p;" + key, "v"));
+        send(contacted, "PUT", "/v1/keys/p2", "v");
         Set<String> pages = new LinkedHashSet<>();
         for (String cursor = "a"; !cursor.equals("null"); ) {
             String[] page =
-                    get(asked, "/v1/keys?prefix=p;&limit=1&cursor=" + cursor).split(",\"next\":");
+                    get(contacted, "/v1/keys?prefix=p;&limit=1&cursor=" + cursor).split(",\"next\":");
             assertThat(pages.add(page[0])).as("a new page after %s", cursor).isTrue();
             cursor = page[1].replaceAll("[\"}]", "");
         }
@@ -119,17 +119,17 @@ class HttpTest {
     }
 
     @Test
-    void a_follower_gets_an_end_when_its_node_stops() throws Exception {
-        RealServer stops = cluster.nodes().get(2);
-        URI uri = URI.create("http://127.0.0.1:" + stops.httpPort() + "/v1/follow");
+    void a_subscriber_gets_an_end_event_when_its_node_stops() throws Exception {
+        RealServer stopping = cluster.nodes().get(2);
+        URI uri = URI.create("http://127.0.0.1:" + stopping.httpPort() + "/v1/follow");
         HttpResponse<Stream<String>> events =
                 CLIENT.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofLines());
-        assertThat(stops.stop(PATIENCE)).isZero();
+        assertThat(stopping.stop(TIMEOUT)).isZero();
         try (Stream<String> lines = events.body()) {
             assertThat(lines).contains("event: end");
         } finally {
-            stops.start();
-            Await.until("the node is ready again", PATIENCE, () -> isReady(stops));
+            stopping.start();
+            Await.until("the node is ready again", TIMEOUT, () -> isReady(stopping));
         }
     }
 

@@ -31,11 +31,11 @@ class ImageTest {
                 Tool.run(dir, "", Tool.KV, "--version").out().trim().replace("RingKV ", "");
         Path image = Tool.ROOT.resolve("distribution/target/packages/ringkv-" + version + "-image-"
                 + architecture + ".tar");
-        Tool.demand(dir, "tar", "-xf", image.toString());
+        Tool.runOrFail(dir, "tar", "-xf", image.toString());
         for (String layer : layers()) {
-            Tool.demand(dir, "tar", "-xzf", layer);
+            Tool.runOrFail(dir, "tar", "-xzf", layer);
         }
-        Tool.demand(dir, "chmod", "755", dir.toString());
+        Tool.runOrFail(dir, "chmod", "755", dir.toString());
     }
 
     private List<String> layers() throws IOException {
@@ -48,7 +48,7 @@ class ImageTest {
 
     @AfterEach
     void end() throws IOException {
-        if (server != null && server.runs()) {
+        if (server != null && server.isRunning()) {
             server.kill9();
         }
         Tool.delete(dir);
@@ -80,14 +80,14 @@ class ImageTest {
         server.start();
         Await.until("it takes a write", Duration.ofSeconds(60), () -> {
             try (Wire wire = server.wire(Duration.ofSeconds(2))) {
-                return wire.ask("PUT k v").isOk();
+                return wire.call("PUT k v").isOk();
             }
         });
         assertThat(server.stop(Duration.ofSeconds(20))).isZero();
         server.start();
         Await.until("the value is there again", Duration.ofSeconds(60), () -> {
             try (Wire wire = server.wire(Duration.ofSeconds(2))) {
-                return wire.ask("GET k").block() != null;
+                return wire.call("GET k").block() != null;
             }
         });
     }

@@ -21,7 +21,7 @@ class InputBoundTest {
     private static final int STALLED = 300;
     private static final int VALUE_BYTES = 1 << 20;
     private static final byte[] ALMOST_ALL = new byte[1_040_000];
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static void stall(RealServer server, List<Wire> stalled) throws IOException {
         for (int i = 0; i < STALLED; i++) {
@@ -42,9 +42,9 @@ class InputBoundTest {
                 .key("large".getBytes(StandardCharsets.US_ASCII))
                 .value(new byte[VALUE_BYTES])
                 .build();
-        Await.until("a large value is stored", PATIENCE, () -> {
-            try (Wire client = node.wire(PATIENCE)) {
-                return client.ask(put).isOk();
+        Await.until("a large value is stored", TIMEOUT, () -> {
+            try (Wire client = node.wire(TIMEOUT)) {
+                return client.call(put).isOk();
             } catch (IOException refused) {
                 return false;
             }
@@ -53,21 +53,21 @@ class InputBoundTest {
 
     @Test
     void theProcessesLiveAndOthersAreServed() throws IOException {
-        Map<String, String> little = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
+        Map<String, String> smallHeap = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
         List<Wire> stalled = new ArrayList<>();
         try (RealCluster cluster = RealCluster.embedded(
-                1, new RealCluster.Options(little, List.of(), List.of()), "coordinator", "n1")) {
+                1, new RealCluster.Options(smallHeap, List.of(), List.of()), "coordinator", "n1")) {
             RealServer node = cluster.nodes().get(0);
             RealServer coordinator = cluster.coordinator();
             stall(node, stalled);
             putUntilServed(node);
-            assertThat(node.logged()).contains("its incomplete request has not grown");
+            assertThat(node.logText()).contains("its incomplete request has not grown");
             stall(coordinator, stalled);
-            try (Wire client = coordinator.wire(PATIENCE)) {
-                assertThat(client.ask("STATUS").isOk()).isTrue();
+            try (Wire client = coordinator.wire(TIMEOUT)) {
+                assertThat(client.call("STATUS").isOk()).isTrue();
             }
-            assertThat(node.runs()).as(node.logged()).isTrue();
-            assertThat(coordinator.runs()).as(coordinator.logged()).isTrue();
+            assertThat(node.isRunning()).as(node.logText()).isTrue();
+            assertThat(coordinator.isRunning()).as(coordinator.logText()).isTrue();
         } finally {
             for (Wire one : stalled) {
                 one.close();
@@ -79,7 +79,7 @@ class InputBoundTest {
      * With as many clients as its file limit allows, the node keeps serving them, and other servers can still connect.
      */
     @Test
-    void clientsWhoLeaveTheirConnectionsOpenKeepNoServerOut() throws IOException {
+    void idleClientConnectionsDoNotLockOutOtherServers() throws IOException {
         List<Wire> idle = new ArrayList<>();
         try (RealCluster cluster = RealCluster.embedded(1)) {
             int port = Tool.freePort();
@@ -91,24 +91,24 @@ class InputBoundTest {
                     new RealServer("n2", port, cluster.dir(), List.of("sh", "-c", start));
             small.start();
             try {
-                Await.until("it answers", PATIENCE, () -> answers(small));
+                Await.until("it answers", TIMEOUT, () -> responds(small));
                 for (int i = 0; i < 600; i++) {
-                    idle.add(small.wire(PATIENCE));
+                    idle.add(small.wire(TIMEOUT));
                 }
-                assertThat(idle.get(599).ask("INFO").errorCode()).isEqualTo("OVERLOADED");
-                try (Wire server = small.wire(PATIENCE)) {
-                    assertThat(server.ask("HELLO --role=node 1").isOk()).isTrue();
+                assertThat(idle.get(599).call("INFO").errorCode()).isEqualTo("OVERLOADED");
+                try (Wire server = small.wire(TIMEOUT)) {
+                    assertThat(server.call("HELLO --role=node 1").isOk()).isTrue();
                 }
                 try (RespWire refused = new RespWire(redisPort);
                         RespWire ended = new RespWire(port)) {
-                    assertThat(refused.rest()).isEqualTo("-ERR max number of clients reached\r\n");
+                    assertThat(refused.readToEnd()).isEqualTo("-ERR max number of clients reached\r\n");
                     // The codec replies to PING without a request, so the error comes only when the
                     // connection is closed.
-                    assertThat(ended.ask("PING")).isEqualTo("+PONG\r\n");
-                    assertThat(ended.rest()).startsWith("-TRYAGAIN this process has ");
+                    assertThat(ended.call("PING")).isEqualTo("+PONG\r\n");
+                    assertThat(ended.readToEnd()).startsWith("-TRYAGAIN this process has ");
                 }
-                assertThat(idle.get(0).ask("STATS").isOk()).isTrue();
-                assertThat(small.runs()).as(small.logged()).isTrue();
+                assertThat(idle.get(0).call("STATS").isOk()).isTrue();
+                assertThat(small.isRunning()).as(small.logText()).isTrue();
             } finally {
                 small.kill9();
             }
@@ -119,9 +119,9 @@ class InputBoundTest {
         }
     }
 
-    private static boolean answers(RealServer server) {
+    private static boolean responds(RealServer server) {
         try (Wire wire = server.wire()) {
-            return !wire.ask("INFO").isError();
+            return !wire.call("INFO").isError();
         } catch (IOException notYet) {
             return false;
         }

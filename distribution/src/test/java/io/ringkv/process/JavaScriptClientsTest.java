@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 /** Node.js Redis clients, gRPC clients and libraries built on them keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
-class JavaScriptClientsTest extends AtOneNode {
-    private static final Duration ENOUGH = Duration.ofSeconds(60);
+class JavaScriptClientsTest extends SharedClusterTestBase {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path HOME = Tool.ROOT.resolve("distribution/target/resp-js");
 
     /** The installed packages are kept for the next run. */
@@ -59,7 +59,7 @@ class JavaScriptClientsTest extends AtOneNode {
     }
 
     @BeforeEach
-    void whole() {
+    void restoreCluster() {
         cluster.startAll();
         cluster.awaitHealthy();
     }
@@ -69,7 +69,7 @@ class JavaScriptClientsTest extends AtOneNode {
         List<ScriptRounds> all = new ArrayList<>();
         all.add(rounds("ioredis", ports()));
         all.add(rounds("node-redis", ports()));
-        for (int port : List.of(node.port(), node.port() + SECOND_PORT)) {
+        for (int port : List.of(node.port(), node.port() + CLUSTER_PORT_OFFSET)) {
             all.add(rounds("ioredis-cluster", List.of(port)));
             all.add(rounds("node-redis-cluster", List.of(port)));
         }
@@ -99,7 +99,7 @@ class JavaScriptClientsTest extends AtOneNode {
         service.start();
         try {
             ScriptRounds.surviveAKill(node, List.of(rounds("grpc", List.of(port))));
-            assertThat(service.stop(ENOUGH)).as(service.logged()).isZero();
+            assertThat(service.stop(TIMEOUT)).as(service.logText()).isZero();
         } finally {
             service.kill9();
         }
@@ -117,7 +117,7 @@ class JavaScriptClientsTest extends AtOneNode {
         Path out = cluster.dir().resolve("sessions.out");
         List<String> command =
                 new ArrayList<>(List.of("node", HOME.resolve("sessions.js").toString()));
-        cluster.nodes().forEach(each -> command.add(Integer.toString(each.port() + SECOND_PORT)));
+        cluster.nodes().forEach(each -> command.add(Integer.toString(each.port() + CLUSTER_PORT_OFFSET)));
         Process application = Tool.builder(cluster.dir(), command)
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
@@ -125,7 +125,7 @@ class JavaScriptClientsTest extends AtOneNode {
         try {
             Await.until(
                     "the application serves",
-                    ENOUGH,
+                    TIMEOUT,
                     () -> !Files.readString(out).isBlank());
             Browser browser = new Browser(Files.readString(out).strip());
             assertThat(browser.get()).isEqualTo("nobody");
@@ -144,9 +144,9 @@ class JavaScriptClientsTest extends AtOneNode {
 
     private static List<String> sessions() throws IOException {
         RealServer running =
-                cluster.nodes().stream().filter(RealServer::runs).findFirst().orElseThrow();
+                cluster.nodes().stream().filter(RealServer::isRunning).findFirst().orElseThrow();
         try (RespWire wire = new RespWire(running.port())) {
-            return wire.ask("KEYS", "sess:*")
+            return wire.call("KEYS", "sess:*")
                     .lines()
                     .filter(line -> line.startsWith("sess:"))
                     .toList();
@@ -168,12 +168,12 @@ class JavaScriptClientsTest extends AtOneNode {
         }
 
         private String ask(String path, HttpRequest.Builder request) {
-            HttpRequest asked = request.uri(URI.create("http://127.0.0.1:" + port + "/" + path))
-                    .timeout(ENOUGH)
+            HttpRequest built = request.uri(URI.create("http://127.0.0.1:" + port + "/" + path))
+                    .timeout(TIMEOUT)
                     .build();
-            return Await.answer("the application at /" + path, ENOUGH, () -> {
+            return Await.result("the application at /" + path, TIMEOUT, () -> {
                 HttpResponse<String> answer =
-                        client.send(asked, HttpResponse.BodyHandlers.ofString());
+                        client.send(built, HttpResponse.BodyHandlers.ofString());
                 if (answer.statusCode() != 200) {
                     throw new IOException(answer.body());
                 }

@@ -41,7 +41,7 @@ class KubernetesTest {
 
     @AfterEach
     void end() throws IOException {
-        processes.stream().filter(RealServer::runs).forEach(RealServer::kill9);
+        processes.stream().filter(RealServer::isRunning).forEach(RealServer::kill9);
         Tool.delete(dir);
     }
 
@@ -69,8 +69,8 @@ class KubernetesTest {
                         "--initial-cluster=default=" + peers));
         Path key = dir.resolve("key.pem");
         Path publicKey = dir.resolve("public.pem");
-        Tool.demand(dir, "openssl", "genrsa", "-out", key.toString(), "2048");
-        Tool.demand(dir, "openssl", "rsa", "-in", "" + key, "-pubout", "-out", "" + publicKey);
+        Tool.runOrFail(dir, "openssl", "genrsa", "-out", key.toString(), "2048");
+        Tool.runOrFail(dir, "openssl", "rsa", "-in", "" + key, "-pubout", "-out", "" + publicKey);
         Path tokens = Files.writeString(
                 dir.resolve("tokens.csv"), TOKEN + ",admin,1,\"system:masters\"\n");
         start(
@@ -102,7 +102,7 @@ class KubernetesTest {
                 "--insecure-skip-tls-verify",
                 "--token=" + TOKEN));
         command.addAll(Arrays.asList(arguments));
-        return Tool.run(dir, "", Tool.PATIENCE, command);
+        return Tool.run(dir, "", Tool.TIMEOUT, command);
     }
 
     /** Returns the variables of a pod, as its kubelet would fill them in. */
@@ -157,7 +157,7 @@ class KubernetesTest {
         IntStream.range(0, PODS).forEach(pod -> pods.add(startPod(pod, SHORT_DOMAIN, inside)));
         awaitHealthy(pods);
         try (Wire wire = pods.get(0).wire()) {
-            assertThat(wire.ask("PUT k v").field("acks")).endsWith("/3");
+            assertThat(wire.call("PUT k v").field("acks")).endsWith("/3");
         }
 
         // A majority restarts with the names from the manifests, while the metadata log still has
@@ -197,21 +197,21 @@ class KubernetesTest {
                 "--server=ringkv.shop:5000",
                 "--timeout=60s"));
         command.addAll(List.of(words));
-        return Tool.run(dir, "", Tool.PATIENCE, command);
+        return Tool.run(dir, "", Tool.TIMEOUT, command);
     }
 
     private static void awaitHealthy(List<RealServer> pods) {
         for (RealServer pod : pods) {
             boolean isReady = Await.holdsWithin(Duration.ofSeconds(90), () -> {
                 try (Wire wire = pod.wire(Duration.ofSeconds(2))) {
-                    String status = wire.ask("STATUS").toString();
+                    String status = wire.call("STATUS").toString();
                     return status.contains("health=HEALTHY")
                             && status.contains("nodes=3 ")
-                            && "SERVING".equals(wire.ask("STATS").field("phase"));
+                            && "SERVING".equals(wire.call("STATS").field("phase"));
                 }
             });
             assertThat(isReady)
-                    .as("%s is ready; its log: %s", pod.name(), pod.logged())
+                    .as("%s is ready; its log: %s", pod.name(), pod.logText())
                     .isTrue();
         }
     }

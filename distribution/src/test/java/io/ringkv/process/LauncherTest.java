@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /** Tests how bin/kv handles its environment: variables, locales, limits and signals. */
 @Tag("process")
 class LauncherTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir
     private Path dir;
@@ -54,8 +54,8 @@ class LauncherTest {
         server.start();
         Await.until(
                 "it is ready",
-                PATIENCE,
-                () -> server.logged().contains("ready ") || !server.runs());
+                TIMEOUT,
+                () -> server.logText().contains("ready ") || !server.isRunning());
         return server;
     }
 
@@ -72,7 +72,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({"server, 4", "node, 4", "grpc, 4", "bench, 4", "coordinator, 1", "get, 1"})
-    void whatServesOrMeasuresRequestsHasTheOptimizingCompiler(String command, int level) {
+    void serversAndBenchUseTheOptimizingCompiler(String command, int level) {
         assertThat(flag("TieredStopAtLevel", command, "")).isEqualTo(level);
     }
 
@@ -101,7 +101,7 @@ class LauncherTest {
         "JDK_JAVA_OPTIONS, -XX:+UseParallelGC -Xms2g",
         "_JAVA_OPTIONS, -Xms2g",
     })
-    void whatIsMeantForEveryJvmDoesNotChangeACommand(String name, String options) {
+    void globalJvmOptionsDoNotAffectACommand(String name, String options) {
         Tool.Result result = kvWith(name + "=" + options, "ring", "--simulate", "3");
         assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).contains("placement");
@@ -110,15 +110,15 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-XX:+UseG1GC", "-Xms1g", "-XX:+UseParallelGC -Xms1g"})
-    void aServerStartsWithThemToo(String options) {
+    void aServerStartsWithGlobalJvmOptions(String options) {
         RealServer server = server("JAVA_TOOL_OPTIONS=" + options);
-        assertThat(server.runs()).as(server.logged()).isTrue();
-        assertThat(server.stop(PATIENCE)).isZero();
+        assertThat(server.isRunning()).as(server.logText()).isTrue();
+        assertThat(server.stop(TIMEOUT)).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-Xms2g", "-XX:+UseG1GC -XX:+UseSerialGC", "-XX:NoSuchOption"})
-    void aJvmThatDoesNotStartIsNoMissingKey(String options) {
+    void aJvmThatDoesNotStartIsNotReportedAsAMissingKey(String options) {
         Tool.Result result = kvWith("KV_JAVA_OPTS=" + options, "get", "k");
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
@@ -129,7 +129,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LANG=de_DE.UTF-8", "LC_ALL=nowhere", "LC_CTYPE=C", "LANG="})
-    void everyLetterArrivesWhateverTheLocaleIsCalled(String locale) {
+    void nonAsciiArgumentsSurviveAnyLocale(String locale) {
         Tool.Result result = kvWith(locale, "help", "Zürich-北京");
         assertThat(result.err()).contains("'Zürich-北京'");
     }
@@ -137,7 +137,7 @@ class LauncherTest {
     // ---- limits
 
     @Test
-    void tooFewOpenFilesAreNamedAndNoMissingKey() {
+    void aLowFileLimitIsReportedAndNotAsAMissingKey() {
         for (int files : List.of(12, 20, 40, 99)) {
             String line = "ulimit -n " + files + " && exec '" + Tool.KV
                     + "' get k --server 127.0.0.1:1 --timeout 100ms";
@@ -154,15 +154,15 @@ class LauncherTest {
     // ---- users
 
     @Test
-    void whatRootHasBegunIsExplainedToTheUserOfAService() throws IOException {
+    void filesOwnedByRootAreExplainedToTheServiceUser() throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can become another");
         RealServer first = server();
-        assertThat(first.stop(PATIENCE)).isZero();
-        Tool.demand(dir, "chmod", "755", dir.toString());
+        assertThat(first.stop(TIMEOUT)).isZero();
+        Tool.runOrFail(dir, "chmod", "755", dir.toString());
         Path data = dir.resolve("c");
         for (String given : List.of("", data.toString(), data + "/lock")) {
             // The user owns the directory, but not all of its contents.
-            Tool.demand(dir, "chown", "nobody", given.isEmpty() ? data + "/log" : given);
+            Tool.runOrFail(dir, "chown", "nobody", given.isEmpty() ? data + "/log" : given);
             Tool.Result result = Tool.run(
                     dir,
                     "",
@@ -191,31 +191,31 @@ class LauncherTest {
         RealServer server = server();
         Tool.signal(dir, "-HUP", server.process());
         try (Wire wire = server.wire()) {
-            assertThat(wire.ask("HELLO 1").isError()).isFalse();
+            assertThat(wire.call("HELLO 1").isError()).isFalse();
         }
-        assertThat(server.stop(PATIENCE)).isZero();
+        assertThat(server.stop(TIMEOUT)).isZero();
     }
 
     // ---- config files from other editors
 
     @Test
-    void aSpaceBehindTheDataDirectoryNamesNoOtherOne() throws IOException {
+    void trailingWhiteSpaceInTheDataDirectoryIsIgnored() throws IOException {
         int port = Tool.freePort();
         Path config = dir.resolve("kv.properties");
-        for (String behind : List.of("", " ", "\t", "\u00A0")) {
+        for (String trailing : List.of("", " ", "\t", "\u00A0")) {
             Files.writeString(
                     config,
                     "\uFEFFport=" + port + "\r\nlog-port=" + Tool.freePort() + "\r\ndata-dir="
-                            + dir.resolve("data") + behind + "\r\n");
+                            + dir.resolve("data") + trailing + "\r\n");
             RealServer server = new RealServer(
                             "s", port, dir, List.of(Tool.KV, "coordinator", "--config=" + config))
                     .embedded(true);
             server.start();
             Await.until(
                     "it is ready",
-                    PATIENCE,
-                    () -> server.logged().contains("ready ") || !server.runs());
-            assertThat(server.stop(PATIENCE)).as(server.logged()).isZero();
+                    TIMEOUT,
+                    () -> server.logText().contains("ready ") || !server.isRunning());
+            assertThat(server.stop(TIMEOUT)).as(server.logText()).isZero();
             Files.delete(server.log());
         }
         assertThat(dir.toFile().list()).containsExactlyInAnyOrder("kv.properties", "data");

@@ -21,13 +21,13 @@ import java.util.Map;
  */
 @Tag("process")
 class LogSecretTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path files;
 
     @Test
-    void whoHasTheSecretTakesPartAndWhoHasAnotherDoesNot() throws IOException {
+    void onlyCoordinatorsWithTheRightSecretTakePart() throws IOException {
         Path secret = Files.writeString(files.resolve("secret"), "open-sesame\n");
         RealCluster.Options options =
                 new RealCluster.Options(Map.of(), List.of("--secret-file=" + secret), List.of());
@@ -36,31 +36,31 @@ class LogSecretTest {
             RealServer first = cluster.coordinators().get(0);
             first.kill9();
             RealServer second = cluster.coordinators().get(1);
-            Await.until("the others go on", PATIENCE, () -> change(second).isOk());
+            Await.until("the others go on", TIMEOUT, () -> change(second).isOk());
 
             Files.writeString(secret, "guess\n");
             first.start();
-            first.awaitEnd(PATIENCE);
-            assertThat(first.logged()).contains("refuses c1");
+            first.awaitExit(TIMEOUT);
+            assertThat(first.logText()).contains("refuses c1");
             Files.writeString(secret, "open-sesame\n");
 
             first.start();
             cluster.awaitHealthy();
-            assertThat(plain(cluster, first)).isFalse();
+            assertThat(acceptsPlaintext(cluster, first)).isFalse();
         }
     }
 
     private static Reply change(RealServer asked) throws IOException {
         try (Wire wire = asked.wire()) {
-            return wire.ask("SET_REPLICAS 2");
+            return wire.call("SET_REPLICAS 2");
         }
     }
 
     /** Whether the log port responds to the start of an unencrypted gRPC connection. */
-    private static boolean plain(RealCluster cluster, RealServer coordinator) throws IOException {
+    private static boolean acceptsPlaintext(RealCluster cluster, RealServer coordinator) throws IOException {
         int logPort = cluster.logPortOf(coordinator);
         try (Wire wire = Wire.open(logPort, Duration.ofSeconds(5))) {
-            return !wire.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").rest().isEmpty();
+            return !wire.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").readToEnd().isEmpty();
         }
     }
 }

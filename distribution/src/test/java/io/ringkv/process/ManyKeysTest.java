@@ -25,8 +25,8 @@ import java.util.TreeSet;
 
 /** Tests scans, exports and loads, through {@code kv} and the Java library. */
 @Tag("process")
-class ManyKeysTest extends AtOneNode {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+class ManyKeysTest extends SharedClusterTestBase {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static Tool.Result kv(String... arguments) {
         return Tool.kv(cluster.dir(), "127.0.0.1:" + node.port(), "", arguments);
@@ -90,7 +90,7 @@ class ManyKeysTest extends AtOneNode {
     }
 
     @Test
-    void aBrokenFileTellsWhereToGoOn() throws IOException {
+    void aMalformedFileReportsWhereToResume() throws IOException {
         String file = file("some.txt", "k1 one", "k2 two", "broken", "k3 three").toString();
         Tool.Result broken = kv("load", file);
         assertThat(broken.exitCode()).isEqualTo(4);
@@ -104,7 +104,7 @@ class ManyKeysTest extends AtOneNode {
 
     /** Several requests are in flight at once, so a rejected entry does not prevent later ones from being written. */
     @Test
-    void aRefusedEntryTellsWhatIsWritten() throws IOException {
+    void aRejectedEntryReportsWhatWasWritten() throws IOException {
         String file = file("long.txt", "k1 one", "k2 " + "x".repeat(2 << 20), "k3 three")
                 .toString();
         Tool.Result refused = kv("load", file);
@@ -116,7 +116,7 @@ class ManyKeysTest extends AtOneNode {
     }
 
     @Test
-    void keysAreChosenAndOrdered() throws IOException {
+    void keysAreFilteredAndSorted() throws IOException {
         kv(
                 "load",
                 file("keys.txt", "user:2 x", "user:10 x", "user:1 x", "cart:1 x")
@@ -146,7 +146,7 @@ class ManyKeysTest extends AtOneNode {
         List<String> found = new ArrayList<>();
         try (RingKvClient client = client()) {
             Optional<ScanOptions> next =
-                    Optional.of(ScanOptions.ALL.withLimit(100).withTimeout(PATIENCE));
+                    Optional.of(ScanOptions.ALL.withLimit(100).withTimeout(TIMEOUT));
             while (next.isPresent()) {
                 KeyPage page = client.scan(next.get()).join();
                 page.keys()

@@ -67,33 +67,33 @@ class MemoryBudgetTest {
                 wire.send(RespWire.command(List.of("SET", key, value)));
             }
             for (String key : keys) {
-                assertThat(wire.answer()).as(key).isEqualTo("+OK\r\n");
+                assertThat(wire.readReply()).as(key).isEqualTo("+OK\r\n");
             }
         }
     }
 
     /** Each connection sends the text and reads the replies. All stay open until the last one has done so. */
-    private static void fromAll(String what, String text) throws Exception {
+    private static void sendFromAll(String what, String text) throws Exception {
         byte[] bytes = (text + (text.startsWith("*") ? "" : "@") + "Zend PING\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
         Callable<RespWire> client = () -> {
-            RespWire wire = new RespWire(node.port(), Tool.PATIENCE);
+            RespWire wire = new RespWire(node.port(), Tool.TIMEOUT);
             try {
                 wire.send(bytes).skipThrough("Zend");
             } catch (SocketTimeoutException hangs) {
                 throw hangs;
-            } catch (IOException closedForWantOfMemory) {
-                assertThat(node.runs()).as("%s: %s", what, node.logged()).isTrue();
+            } catch (IOException closedOutOfMemory) {
+                assertThat(node.isRunning()).as("%s: %s", what, node.logText()).isTrue();
             }
             return wire;
         };
         List<Future<RespWire>> all = CLIENTS.invokeAll(Collections.nCopies(CONNECTIONS, client));
-        assertThat(node.logged()).as(what).doesNotContain("OutOfMemoryError");
+        assertThat(node.logText()).as(what).doesNotContain("OutOfMemoryError");
         for (Future<RespWire> one : all) {
             one.get().close();
         }
-        try (RespWire wire = new RespWire(node.port(), Tool.PATIENCE)) {
-            assertThat(wire.ask("PING")).as(what).isEqualTo("+PONG\r\n");
+        try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
+            assertThat(wire.call("PING")).as(what).isEqualTo("+PONG\r\n");
         }
     }
 
@@ -117,13 +117,13 @@ class MemoryBudgetTest {
                     int least = Math.abs(form.arity()) - name.size();
                     List<String> arguments = new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
                     arguments.add(LARGE);
-                    fromAll(name + " with a large argument", command(name, arguments));
+                    sendFromAll(name + " with a large argument", command(name, arguments));
                 }
             }
             if (command.arity() < 0) {
                 List<String> name = List.of(command.name());
-                fromAll(name + " of large values", command(name, KEYS.subList(0, LARGE_KEYS)));
-                fromAll(name + " with many arguments", command(name, KEYS));
+                sendFromAll(name + " of large values", command(name, KEYS.subList(0, LARGE_KEYS)));
+                sendFromAll(name + " with many arguments", command(name, KEYS));
             }
         }
     }
@@ -134,9 +134,9 @@ class MemoryBudgetTest {
             if (verb.supported() && verb.role() != Verb.Role.NODE && verb.isData()) {
                 fill(KEYS.subList(0, 1), LARGE);
                 String block = verb + " --length=" + LARGE.length() + " k0\n" + LARGE + "\n";
-                fromAll(verb + " with a block", block);
-                fromAll(verb + " in a pipeline", (verb + " k0\n").repeat(4));
-                fromAll(verb + " in a batch", "BATCH --count=4\n" + (verb + " k0\n").repeat(4));
+                sendFromAll(verb + " with a block", block);
+                sendFromAll(verb + " in a pipeline", (verb + " k0\n").repeat(4));
+                sendFromAll(verb + " in a batch", "BATCH --count=4\n" + (verb + " k0\n").repeat(4));
             }
         }
     }
@@ -145,19 +145,19 @@ class MemoryBudgetTest {
     void lists_transactions_and_scripts_with_long_replies() throws Exception {
         fill(KEYS.subList(0, LARGE_KEYS), LARGE);
         fill(KEYS.subList(0, 2_000).stream().map(key -> key + "y".repeat(1_000)).toList(), "v");
-        fromAll("MGET of one slot", RespWire.command(List.of("MGET", "k0", "k0", "k0", "k0", "k0", "k0", "k0", "k0")));
-        fromAll("typed MGET", "MGET k0 k1 k2 k3\n");
-        fromAll("KEYS", RespWire.command(List.of("KEYS", "*")));
-        fromAll("SCAN", "SCAN --values --limit=1000\n");
-        fromAll("DELETE_ALL", "DELETE_ALL k1y\n");
+        sendFromAll("MGET of one slot", RespWire.command(List.of("MGET", "k0", "k0", "k0", "k0", "k0", "k0", "k0", "k0")));
+        sendFromAll("typed MGET", "MGET k0 k1 k2 k3\n");
+        sendFromAll("KEYS", RespWire.command(List.of("KEYS", "*")));
+        sendFromAll("SCAN", "SCAN --values --limit=1000\n");
+        sendFromAll("DELETE_ALL", "DELETE_ALL k1y\n");
         String get = RespWire.command(List.of("GET", "k0"));
         String multi = RespWire.command(List.of("MULTI"));
-        fromAll("EXEC", multi + get.repeat(4) + RespWire.command(List.of("EXEC")));
-        fromAll("MULTI", multi + RespWire.command(List.of("SET", "k0", LARGE)).repeat(3));
+        sendFromAll("EXEC", multi + get.repeat(4) + RespWire.command(List.of("EXEC")));
+        sendFromAll("MULTI", multi + RespWire.command(List.of("SET", "k0", LARGE)).repeat(3));
         String writes = "for i = 1, 1000 do redis.call('setrange', KEYS[1] .. i, 1000000, 'x') end";
-        fromAll("EVAL that writes", RespWire.command(List.of("EVAL", writes, "1", "{k}")));
+        sendFromAll("EVAL that writes", RespWire.command(List.of("EVAL", writes, "1", "{k}")));
         String script =
                 "local t = {} for i = 1, 12 do t[i] = redis.call('get', KEYS[1]) end return t";
-        fromAll("EVAL", RespWire.command(List.of("EVAL", script, "1", "k0")));
+        sendFromAll("EVAL", RespWire.command(List.of("EVAL", script, "1", "k0")));
     }
 }

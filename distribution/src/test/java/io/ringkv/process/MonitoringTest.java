@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 @Tag("process")
 @Tag("machine")
 class MonitoringTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path FILES = Tool.ROOT.resolve("monitoring");
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -62,7 +62,7 @@ class MonitoringTest {
                 .redirectOutput(cluster.dir().resolve("prometheus.log").toFile())
                 .start();
         String all = "\"" + cluster.all().size() + "\"]";
-        Await.until("each process is scraped", PATIENCE, () -> query("sum(up)").contains(all));
+        Await.until("each process is scraped", TIMEOUT, () -> query("sum(up)").contains(all));
     }
 
     @AfterAll
@@ -74,7 +74,7 @@ class MonitoringTest {
     /** Returns the response body from Prometheus; empty while it is not listening yet. */
     private static String get(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         try {
             return CLIENT.send(request, BodyHandlers.ofString()).body();
@@ -105,7 +105,7 @@ class MonitoringTest {
     void each_alert_can_be_evaluated_and_none_fires_for_a_healthy_cluster() {
         Await.until(
                 "the alerts are evaluated",
-                PATIENCE,
+                TIMEOUT,
                 () -> !get("/api/v1/rules").contains("\"health\":\"unknown\""));
         assertThat(get("/api/v1/rules"))
                 .contains("\"health\":\"ok\"")
@@ -131,7 +131,7 @@ class MonitoringTest {
         for (String expression : expressions) {
             Await.until(
                     "a value of " + expression,
-                    PATIENCE,
+                    TIMEOUT,
                     () -> query(expression).contains("\"value\":["));
         }
     }

@@ -25,13 +25,13 @@ import java.util.concurrent.locks.LockSupport;
 /** Migrates a redis-server into the cluster while applications write to it. Another client then compares both. */
 @Tag("process")
 @Tag("machine")
-class MovingFromRedisTest extends AtOneNode {
+class MovingFromRedisTest extends SharedClusterTestBase {
     private static final int KEYS = 5_000;
 
     /** The load command itself allows one second, as far as its request latency lets it measure that. */
-    private static final long NEAR_MS = 10_000;
+    private static final long EXPIRY_TOLERANCE_MS = 10_000;
 
-    private static final String SHORT = "short:";
+    private static final String SHORT_LIVED_PREFIX = "short:";
 
     private static RealRedis redis;
 
@@ -62,17 +62,17 @@ class MovingFromRedisTest extends AtOneNode {
         byte[] value = new byte[random.nextInt(300)];
         random.nextBytes(value);
         switch (random.nextInt(4)) {
-            case 0 -> to.set(key, value, lives(600_000 + random.nextInt(600_000)));
+            case 0 -> to.set(key, value, withTtl(600_000 + random.nextInt(600_000)));
             case 1 -> {
-                String other = SHORT + random.nextInt(KEYS);
-                to.set(other.getBytes(ISO_8859_1), value, lives(1 + random.nextInt(2_000)));
+                String other = SHORT_LIVED_PREFIX + random.nextInt(KEYS);
+                to.set(other.getBytes(ISO_8859_1), value, withTtl(1 + random.nextInt(2_000)));
             }
             case 2 -> to.del(key);
             default -> to.set(key, value);
         }
     }
 
-    private static SetParams lives(long ms) {
+    private static SetParams withTtl(long ms) {
         return SetParams.setParams().px(ms);
     }
 
@@ -127,31 +127,31 @@ class MovingFromRedisTest extends AtOneNode {
     }
 
     @Test
-    void eachDatabaseMovesByItself() {
+    void eachDatabaseIsMigratedSeparately() {
         String from = "127.0.0.1:" + redis.port() + "/2";
-        try (Jedis there = new Jedis("127.0.0.1", redis.port());
-                Jedis here = new Jedis("127.0.0.1", node.port(), 60_000)) {
-            there.select(5);
-            there.set("elsewhere", "other");
-            there.select(2);
-            there.set("name", "alice");
-            there.set("session", "abc", lives(600_000));
+        try (Jedis source = new Jedis("127.0.0.1", redis.port());
+                Jedis target = new Jedis("127.0.0.1", node.port(), 60_000)) {
+            source.select(5);
+            source.set("elsewhere", "other");
+            source.select(2);
+            source.set("name", "alice");
+            source.set("session", "abc", withTtl(600_000));
             Tool.Result copied = intoDatabase(3, from);
             assertThat(copied.exitCode()).as("%s", copied).isZero();
             assertThat(copied.err()).contains("copying " + from + " into database 3", "5 too;");
-            there.del("name");
+            source.del("name");
             String otherName = "localhost:" + redis.port() + "/2";
             assertThat(intoDatabase(3, otherName, "--final", "--among-others").err())
                     .contains("no keys are known to have been copied from " + otherName);
             Tool.Result last = intoDatabase(3, from, "--final", "--output=json");
             assertThat(last.exitCode()).as("%s", last).isZero();
             assertThat(last.out()).contains("\"result\":\"equal\"", "\"deleted\":1");
-            assertThat(here.exists("session")).isFalse();
-            here.select(3);
-            assertThat(here.keys("*")).containsExactly("session");
-            assertThat(here.ttl("session")).isBetween(500L, 600L);
-            there.select(5);
-            there.del("elsewhere");
+            assertThat(target.exists("session")).isFalse();
+            target.select(3);
+            assertThat(target.keys("*")).containsExactly("session");
+            assertThat(target.ttl("session")).isBetween(500L, 600L);
+            source.select(5);
+            source.del("elsewhere");
         }
     }
 
@@ -163,23 +163,23 @@ class MovingFromRedisTest extends AtOneNode {
     }
 
     private static void compare() {
-        try (Jedis there = new Jedis("127.0.0.1", redis.port());
-                Jedis here = new Jedis("127.0.0.1", node.port(), 60_000)) {
+        try (Jedis source = new Jedis("127.0.0.1", redis.port());
+                Jedis target = new Jedis("127.0.0.1", node.port(), 60_000)) {
             Await.until(
                     "keys that live shortly are gone",
                     Duration.ofSeconds(30),
-                    () -> there.keys(SHORT + "*").isEmpty()
-                            && here.keys(SHORT + "*").isEmpty());
-            assertThat(there.del("jobs")).isEqualTo(1);
-            TreeSet<String> expected = keys(there);
+                    () -> source.keys(SHORT_LIVED_PREFIX + "*").isEmpty()
+                            && target.keys(SHORT_LIVED_PREFIX + "*").isEmpty());
+            assertThat(source.del("jobs")).isEqualTo(1);
+            TreeSet<String> expected = keys(source);
             assertThat(expected).hasSizeGreaterThan(KEYS / 4);
-            assertThat(keys(here)).isEqualTo(expected);
+            assertThat(keys(target)).isEqualTo(expected);
             for (String text : expected) {
                 byte[] key = text.getBytes(ISO_8859_1);
-                assertThat(here.get(key)).as(text).isEqualTo(there.get(key));
-                assertThat(Math.abs(here.pexpireTime(key) - there.pexpireTime(key)))
+                assertThat(target.get(key)).as(text).isEqualTo(source.get(key));
+                assertThat(Math.abs(target.pexpireTime(key) - source.pexpireTime(key)))
                         .as(text)
-                        .isLessThanOrEqualTo(NEAR_MS);
+                        .isLessThanOrEqualTo(EXPIRY_TOLERANCE_MS);
             }
         }
     }

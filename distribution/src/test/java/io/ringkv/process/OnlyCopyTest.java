@@ -16,7 +16,7 @@ import java.util.Map;
 /** The only replica of some slots is damaged. The store is not quarantined, and an operator decides what to do. */
 @Tag("process")
 class OnlyCopyTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private static RealCluster start(String... options) throws IOException {
         return RealCluster.embedded(
@@ -24,12 +24,12 @@ class OnlyCopyTest {
     }
 
     @Test
-    void anOnlyCopyIsNotPutAsideButRefusedByName() throws IOException {
+    void aDamagedOnlyReplicaIsReportedAndNotQuarantined() throws IOException {
         try (RealCluster single = start("--store=rocksdb")) {
             RealServer node = single.nodes().get(0);
             try (Wire wire = node.wire()) {
                 for (int i = 0; i < 50; i++) {
-                    assertThat(wire.ask("PUT only:" + i + " here").isOk()).isTrue();
+                    assertThat(wire.call("PUT only:" + i + " here").isOk()).isTrue();
                 }
             }
             node.kill9();
@@ -38,9 +38,9 @@ class OnlyCopyTest {
             byte[] intact = Files.readAllBytes(log);
             StoreFiles.flipABitInTheMiddle(log);
             node.start();
-            node.awaitEnd(PATIENCE);
+            node.awaitExit(TIMEOUT);
             assertThat(node.process().exitValue()).isEqualTo(1);
-            assertThat(node.logged().lines().filter(line -> line.startsWith("kv node: ")))
+            assertThat(node.logText().lines().filter(line -> line.startsWith("kv node: ")))
                     .singleElement()
                     .asString()
                     .contains(
@@ -54,36 +54,36 @@ class OnlyCopyTest {
             node.start();
             single.awaitHealthy();
             try (Wire wire = node.wire()) {
-                assertThat(wire.ask("GET only:49").block()).asString().isEqualTo("here");
+                assertThat(wire.call("GET only:49").block()).asString().isEqualTo("here");
             }
         }
     }
 
     /** Follows the advice in the error message. */
     @Test
-    void whatIsLeftOfAnOnlyCopyIsThereOnceItsMarkIsRemoved() throws IOException {
+    void theRestOfAnOnlyReplicaIsServedOnceItsSyncedFileIsRemoved() throws IOException {
         try (RealCluster single = start()) {
             RealServer node = single.nodes().get(0);
             try (Wire wire = node.wire()) {
                 for (int i = 0; i < 50; i++) {
-                    assertThat(wire.ask("PUT only:" + i + " here").isOk()).isTrue();
+                    assertThat(wire.call("PUT only:" + i + " here").isOk()).isTrue();
                 }
             }
-            Await.until("synced", PATIENCE, () -> node.stat("fsync-p50-us") > 0);
+            Await.until("synced", TIMEOUT, () -> node.stat("fsync-p50-us") > 0);
             StoreFiles files = new StoreFiles(single, node);
-            assertThat(node.stop(PATIENCE)).isZero();
+            assertThat(node.stop(TIMEOUT)).isZero();
             Path log = files.largest(StoreFiles.LOG);
             byte[] bytes = Files.readAllBytes(log);
             Files.write(log, Arrays.copyOf(bytes, bytes.length - 300));
             node.start();
-            node.awaitEnd(PATIENCE);
-            assertThat(node.logged()).contains("lost the end of its log", "remove its file SYNCED");
+            node.awaitExit(TIMEOUT);
+            assertThat(node.logText()).contains("lost the end of its log", "remove its file SYNCED");
             Files.delete(files.store().resolve("SYNCED"));
             node.start();
             single.awaitHealthy();
             try (Wire wire = node.wire()) {
-                assertThat(wire.ask("GET only:0").block()).asString().isEqualTo("here");
-                assertThat(wire.ask("GET only:49").block()).isNull();
+                assertThat(wire.call("GET only:0").block()).asString().isEqualTo("here");
+                assertThat(wire.call("GET only:49").block()).isNull();
             }
             assertThat(single.status().items().toString()).contains("may be lost");
         }

@@ -24,7 +24,7 @@ import java.util.Map;
  */
 @Tag("process")
 class OperatorsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static Path files;
     private static RealCluster cluster;
@@ -38,7 +38,7 @@ class OperatorsTest {
                         Map.of("KV_SLOW_AFTER", "0"),
                         List.of("--log-format=json"),
                         List.of("--durability=fsync")),
-                RealCluster.Machines.THIS_ONE);
+                RealCluster.Machines.LOCAL);
     }
 
     @AfterAll
@@ -51,8 +51,8 @@ class OperatorsTest {
         return Tool.kv(files, cluster.coordinator().address(), "", words);
     }
 
-    private static List<String> said(RealServer server, String trace) {
-        return server.logged().lines().filter(line -> line.contains(trace)).toList();
+    private static List<String> logLines(RealServer server, String trace) {
+        return server.logText().lines().filter(line -> line.contains(trace)).toList();
     }
 
     @Test
@@ -60,20 +60,20 @@ class OperatorsTest {
         RealServer primary = cluster.primaryOf("traced");
         RealServer other = cluster.others(primary).get(0);
         try (Wire wire = other.wire()) {
-            assertThat(wire.ask("PUT --trace=walk-7 traced v").isOk()).isTrue();
-            assertThat(wire.ask("PUT traced v").isOk()).isTrue();
+            assertThat(wire.call("PUT --trace=walk-7 traced v").isOk()).isTrue();
+            assertThat(wire.call("PUT traced v").isOk()).isTrue();
         }
         Await.until(
                 "both have told",
-                PATIENCE,
-                () -> said(other, "trace=walk-7").size() >= 3
-                        && said(primary, "trace=walk-7").size() >= 4);
-        assertThat(said(other, "trace=walk-7")).hasSize(3).satisfies(lines -> {
+                TIMEOUT,
+                () -> logLines(other, "trace=walk-7").size() >= 3
+                        && logLines(primary, "trace=walk-7").size() >= 4);
+        assertThat(logLines(other, "trace=walk-7")).hasSize(3).satisfies(lines -> {
             assertThat(lines.get(0)).contains("received");
             assertThat(lines.get(1)).contains("forwarded to " + primary.name());
             assertThat(lines.get(2)).contains("answered OK");
         });
-        assertThat(said(primary, "trace=walk-7")).hasSize(4).satisfies(lines -> {
+        assertThat(logLines(primary, "trace=walk-7")).hasSize(4).satisfies(lines -> {
             assertThat(lines.get(0)).contains("received, forwarded");
             assertThat(lines.get(1)).contains("is version ");
             assertThat(lines.get(2)).contains("acknowledged by ", primary.name());
@@ -82,10 +82,10 @@ class OperatorsTest {
     }
 
     @Test
-    void everyEventIsADocumentOnALineOfItsOwn() {
+    void everyLogEventIsOneLineOfJson() {
         assertThat(kv("put", "documented", "v", "--trace=doc-1").exitCode()).isZero();
         for (RealServer server : cluster.all()) {
-            List<String> events = server.logged()
+            List<String> events = server.logText()
                     .lines()
                     .filter(line -> !line.startsWith("ready "))
                     .toList();
@@ -100,10 +100,10 @@ class OperatorsTest {
     }
 
     @Test
-    void slowRequestsOfAllServersAreListedWithWhatBecameOfThem() throws IOException {
+    void slowRequestsOfAllServersAreListedWithTheirOutcome() throws IOException {
         RealServer primary = cluster.primaryOf("slow");
         try (Wire wire = cluster.others(primary).get(0).wire()) {
-            assertThat(wire.ask("PUT --trace=slow-1 slow hidden-value").isOk()).isTrue();
+            assertThat(wire.call("PUT --trace=slow-1 slow hidden-value").isOk()).isTrue();
         }
         Tool.Result listed = kv("slowlog", "--count=128", "--output=csv");
         assertThat(listed.exitCode()).as(listed.err()).isZero();
@@ -121,7 +121,7 @@ class OperatorsTest {
     }
 
     @Test
-    void aClientThatDoesNotWaitIsRememberedToo() throws IOException {
+    void aRequestWhoseClientDisconnectsIsInTheSlowLog() throws IOException {
         RealServer primary = cluster.primaryOf("left");
         RealServer other = cluster.others(primary).get(0);
         other.pause();
@@ -133,12 +133,12 @@ class OperatorsTest {
                         .write("PUT --trace=left-1 left v\n".getBytes(StandardCharsets.US_ASCII));
                 Await.until(
                         "it is under way",
-                        PATIENCE,
-                        () -> !said(primary, "trace=left-1").isEmpty());
+                        TIMEOUT,
+                        () -> !logLines(primary, "trace=left-1").isEmpty());
             }
-            Await.until("it is remembered", PATIENCE, () -> {
+            Await.until("it is remembered", TIMEOUT, () -> {
                 try (Wire wire = primary.wire()) {
-                    return wire.ask("SLOWLOG").items().stream()
+                    return wire.call("SLOWLOG").items().stream()
                             .anyMatch(item -> "left-1".equals(item.field("trace"))
                                     && "LEFT".equals(item.field("status")));
                 }
@@ -169,8 +169,8 @@ class OperatorsTest {
     void syncsOfTheDiskAreMeasured() throws IOException {
         for (RealServer node : cluster.nodes()) {
             try (Wire wire = node.wire()) {
-                assertThat(wire.ask("PUT synced v").isOk()).isTrue();
-                Reply stats = wire.ask("STATS");
+                assertThat(wire.call("PUT synced v").isOk()).isTrue();
+                Reply stats = wire.call("STATS");
                 assertThat(counter(stats, "fsyncs")).isPositive();
                 assertThat(counter(stats, "fsync-p50-us"))
                         .isPositive()
@@ -184,7 +184,7 @@ class OperatorsTest {
     }
 
     @Test
-    void wrongOptionsForOperatorsAreNamedBeforeAnythingStarts() {
+    void badLoggingOptionsAreReportedBeforeAnythingStarts() {
         Tool.Result refused = Tool.run(
                 files,
                 "",

@@ -19,47 +19,47 @@ import java.util.Map;
 /** Fifty clients request large values and never read them, against a node with little memory. */
 @Tag("process")
 class OutputBoundTest {
-    private static final int DEAF = 50;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int NON_READERS = 50;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static Reply askUntilServed(Wire wire, String line) throws IOException {
-        Reply reply = wire.ask(line);
+    private static Reply retryWhileOverloaded(Wire wire, String line) throws IOException {
+        Reply reply = wire.call(line);
         while ("OVERLOADED".equals(reply.errorCode())) {
-            reply = wire.ask(line);
+            reply = wire.call(line);
         }
         return reply;
     }
 
     @Test
     void theNodeLivesAndOthersAreServed() throws IOException {
-        Map<String, String> little = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
-        List<Wire> deaf = new ArrayList<>();
+        Map<String, String> smallHeap = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
+        List<Wire> nonReaders = new ArrayList<>();
         try (RealCluster cluster = RealCluster.embedded(
-                        1, new RealCluster.Options(little, List.of(), List.of()), "n1");
-                Wire client = cluster.nodes().get(0).wire(PATIENCE)) {
+                        1, new RealCluster.Options(smallHeap, List.of(), List.of()), "n1");
+                Wire client = cluster.nodes().get(0).wire(TIMEOUT)) {
             RealServer node = cluster.nodes().get(0);
             Request put = Request.builder(Verb.PUT)
                     .key("large".getBytes(StandardCharsets.US_ASCII))
                     .value(new byte[1 << 20])
                     .build();
-            assertThat(client.ask(put).isOk()).isTrue();
-            for (int i = 0; i < DEAF; i++) {
-                deaf.add(node.wire().send("GET large\n".repeat(200)));
+            assertThat(client.call(put).isOk()).isTrue();
+            for (int i = 0; i < NON_READERS; i++) {
+                nonReaders.add(node.wire().send("GET large\n".repeat(200)));
             }
             for (int i = 0; i < 100; i++) {
-                assertThat(client.ask("PUT lively:" + i + " x").isOk()).isTrue();
-                assertThat(askUntilServed(client, "GET large").block()).hasSize(1 << 20);
+                assertThat(client.call("PUT lively:" + i + " x").isOk()).isTrue();
+                assertThat(retryWhileOverloaded(client, "GET large").block()).hasSize(1 << 20);
             }
             Await.until(
                     "one that reads nothing is closed",
-                    PATIENCE,
-                    () -> node.logged().contains("it does not read its replies"));
-            assertThat(askUntilServed(client, "GET lively:7").block())
+                    TIMEOUT,
+                    () -> node.logText().contains("it does not read its replies"));
+            assertThat(retryWhileOverloaded(client, "GET lively:7").block())
                     .asString()
                     .isEqualTo("x");
-            assertThat(node.runs()).as(node.logged()).isTrue();
+            assertThat(node.isRunning()).as(node.logText()).isTrue();
         } finally {
-            for (Wire one : deaf) {
+            for (Wire one : nonReaders) {
                 one.close();
             }
         }

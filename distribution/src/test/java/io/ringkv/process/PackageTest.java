@@ -33,10 +33,10 @@ class PackageTest {
     static void unpack(@TempDir Path parent) throws IOException {
         Path place = Files.createDirectory(parent.resolve("some where"));
         String platform = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
-        Path archive = only(PACKAGES, "ringkv-", "-linux-" + platform + ".tar.gz");
+        Path archive = singleFile(PACKAGES, "ringkv-", "-linux-" + platform + ".tar.gz");
         Tool.Result tar = Tool.run(place, "", "tar", "-xzf", archive.toString());
         assertThat(tar.exitCode()).as(tar.err()).isZero();
-        home = only(place, "ringkv-", "");
+        home = singleFile(place, "ringkv-", "");
     }
 
     @AfterAll
@@ -44,7 +44,7 @@ class PackageTest {
         quickstart("stop");
     }
 
-    private static Path only(Path dir, String begin, String end) throws IOException {
+    private static Path singleFile(Path dir, String begin, String end) throws IOException {
         try (Stream<Path> files = Files.list(dir)) {
             List<Path> found = files.filter(
                             file -> file.getFileName().toString().startsWith(begin))
@@ -81,7 +81,7 @@ class PackageTest {
     }
 
     @Test
-    void whatTheDocumentsLinkIsThere() throws IOException {
+    void everyFileThatTheDocumentsLinkToIsInTheArchive() throws IOException {
         List<Path> linked = new ArrayList<>();
         try (Stream<Path> files = Files.walk(home)) {
             for (Path document :
@@ -105,8 +105,8 @@ class PackageTest {
     }
 
     @Test
-    void everyArchiveHasItsOwnNativeLibraryAlone() throws IOException {
-        Path jar = only(home.resolve("lib"), "rocksdbjni", ".jar");
+    void theArchiveHasOnlyTheNativeLibraryOfItsPlatform() throws IOException {
+        Path jar = singleFile(home.resolve("lib"), "rocksdbjni", ".jar");
         Tool.Result list = Tool.run(home, "", "unzip", "-Z1", jar.toString());
         assertThat(list.out().lines().filter(name -> name.startsWith("librocksdbjni")))
                 .isNotEmpty()

@@ -69,7 +69,7 @@ class PermissionsTest {
                                 "--log-port=" + Tool.freePort()))
                 .embedded(true);
         server.start("--http-port=" + server.httpPort());
-        admin = Await.answer("it listens", Tool.PATIENCE, server::wire);
+        admin = Await.result("it listens", Tool.TIMEOUT, server::wire);
         for (String line : List.of(
                 "PUT k " + VALUE,
                 "SET_USER admin on nopass ~* +@all",
@@ -77,18 +77,18 @@ class PermissionsTest {
                 "SET_USER reader on nopass %R~* +@all -@admin -flushall -flushdb",
                 "SET_USER other on nopass ~other:* +@all -@admin -flushall -flushdb",
                 "SET_USER nothing on nopass ~*")) {
-            Await.until(line, Tool.PATIENCE, () -> admin.ask(line).isOk());
+            Await.until(line, Tool.TIMEOUT, () -> admin.call(line).isOk());
         }
         commands =
                 RedisCommands.TABLE.commands().stream().map(Command::name).filter(name -> !name.equals("quit")).toList();
-        assertThat(admin.ask("AUTH admin x").isOk()).isTrue();
-        assertThat(admin.ask("SET_USER default off").isOk()).isTrue();
+        assertThat(admin.call("AUTH admin x").isOk()).isTrue();
+        assertThat(admin.call("SET_USER default off").isOk()).isTrue();
     }
 
     @AfterAll
     static void stop() throws IOException {
         admin.close();
-        assertThat(server.stop(Tool.PATIENCE)).as(server.logged()).isZero();
+        assertThat(server.stop(Tool.TIMEOUT)).as(server.logText()).isZero();
     }
 
     private static List<String> lines(Verb verb) {
@@ -148,7 +148,7 @@ class PermissionsTest {
                     wire.send(String.join("\r\n", sent) + "\r\n");
                     StringBuilder replies = new StringBuilder();
                     for (int i = 0; i < sent.size(); i++) {
-                        replies.append(wire.answer());
+                        replies.append(wire.readReply());
                     }
                     check.of(line, replies.toString());
                 }
@@ -162,14 +162,14 @@ class PermissionsTest {
 
     private static String replies(int port, String sent) throws IOException {
         try (Wire wire = Wire.open(port)) {
-            return wire.send(sent).finishSending().rest();
+            return wire.send(sent).finishSending().readToEnd();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"writer", "reader", "other", "nothing", "default"})
     void a_user_reads_and_writes_only_what_the_rules_allow(String user) throws IOException {
-        assertThat(admin.ask("PUT k " + VALUE).isOk()).isTrue();
+        assertThat(admin.call("PUT k " + VALUE).isOk()).isTrue();
         String[] before = {state()};
         forEveryRequest(user, (request, replies) -> {
             if (!user.equals("reader")) {
@@ -179,25 +179,25 @@ class PermissionsTest {
             if (!user.equals("writer")) {
                 assertThat(state()).as(request).isEqualTo(before[0]);
             } else if (!state().equals(before[0])) {
-                assertThat(admin.ask("PUT k " + VALUE).isOk()).isTrue();
+                assertThat(admin.call("PUT k " + VALUE).isOk()).isTrue();
                 before[0] = state();
             }
         });
     }
 
     private static String value(String key) throws IOException {
-        byte[] value = admin.ask("GET " + key).block();
+        byte[] value = admin.call("GET " + key).block();
         return value == null ? "" : new String(value, StandardCharsets.UTF_8);
     }
 
     /** Every write changes the version. */
     private static String state() throws IOException {
-        return String.valueOf(admin.ask("EXISTS k").field("v"));
+        return String.valueOf(admin.call("EXISTS k").field("v"));
     }
 
     @Test
     void a_user_who_may_count_keys_learns_no_name() throws IOException {
-        assertThat(admin.ask("SET_USER counter on nopass +dbsize").isOk()).isTrue();
+        assertThat(admin.call("SET_USER counter on nopass +dbsize").isOk()).isTrue();
         assertThat(replies(PORT, "AUTH counter x\nCOUNT\nCOUNT --sample\n").lines())
                 .extracting(reply -> reply.split(" ")[0])
                 .containsExactly("OK", "OK", "ERR");
@@ -218,7 +218,7 @@ class PermissionsTest {
     }
 
     @Test
-    void an_empty_node_without_a_coordinator_serves_nobody(@TempDir Path dir) throws IOException {
+    void an_empty_node_without_a_coordinator_serves_no_client(@TempDir Path dir) throws IOException {
         int port = Tool.freePort();
         RealServer empty = new RealServer(
                         "n9",
@@ -232,20 +232,20 @@ class PermissionsTest {
                                 "--coordinator=127.0.0.1:" + Tool.freePort()))
                 .embedded(true);
         empty.start();
-        try (Wire wire = Await.answer("it listens", Tool.PATIENCE, empty::wire);
+        try (Wire wire = Await.result("it listens", Tool.TIMEOUT, empty::wire);
                 RespWire redis = new RespWire(port)) {
             for (Verb verb : Verb.values()) {
                 boolean isOpen = WITHOUT_LOGIN.contains(verb) || verb == Verb.INFO;
                 for (String line :
                         isOpen || verb.role() == Verb.Role.NODE ? List.<String>of() : lines(verb)) {
-                    assertThat(wire.ask(line).isError()).as(line).isTrue();
+                    assertThat(wire.call(line).isError()).as(line).isTrue();
                 }
             }
             for (String command : commands) {
-                assertThat(redis.ask(command, "k", "1")).as(command).startsWith("-");
+                assertThat(redis.call(command, "k", "1")).as(command).startsWith("-");
             }
         } finally {
-            assertThat(empty.stop(Tool.PATIENCE)).as(empty.logged()).isZero();
+            assertThat(empty.stop(Tool.TIMEOUT)).as(empty.logText()).isZero();
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
 class PowerCutTest {
     private static final int KEYS = 400;
     private static final String MAY_HAVE_LOST = "this store may have lost its newest writes";
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private PowerStrip power;
 
@@ -45,12 +45,12 @@ class PowerCutTest {
             power.restore(cluster.all());
             cluster.awaitHealthy();
             assertThat(writers.check()).isEqualTo(KEYS);
-            assertThat(one.get(0).logged()).doesNotContain("may have lost");
+            assertThat(one.get(0).logText()).doesNotContain("may have lost");
         }
     }
 
     @Test
-    void withAnIntervalACutOfOneLosesNothingAndACutOfAllIsSaid() throws IOException {
+    void withAnIntervalACutOfOneLosesNothingAndACutOfAllIsReported() throws IOException {
         try (RealCluster cluster = cluster("interval")) {
             try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
                 writers.awaitMore(500);
@@ -84,7 +84,7 @@ class PowerCutTest {
 
     /** A file system that shuts down on an error drops unwritten data, and leaves no record of that. */
     @Test
-    void aDiskThatIsMountedAgainWhileTheMachineStaysUpIsInDoubt() throws IOException {
+    void aDiskThatIsRemountedWithoutARebootIsSuspect() throws IOException {
         try (RealCluster cluster = cluster("interval", "coordinator", "n3");
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
@@ -92,12 +92,12 @@ class PowerCutTest {
             killed.kill9();
             killed.start();
             cluster.awaitHealthy();
-            assertThat(killed.logged()).doesNotContain(MAY_HAVE_LOST);
+            assertThat(killed.logText()).doesNotContain(MAY_HAVE_LOST);
             // Two nodes are a majority, which would lose writes if they trusted their disks.
             for (RealServer each : cluster.nodes().subList(0, 2)) {
                 power.cut(List.of(each));
                 writers.awaitMore(100);
-                power.mountAgain(List.of(each));
+                power.remountAndStart(List.of(each));
                 awaitLine(each, MAY_HAVE_LOST);
                 awaitLine(each, "in sync again");
                 cluster.awaitHealthy();
@@ -118,7 +118,7 @@ class PowerCutTest {
     private static void awaitLine(RealServer server, String line) {
         Await.until(
                 server.name() + " says: " + line,
-                PATIENCE,
-                () -> server.logged().contains(line));
+                TIMEOUT,
+                () -> server.logText().contains(line));
     }
 }

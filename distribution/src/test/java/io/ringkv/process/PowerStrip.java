@@ -35,11 +35,11 @@ public final class PowerStrip implements RealCluster.Machines {
     public void prepare(Path where, List<String> processes) {
         dir = where;
         // A shared mount, so that a disk that is unmounted here disappears for every process.
-        Tool.demand(dir, "mount", "--bind", dir.toString(), dir.toString());
-        Tool.demand(dir, "mount", "--make-shared", dir.toString());
+        Tool.runOrFail(dir, "mount", "--bind", dir.toString(), dir.toString());
+        Tool.runOrFail(dir, "mount", "--make-shared", dir.toString());
         for (String process : processes) {
             disks.put(process, DiskImage.at(where.resolve(process), DISK_MEGABYTES));
-            drawBootId(process);
+            newBootId(process);
         }
     }
 
@@ -69,19 +69,19 @@ public final class PowerStrip implements RealCluster.Machines {
     }
 
     public void restore(List<RealServer> servers) {
-        servers.forEach(server -> drawBootId(server.name()));
-        mountAgain(servers);
+        servers.forEach(server -> newBootId(server.name()));
+        remountAndStart(servers);
     }
 
     /** Restarts the servers without a reboot, as if only their disks had failed. */
-    public void mountAgain(List<RealServer> servers) {
+    public void remountAndStart(List<RealServer> servers) {
         for (RealServer server : servers) {
             diskOf(server).mount();
             server.start();
         }
     }
 
-    private void drawBootId(String process) {
+    private void newBootId(String process) {
         try {
             Files.writeString(dir.resolve(process + ".boot"), UUID.randomUUID() + "\n");
         } catch (IOException e) {
@@ -94,7 +94,7 @@ public final class PowerStrip implements RealCluster.Machines {
         try {
             disks.values().forEach(DiskImage::close);
         } finally {
-            Tool.demand(dir.getParent(), "umount", "--recursive", dir.toString());
+            Tool.runOrFail(dir.getParent(), "umount", "--recursive", dir.toString());
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Quickstart clusters with several coordinators, and clusters that lose members or data. */
 @Tag("process")
 @Tag("machine")
-class QuickstartMembersTest extends InQuickstart {
+class QuickstartMembersTest extends QuickstartTestBase {
     @Test
     void threeCoordinatorsStartLoseOneAndStartAgain() throws IOException {
         String port = Integer.toString(Tool.freePort());
@@ -43,7 +43,7 @@ class QuickstartMembersTest extends InQuickstart {
     }
 
     @Test
-    void threeServersAreAClusterWithoutASpecialOne() {
+    void threeEqualServersFormACluster() {
         String port = Integer.toString(Tool.freePort());
         Tool.Result all = quickstart("--servers", "3", "--base-port", port);
         assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
@@ -66,7 +66,7 @@ class QuickstartMembersTest extends InQuickstart {
     }
 
     @Test
-    void aNodeThatWasRemovedIsLeftOutAndCleanedAtLast() {
+    void aRemovedNodeIsSkippedAndFinallyCleanedUp() {
         Tool.Result started = quickstart("start", "--nodes", "2");
         assertThat(started.exitCode()).as(started.out()).isZero();
         Matcher port = Pattern.compile("the coordinator has port ([0-9]+)").matcher(started.out());
@@ -85,13 +85,13 @@ class QuickstartMembersTest extends InQuickstart {
         assertThat(stats.exitCode()).as(stats.err()).isZero();
         // Slots are briefly in term recovery while their primaries return to the preferred nodes.
         Await.until("health", Duration.ofSeconds(30), () -> status().exitCode() == 0);
-        showsTheWriteBesideANodeOfSomebodyElse(coordinator);
+        demoWorksNextToAForeignNode(coordinator);
         quickstart("stop");
         assertThat(quickstart("clean").exitCode()).isZero();
         assertThat(dir.resolve("ringkv-data")).doesNotExist();
     }
 
-    private void showsTheWriteBesideANodeOfSomebodyElse(String coordinator) {
+    private void demoWorksNextToAForeignNode(String coordinator) {
         int nodePort = Tool.freePort();
         RealServer other = new RealServer(
                 "n9",
@@ -119,15 +119,15 @@ class QuickstartMembersTest extends InQuickstart {
     }
 
     @Test
-    void aCoordinatorThatLostItsDataGoesOnFromWhatTheNodesCarry() throws IOException {
+    void aCoordinatorThatLostItsDataIsRebuiltFromTheNodes() throws IOException {
         String port = Integer.toString(Tool.freePort());
         Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         String server = "--server=127.0.0.1:" + port;
-        Tool.demand(dir, Tool.KV, "put", "k", "v", server);
+        Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server);
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
-        Await.until("it is gone", Duration.ofSeconds(10), () -> !runs(coordinator));
+        Await.until("it is gone", Duration.ofSeconds(10), () -> !isRunning(coordinator));
         Tool.Result status = quickstart("status");
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).startsWith("DEGRADED\n  coordinator is stopped, n1 runs; ");

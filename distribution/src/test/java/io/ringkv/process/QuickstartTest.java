@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 /** A new user's first minute: start, demo, status, stop, clean. */
 @Tag("process")
 @Tag("machine")
-class QuickstartTest extends InQuickstart {
+class QuickstartTest extends QuickstartTestBase {
     @Test
-    void theWholeWayOnATakenPort() throws IOException {
+    void allStepsWorkWhenTheBasePortIsTaken() throws IOException {
         try (ServerSocket taken =
                 new ServerSocket(Tool.freePort(), 1, InetAddress.getLoopbackAddress())) {
             Tool.Result all = quickstart("--base-port", Integer.toString(taken.getLocalPort()));
@@ -34,7 +34,7 @@ class QuickstartTest extends InQuickstart {
                 Duration.ofSeconds(30),
                 () -> status().exitCode() == 0);
         List<Long> processes = processes(status());
-        assertThat(processes).hasSize(4).allMatch(InQuickstart::runs);
+        assertThat(processes).hasSize(4).allMatch(QuickstartTestBase::isRunning);
         assertThat(quickstart("status", "--output", "json").out())
                 .startsWith("{\"health\":\"HEALTHY\",\"reasons\":[],\"servers\":[")
                 .contains("\"state\":\"RUNNING\",\"process\":" + processes.get(0) + "}");
@@ -46,7 +46,7 @@ class QuickstartTest extends InQuickstart {
         assertThat(again.out()).endsWith("/bin/kv quickstart stop\n");
 
         assertThat(quickstart("stop").exitCode()).isZero();
-        assertThat(processes).noneMatch(InQuickstart::runs);
+        assertThat(processes).noneMatch(QuickstartTestBase::isRunning);
         assertThat(quickstart("status").exitCode()).isEqualTo(2);
         assertThat(quickstart("stop").exitCode()).isZero();
 
@@ -55,7 +55,7 @@ class QuickstartTest extends InQuickstart {
     }
 
     @Test
-    void twoAtOnceStartOneClusterWhichIsFoundWithoutItsProcessFiles() throws IOException {
+    void twoConcurrentStartsCreateOneClusterWhichIsFoundWithoutItsProcessFiles() throws IOException {
         String port = Integer.toString(Tool.freePort());
         String[] start = {"start", "--nodes", "1", "--base-port", port};
         CompletableFuture<Tool.Result> other =
@@ -65,7 +65,7 @@ class QuickstartTest extends InQuickstart {
         assertThat(one.exitCode()).as(one.out() + one.err()).isZero();
         assertThat(two.exitCode()).as(two.out() + two.err()).isZero();
         List<Long> processes = processes(status());
-        assertThat(processes).hasSize(2).allMatch(InQuickstart::runs);
+        assertThat(processes).hasSize(2).allMatch(QuickstartTestBase::isRunning);
 
         Path data = dir.resolve("ringkv-data");
         for (String name : List.of("coordinator", "n1")) {
@@ -75,7 +75,7 @@ class QuickstartTest extends InQuickstart {
         assertThat(quickstart("clean", "--yes").exitCode()).isEqualTo(1);
         assertThat(quickstart("start").out()).contains("already runs");
         assertThat(quickstart("stop").exitCode()).isZero();
-        assertThat(processes).noneMatch(InQuickstart::runs);
+        assertThat(processes).noneMatch(QuickstartTestBase::isRunning);
         assertThat(data.resolve("n1").resolve("data")).isDirectory();
     }
 
@@ -85,7 +85,7 @@ class QuickstartTest extends InQuickstart {
         Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         assertThat(start.out()).contains("KV_SERVER=127.0.0.1:" + port + ",127.0.0.1:");
-        Tool.demand(dir, "cp", "-a", "ringkv-data", "copy");
+        Tool.runOrFail(dir, "cp", "-a", "ringkv-data", "copy");
         assertThat(quickstart("status", "--dir", "copy").out()).startsWith("UNAVAILABLE");
         assertThat(quickstart("stop", "--dir", "copy").out()).contains("nothing runs");
         Tool.Result copy = quickstart("start", "--dir", "copy");
@@ -93,7 +93,7 @@ class QuickstartTest extends InQuickstart {
         assertThat(copy.out()).contains("keeps its first ports", port);
         assertThat(quickstart("status").exitCode()).isZero();
         quickstart("stop", "--dir", "copy");
-        assertThat(processes(status())).hasSize(2).allMatch(InQuickstart::runs);
+        assertThat(processes(status())).hasSize(2).allMatch(QuickstartTestBase::isRunning);
 
         String server = "127.0.0.1:" + port;
         assertThat(Tool.kv(dir, server, "", "put", "k", "v").exitCode()).isZero();
@@ -105,7 +105,7 @@ class QuickstartTest extends InQuickstart {
     }
 
     @Test
-    void twoInDirectoriesOfTheirOwnShareNoPort() throws IOException {
+    void twoClustersInSeparateDirectoriesShareNoPort() throws IOException {
         String port = Integer.toString(Tool.freePort());
         String[] one = {"start", "--nodes", "1", "--base-port", port, "--dir", "one"};
         String[] two = {"start", "--nodes", "1", "--base-port", port, "--dir", "two"};
@@ -119,7 +119,7 @@ class QuickstartTest extends InQuickstart {
             for (String place : List.of("one", "two")) {
                 Tool.Result status = quickstart("status", "--dir", place);
                 assertThat(status.exitCode()).as(status.out()).isZero();
-                assertThat(processes(status)).hasSize(2).allMatch(InQuickstart::runs);
+                assertThat(processes(status)).hasSize(2).allMatch(QuickstartTestBase::isRunning);
             }
         } finally {
             quickstart("stop", "--dir", "one");
@@ -128,7 +128,7 @@ class QuickstartTest extends InQuickstart {
     }
 
     @Test
-    void stopWaitsForAStartThatIsUnderWay() {
+    void stopWaitsForAStartInProgress() {
         String port = Integer.toString(Tool.freePort());
         CompletableFuture<Tool.Result> start = CompletableFuture.supplyAsync(
                 () -> quickstart("start", "--nodes", "1", "--base-port", port));
@@ -137,13 +137,13 @@ class QuickstartTest extends InQuickstart {
         Tool.Result stop = quickstart("stop");
         assertThat(start.join().exitCode()).isZero();
         assertThat(stop.out()).contains("another quickstart is running", "stopped;");
-        assertThat(processes(status())).noneMatch(InQuickstart::runs);
+        assertThat(processes(status())).noneMatch(QuickstartTestBase::isRunning);
         assertThat(quickstart("clean", "--yes").exitCode()).isZero();
         assertThat(dir.resolve("ringkv-data")).doesNotExist();
     }
 
     @Test
-    void wrongWordsAreUsageErrors() {
+    void badArgumentsAreUsageErrors() {
         assertThat(quickstart("all").exitCode()).isEqualTo(2);
         assertThat(quickstart("begin").err())
                 .contains("none of start, demo, stop, status, clean")

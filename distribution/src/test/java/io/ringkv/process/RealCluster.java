@@ -32,7 +32,7 @@ public final class RealCluster implements AutoCloseable {
     /** Client threads read this list while nodes are added and removed. */
     private final List<RealServer> nodes = new CopyOnWriteArrayList<>();
 
-    private int named;
+    private int nodesCreated;
 
     private final Options options;
     private final Machines machines;
@@ -43,14 +43,14 @@ public final class RealCluster implements AutoCloseable {
      */
     public record Options(
             Map<String, String> environment,
-            List<String> everywhere,
+            List<String> commonOptions,
             List<String> nodes,
             SocketFactory sockets) {
         public static final Options NONE = new Options(Map.of(), List.of(), List.of());
 
         public Options(
-                Map<String, String> environment, List<String> everywhere, List<String> nodes) {
-            this(environment, everywhere, nodes, SocketFactory.getDefault());
+                Map<String, String> environment, List<String> commonOptions, List<String> nodes) {
+            this(environment, commonOptions, nodes, SocketFactory.getDefault());
         }
     }
 
@@ -59,7 +59,7 @@ public final class RealCluster implements AutoCloseable {
      * has exited.
      */
     public interface Machines extends AutoCloseable {
-        Machines THIS_ONE = new Machines() {};
+        Machines LOCAL = new Machines() {};
 
         /** Prepares the directory, in which each process gets a data directory with its name. */
         default void prepare(Path dir, List<String> processes) throws IOException {}
@@ -97,12 +97,12 @@ public final class RealCluster implements AutoCloseable {
             nodes.add(nextNode());
         }
         all().forEach(server ->
-                server.reachedBy(options.sockets()).embedded(machines.embeds(server.name())));
+                server.withSocketFactory(options.sockets()).embedded(machines.embeds(server.name())));
     }
 
     /** Returns a new node with a name that has not been used before. */
     private RealServer nextNode() {
-        return node("n" + ++named, Tool.freePort(), nodeOptions().toArray(String[]::new));
+        return node("n" + ++nodesCreated, Tool.freePort(), nodeOptions().toArray(String[]::new));
     }
 
     private RealServer coordinator(int nodeCount) {
@@ -123,7 +123,7 @@ public final class RealCluster implements AutoCloseable {
                                 "--data-dir=" + dir.resolve("coordinator"),
                                 "--replicas=" + Math.min(3, nodeCount),
                                 "--form-after=60s"),
-                        options.everywhere()));
+                        options.commonOptions()));
     }
 
     private void addCoordinators(int count, int nodeCount) {
@@ -152,7 +152,7 @@ public final class RealCluster implements AutoCloseable {
                                     "--data-dir=" + dir.resolve(id),
                                     "--replicas=" + Math.min(3, nodeCount),
                                     "--form-after=60s"),
-                            options.everywhere())));
+                            options.commonOptions())));
         }
     }
 
@@ -183,7 +183,7 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /** Stops a node that was removed from the cluster, and stops tracking it. */
-    public void dismiss(RealServer node) {
+    public void stopAndForget(RealServer node) {
         node.stop(Duration.ofSeconds(60));
         nodes.remove(node);
     }
@@ -206,14 +206,14 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private List<String> nodeOptions() {
-        List<String> all = new ArrayList<>(options.everywhere());
+        List<String> all = new ArrayList<>(options.commonOptions());
         all.addAll(options.nodes());
         return all;
     }
 
     /** Starts a cluster, and returns once it is healthy and each node has its slots. */
     static RealCluster start(int nodeCount) throws IOException {
-        return start(nodeCount, Options.NONE, Machines.THIS_ONE);
+        return start(nodeCount, Options.NONE, Machines.LOCAL);
     }
 
     /** Runs all servers in the test's JVM, except the named ones. */
@@ -251,7 +251,7 @@ public final class RealCluster implements AutoCloseable {
             cluster.awaitHealthy();
             // The cluster forms with as many nodes as replicas. The other nodes get their slots a
             // little later.
-            Await.until("each node has its slots", HEALTHY_WITHIN, cluster::isSpread);
+            Await.until("each node has its slots", HEALTHY_WITHIN, cluster::allNodesHaveSlots);
             return cluster;
         } catch (RuntimeException | AssertionError e) {
             cluster.abortAll();
@@ -298,13 +298,13 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void startAll() {
-        all().stream().filter(server -> !server.runs()).forEach(RealServer::start);
+        all().stream().filter(server -> !server.isRunning()).forEach(RealServer::start);
     }
 
     public void killAll() {
-        List<RealServer> running = all().stream().filter(RealServer::runs).toList();
+        List<RealServer> running = all().stream().filter(RealServer::isRunning).toList();
         running.forEach(server -> server.process().destroyForcibly());
-        running.forEach(server -> server.awaitEnd(Duration.ofSeconds(10)));
+        running.forEach(server -> server.awaitExit(Duration.ofSeconds(10)));
     }
 
     /** Stops the coordinators first, so that the nodes do not hand off their slots to each other. */
@@ -315,24 +315,24 @@ public final class RealCluster implements AutoCloseable {
 
     public Reply status() throws IOException {
         return status(
-                coordinators.stream().filter(RealServer::runs).findFirst().orElse(coordinator()));
+                coordinators.stream().filter(RealServer::isRunning).findFirst().orElse(coordinator()));
     }
 
-    static Reply status(RealServer asked) throws IOException {
-        try (Wire wire = asked.wire(Duration.ofSeconds(4))) {
-            return wire.ask("STATUS");
+    static Reply status(RealServer target) throws IOException {
+        try (Wire wire = target.wire(Duration.ofSeconds(4))) {
+            return wire.call("STATUS");
         }
     }
 
     public void awaitHealthy() {
         boolean decided = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
         if (!decided || !allNodesRun()) {
-            Assertions.fail("the cluster did not become healthy: " + lastWords());
+            Assertions.fail("the cluster did not become healthy: " + logTails());
         }
     }
 
     private boolean allNodesRun() {
-        return nodes.stream().allMatch(RealServer::runs);
+        return nodes.stream().allMatch(RealServer::isRunning);
     }
 
     private boolean isHealthy() throws IOException {
@@ -346,13 +346,13 @@ public final class RealCluster implements AutoCloseable {
     /** Whether no slot moves are pending. */
     public boolean isBalanced() throws IOException {
         try (Wire wire = coordinator().wire()) {
-            return "0".equals(wire.ask("REBALANCE STATUS").field("copies"));
+            return "0".equals(wire.call("REBALANCE STATUS").field("copies"));
         }
     }
 
-    private boolean isSpread() throws IOException {
+    private boolean allNodesHaveSlots() throws IOException {
         for (RealServer node : nodes) {
-            if (shareOf(node).longField("slots", 0) == 0) {
+            if (rebalanceStatusOf(node).longField("slots", 0) == 0) {
                 return false;
             }
         }
@@ -363,7 +363,7 @@ public final class RealCluster implements AutoCloseable {
     private boolean everyNodeServes() throws IOException {
         for (RealServer node : nodes) {
             try (Wire wire = node.wire(Duration.ofSeconds(2))) {
-                if (wire.ask("GET serves").isError()) {
+                if (wire.call("GET serves").isError()) {
                     return false;
                 }
             }
@@ -371,11 +371,11 @@ public final class RealCluster implements AutoCloseable {
         return true;
     }
 
-    String lastWords() {
+    String logTails() {
         StringBuilder words = new StringBuilder();
         for (RealServer server : all()) {
-            List<String> lines = server.logged().lines().toList();
-            words.append('\n').append(server.name()).append(server.runs() ? "" : " (ended)");
+            List<String> lines = server.logText().lines().toList();
+            words.append('\n').append(server.name()).append(server.isRunning() ? "" : " (ended)");
             lines.subList(Math.max(0, lines.size() - 8), lines.size())
                     .forEach(line -> words.append("\n  ").append(line));
         }
@@ -386,9 +386,9 @@ public final class RealCluster implements AutoCloseable {
      * Returns the coordinator's {@code REBALANCE STATUS} item for this node: its current, needed, incoming and outgoing
      * slots.
      */
-    public Item shareOf(RealServer node) throws IOException {
+    public Item rebalanceStatusOf(RealServer node) throws IOException {
         try (Wire wire = coordinator().wire()) {
-            return wire.ask("REBALANCE STATUS").items().stream()
+            return wire.call("REBALANCE STATUS").items().stream()
                     .filter(item -> item.word(1).equals(node.name()))
                     .findFirst()
                     .orElseThrow();
@@ -398,7 +398,7 @@ public final class RealCluster implements AutoCloseable {
     /** Returns the key's primary, according to the coordinator. */
     public RealServer primaryOf(String key) throws IOException {
         try (Wire wire = coordinator().wire()) {
-            String name = wire.ask("GET_NODES_FOR_KEY " + key).items().get(0).word(1);
+            String name = wire.call("GET_NODES_FOR_KEY " + key).items().get(0).word(1);
             return nodes.stream()
                     .filter(node -> node.name().equals(name))
                     .findFirst()

@@ -33,7 +33,7 @@ final class RealRedis implements AutoCloseable {
                 .start();
         Await.until("redis-server answers", Duration.ofSeconds(30), () -> {
             try (RespWire wire = new RespWire(port)) {
-                return wire.ask("PING").equals("+PONG\r\n");
+                return wire.call("PING").equals("+PONG\r\n");
             }
         });
     }

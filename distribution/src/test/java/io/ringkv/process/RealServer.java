@@ -21,7 +21,7 @@ import javax.net.SocketFactory;
  * {@link EmbeddedServer}.
  */
 public final class RealServer {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final String name;
     private final String host;
@@ -46,7 +46,7 @@ public final class RealServer {
     }
 
     /** Sets the socket factory with which the test connects to this server. */
-    RealServer reachedBy(SocketFactory factory) {
+    RealServer withSocketFactory(SocketFactory factory) {
         sockets = factory;
         return this;
     }
@@ -82,7 +82,7 @@ public final class RealServer {
         return dir.resolve(name + ".log");
     }
 
-    public String logged() {
+    public String logText() {
         try {
             return Files.exists(log()) ? Files.readString(log()) : "";
         } catch (IOException e) {
@@ -136,18 +136,18 @@ public final class RealServer {
         return process;
     }
 
-    public boolean runs() {
+    public boolean isRunning() {
         return process != null && process.isAlive();
     }
 
     public void kill9() {
         process.destroyForcibly();
-        awaitEnd(Duration.ofSeconds(10));
+        awaitExit(Duration.ofSeconds(10));
     }
 
     /** Stops the running servers as fast as possible. */
     static void abort(List<RealServer> servers) {
-        List<RealServer> running = servers.stream().filter(RealServer::runs).toList();
+        List<RealServer> running = servers.stream().filter(RealServer::isRunning).toList();
         for (RealServer server : running) {
             if (server.process instanceof EmbeddedServer) {
                 server.process.destroy();
@@ -155,20 +155,20 @@ public final class RealServer {
                 server.process.destroyForcibly();
             }
         }
-        running.forEach(server -> server.awaitEnd(Tool.PATIENCE));
+        running.forEach(server -> server.awaitExit(Tool.TIMEOUT));
     }
 
     /** Sends SIGTERM, waits for the exit, and returns the exit code. */
-    public int stop(Duration atMost) {
+    public int stop(Duration timeout) {
         process.destroy();
-        awaitEnd(atMost);
+        awaitExit(timeout);
         return process.exitValue();
     }
 
-    public void awaitEnd(Duration atMost) {
+    public void awaitExit(Duration timeout) {
         try {
-            assertThat(process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS))
-                    .as("%s ends within %s; its log: %s", name, atMost, logged())
+            assertThat(process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS))
+                    .as("%s ends within %s; its log: %s", name, timeout, logText())
                     .isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -191,7 +191,7 @@ public final class RealServer {
     /** Returns a counter of {@code STATS}, summed over all items with this name. */
     public long stat(String stat) throws IOException {
         try (Wire wire = wire()) {
-            return wire.ask("STATS").items().stream()
+            return wire.call("STATS").items().stream()
                     .filter(item -> item.word(0).equals(stat))
                     .mapToLong(item -> Long.parseLong(item.word(1)))
                     .sum();
@@ -199,10 +199,10 @@ public final class RealServer {
     }
 
     public Wire wire() throws IOException {
-        return wire(PATIENCE);
+        return wire(TIMEOUT);
     }
 
-    public Wire wire(Duration patience) throws IOException {
-        return Wire.open(sockets, host, port, patience);
+    public Wire wire(Duration timeout) throws IOException {
+        return Wire.open(sockets, host, port, timeout);
     }
 }

@@ -31,11 +31,11 @@ import java.util.Map;
  */
 @Tag("process")
 @Tag("machine")
-class RedisClientsTest extends AtOneNode {
-    private static final Duration ENOUGH = Duration.ofSeconds(60);
+class RedisClientsTest extends SharedClusterTestBase {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @BeforeEach
-    void whole() {
+    void restoreCluster() {
         cluster.startAll();
         cluster.awaitHealthy();
     }
@@ -55,7 +55,7 @@ class RedisClientsTest extends AtOneNode {
         survivesAKill("cli", CommandLineRounds::new);
     }
 
-    private static void survivesAKill(String name, RespRounds.Connecting connecting)
+    private static void survivesAKill(String name, RespRounds.Connector connecting)
             throws Exception {
         try (RespRounds rounds = new RespRounds(name, ports(), connecting)) {
             rounds.awaitMore(20);
@@ -67,7 +67,7 @@ class RedisClientsTest extends AtOneNode {
     }
 
     @Test
-    void redisPyAndProgramsAboveItGoOnAfterAKill() throws Exception {
+    void redisPyAndLibrariesBuiltOnItContinueAfterAKill() throws Exception {
         List<ScriptRounds> all = new ArrayList<>();
         all.add(new ScriptRounds(cluster.dir(), ScriptRounds.python("rounds.py"), ports()));
         for (String program : List.of("Lock", "Counters", "Django", "Laravel")) {
@@ -82,10 +82,10 @@ class RedisClientsTest extends AtOneNode {
     void redisBenchmarkRunsWithAndWithoutOneNode() {
         benchmark();
         cluster.nodes().get(2).kill9();
-        Await.until("the keys of the benchmark have a primary", ENOUGH, () -> {
+        Await.until("the keys of the benchmark have a primary", TIMEOUT, () -> {
             try (RespWire wire = new RespWire(node.port())) {
-                return wire.ask("SET", "key:__rand_int__", "x").equals("+OK\r\n")
-                        && wire.ask("INCR", "counter:__rand_int__").startsWith(":");
+                return wire.call("SET", "key:__rand_int__", "x").equals("+OK\r\n")
+                        && wire.call("INCR", "counter:__rand_int__").startsWith(":");
             }
         });
         benchmark();
@@ -210,22 +210,22 @@ class RedisClientsTest extends AtOneNode {
 
         @Override
         public void round(String id) throws RespRounds.Interrupted {
-            assertThat(ask("SET", "lock:" + id, "me", "NX", "PX", "600000")).isEqualTo("OK");
-            assertThat(ask("SET", "lock:" + id, "you", "NX", "PX", "600000")).isEmpty();
-            assertThat(ask("DEL", "lock:" + id)).isEqualTo("1");
-            assertThat(ask("SET", id, id, "EX", "5000")).isEqualTo("OK");
-            assertThat(ask("GET", id)).isEqualTo(id);
+            assertThat(call("SET", "lock:" + id, "me", "NX", "PX", "600000")).isEqualTo("OK");
+            assertThat(call("SET", "lock:" + id, "you", "NX", "PX", "600000")).isEmpty();
+            assertThat(call("DEL", "lock:" + id)).isEqualTo("1");
+            assertThat(call("SET", id, id, "EX", "5000")).isEqualTo("OK");
+            assertThat(call("GET", id)).isEqualTo(id);
         }
 
-        private String ask(String... words) throws RespRounds.Interrupted {
+        private String call(String... words) throws RespRounds.Interrupted {
             List<String> command =
                     new ArrayList<>(List.of("timeout", "10", "redis-cli", "-e", "-p", port));
             command.addAll(Arrays.asList(words));
             Tool.Result result = Tool.run(cluster.dir(), "", command.toArray(String[]::new));
             if (result.exitCode() != 0) {
-                String said = (result.out() + result.err()).strip();
-                RuntimeException error = new IllegalStateException(said);
-                throw said.startsWith("ERR")
+                String output = (result.out() + result.err()).strip();
+                RuntimeException error = new IllegalStateException(output);
+                throw output.startsWith("ERR")
                         ? RespRounds.Interrupted.by(error)
                         : new RespRounds.Interrupted(error);
             }

@@ -18,7 +18,7 @@ import java.util.List;
 @Tag("process")
 @Tag("machine")
 class RedisClusterTest {
-    private static final Duration ENOUGH = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static RealCluster cluster;
     private static RealServer first;
@@ -29,7 +29,7 @@ class RedisClusterTest {
         cluster = RealCluster.embedded(4, "n1");
         first = cluster.nodes().get(0);
         second = cluster.nodes().get(1);
-        Await.until("every node names the ports of all", ENOUGH, () -> {
+        Await.until("every node names the ports of all", TIMEOUT, () -> {
             for (RealServer node : cluster.nodes()) {
                 if (topology(node).lines().count() != 4) {
                     return false;
@@ -46,7 +46,7 @@ class RedisClusterTest {
 
     private static String topology(RealServer node) throws IOException {
         try (RespWire wire = new RespWire(node.port())) {
-            String answer = wire.ask("CLUSTER", "NODES");
+            String answer = wire.call("CLUSTER", "NODES");
             return answer.substring(answer.indexOf('\n') + 1).strip();
         }
     }
@@ -84,7 +84,7 @@ class RedisClusterTest {
                     cluster.dir(), "127.0.0.1:" + second.port(), "", "drain", leaving.name());
             assertThat(drained.exitCode()).as("%s", drained).isZero();
             awaitMore(clients, python);
-            leaving.stop(ENOUGH);
+            leaving.stop(TIMEOUT);
             awaitMore(clients, python);
             python.finish();
             clients.check(second.port());
@@ -97,33 +97,33 @@ class RedisClusterTest {
     }
 
     @Test
-    void aNodeSendsAClientToThePrimaryAndAnswersFromItsReplicaOnceThatIsEnough() throws Exception {
+    void aNodeRedirectsToThePrimaryAndServesReadsFromItsReplicaAfterReadonly() throws Exception {
         String key = cluster.keysOf(second, 1).get(0);
         RealServer replica = replicaOf(key);
         try (RespWire wire = new RespWire(clusterPort(second))) {
             Await.until(
                     "the key is written",
-                    ENOUGH,
-                    () -> wire.ask("SET", key, "1").equals("+OK\r\n"));
+                    TIMEOUT,
+                    () -> wire.call("SET", key, "1").equals("+OK\r\n"));
         }
         try (RespWire wire = new RespWire(clusterPort(replica))) {
-            String slot = wire.ask("CLUSTER", "KEYSLOT", key).strip().substring(1);
+            String slot = wire.call("CLUSTER", "KEYSLOT", key).strip().substring(1);
             String moved = "-MOVED " + slot + " 127.0.0.1:" + clusterPort(second) + "\r\n";
-            Await.until("it is sent on", ENOUGH, () -> wire.ask("GET", key).equals(moved));
-            assertThat(wire.ask("READONLY")).isEqualTo("+OK\r\n");
+            Await.until("it is sent on", TIMEOUT, () -> wire.call("GET", key).equals(moved));
+            assertThat(wire.call("READONLY")).isEqualTo("+OK\r\n");
             Await.until(
                     "the replica has the value",
-                    ENOUGH,
-                    () -> wire.ask("GET", key).equals("$1\r\n1\r\n"));
-            assertThat(wire.ask("SET", key, "2")).isEqualTo(moved);
-            assertThat(wire.ask("READWRITE")).isEqualTo("+OK\r\n");
-            assertThat(wire.ask("GET", key)).isEqualTo(moved);
+                    TIMEOUT,
+                    () -> wire.call("GET", key).equals("$1\r\n1\r\n"));
+            assertThat(wire.call("SET", key, "2")).isEqualTo(moved);
+            assertThat(wire.call("READWRITE")).isEqualTo("+OK\r\n");
+            assertThat(wire.call("GET", key)).isEqualTo(moved);
         }
     }
 
     private static RealServer replicaOf(String key) throws IOException {
         try (Wire wire = second.wire()) {
-            String name = wire.ask("GET_NODES_FOR_KEY " + key).items().get(1).word(1);
+            String name = wire.call("GET_NODES_FOR_KEY " + key).items().get(1).word(1);
             return cluster.nodes().stream()
                     .filter(node -> node.name().equals(name))
                     .findFirst()

@@ -40,7 +40,7 @@ final class RedisCounter implements AutoCloseable {
 
     private void increment(RespWire wire, int key) throws IOException {
         unknownSince[key]++;
-        String reply = wire.ask("INCR", "counter:" + key);
+        String reply = wire.call("INCR", "counter:" + key);
         if (reply.startsWith(":")) {
             long sum = Long.parseLong(reply.substring(1).strip());
             assertThat(sum).as("counter %d", key).isBetween(lastSum[key] + 1, lastSum[key] + unknownSince[key]);
@@ -54,7 +54,7 @@ final class RedisCounter implements AutoCloseable {
 
     void awaitMore(int count) {
         int target = acknowledged.get() + count;
-        Await.until("more increments", Tool.PATIENCE, () -> acknowledged.get() >= target || running.isDone());
+        Await.until("more increments", Tool.TIMEOUT, () -> acknowledged.get() >= target || running.isDone());
     }
 
     /** Stops the client, and fails if it has seen a wrong sum or an unexpected error. */

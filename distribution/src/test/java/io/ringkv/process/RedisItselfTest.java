@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 @Tag("process")
 @Tag("machine")
-class RedisItselfTest extends AtOneNode {
+class RedisItselfTest extends SharedClusterTestBase {
     private static final int COMMANDS = 3_000;
     private static final Pattern NUMBER = Pattern.compile(":([1-9][0-9]*)\r\n");
 
@@ -65,7 +65,7 @@ class RedisItselfTest extends AtOneNode {
         "EXPIRETIME",
         "PEXPIRETIME"
     };
-    private static final Set<String> KEYS_ALONE =
+    private static final Set<String> ONLY_KEY_ARGUMENTS =
             Set.of("MGET", "MSET", "DEL", "UNLINK", "EXISTS", "TOUCH");
     private static final Set<String> EXPIRING =
             Set.of("SET", "SETEX", "PSETEX", "GETEX", "EXPIRE", "EXPIREAT", "PEXPIREAT");
@@ -124,14 +124,14 @@ class RedisItselfTest extends AtOneNode {
     void randomCommandsGetTheSameAnswers(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> different = new ArrayList<>();
-        try (RespWire here = new RespWire(node.port());
-                RespWire there = new RespWire(redis.port())) {
-            here.ask("DEL", "a", "b", "c");
-            there.ask("DEL", "a", "b", "c");
+        try (RespWire ringKv = new RespWire(node.port());
+                RespWire reference = new RespWire(redis.port())) {
+            ringKv.call("DEL", "a", "b", "c");
+            reference.call("DEL", "a", "b", "c");
             for (int i = 0; i < COMMANDS; i++) {
                 List<String> command = command(random, i);
-                String answer = here.ask(command);
-                String expected = there.ask(command);
+                String answer = ringKv.call(command);
+                String expected = reference.call(command);
                 if (!answer.equals(expected) && !isNear(command.get(0), answer, expected)) {
                     different.add(command + ": " + answer + " instead of " + expected);
                 }
@@ -146,7 +146,7 @@ class RedisItselfTest extends AtOneNode {
         words.add(name);
         words.add(one(random, KEYS));
         for (int more = random.nextInt(5); more > 0; more--) {
-            if (KEYS_ALONE.contains(name)) {
+            if (ONLY_KEY_ARGUMENTS.contains(name)) {
                 words.add(one(random, KEYS));
             } else {
                 boolean option = words.size() > 2 && random.nextInt(3) > 0;

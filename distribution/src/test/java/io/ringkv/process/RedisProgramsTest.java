@@ -38,11 +38,11 @@ import java.util.concurrent.locks.LockSupport;
 /** Java libraries built on Redis, a cache and a lock, keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
-class RedisProgramsTest extends AtOneNode {
-    private static final Duration ENOUGH = Duration.ofSeconds(60);
+class RedisProgramsTest extends SharedClusterTestBase {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @BeforeEach
-    void whole() {
+    void restoreCluster() {
         cluster.startAll();
         cluster.awaitHealthy();
     }
@@ -70,7 +70,7 @@ class RedisProgramsTest extends AtOneNode {
         LettuceConnectionFactory factory = connect(
                 clusterMode
                         ? new RedisClusterConfiguration(
-                                List.of("127.0.0.1:" + (other.port() + SECOND_PORT)))
+                                List.of("127.0.0.1:" + (other.port() + CLUSTER_PORT_OFFSET)))
                         : new RedisStandaloneConfiguration("127.0.0.1", other.port()));
         try {
             RedisCacheManager caches = RedisCacheManager.create(factory);
@@ -82,13 +82,13 @@ class RedisProgramsTest extends AtOneNode {
             }
             // A put returns before it is acknowledged, so only values that were read before the
             // kill must survive.
-            assertAllAreThere(books, authors);
+            assertAllCached(books, authors);
             node.kill9();
-            assertAllAreThere(books, authors);
-            Await.answer("one is evicted", ENOUGH, () -> books.evictIfPresent("book7"));
+            assertAllCached(books, authors);
+            Await.result("one is evicted", TIMEOUT, () -> books.evictIfPresent("book7"));
             assertThat(cached(books, "book7")).isNull();
             assertThat(cached(books, "book8")).isEqualTo("text8");
-            Await.answer("all are cleared", ENOUGH, books::invalidate);
+            Await.result("all are cleared", TIMEOUT, books::invalidate);
             for (int i = 0; i < 50; i++) {
                 assertThat(cached(books, "book" + i)).isNull();
                 assertThat(cached(authors, "author" + i)).isEqualTo("name" + i);
@@ -98,7 +98,7 @@ class RedisProgramsTest extends AtOneNode {
         }
     }
 
-    private static void assertAllAreThere(Cache books, Cache authors) {
+    private static void assertAllCached(Cache books, Cache authors) {
         for (int i = 0; i < 50; i++) {
             assertThat(cached(books, "book" + i)).isEqualTo("text" + i);
             assertThat(cached(authors, "author" + i)).isEqualTo("name" + i);
@@ -106,7 +106,7 @@ class RedisProgramsTest extends AtOneNode {
     }
 
     private static String cached(Cache cache, String key) {
-        return Await.answer("the value of " + key, ENOUGH, () -> cache.get(key, String.class));
+        return Await.result("the value of " + key, TIMEOUT, () -> cache.get(key, String.class));
     }
 
     @Test
@@ -150,7 +150,7 @@ class RedisProgramsTest extends AtOneNode {
         /** The {@link System#nanoTime} until which the lock is held; 0 if it is free. */
         private final AtomicLong heldUntil;
 
-        private long asked;
+        private long requestedAt;
 
         Owner(int port, AtomicLong heldUntil) {
             factory = connect(new RedisStandaloneConfiguration("127.0.0.1", port));
@@ -166,7 +166,7 @@ class RedisProgramsTest extends AtOneNode {
                 try {
                     redis.opsForValue().set(id, id);
                 } finally {
-                    if (System.nanoTime() - asked < WORK.toNanos()) {
+                    if (System.nanoTime() - requestedAt < WORK.toNanos()) {
                         heldUntil.set(0);
                         lock.unlock();
                     }
@@ -174,20 +174,20 @@ class RedisProgramsTest extends AtOneNode {
                 LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
             } catch (DataAccessException | LockException e) {
                 Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
-                throw cause instanceof RedisCommandExecutionException said
-                        ? RespRounds.Interrupted.by(said)
+                throw cause instanceof RedisCommandExecutionException errorReply
+                        ? RespRounds.Interrupted.by(errorReply)
                         : new RespRounds.Interrupted(e);
             }
         }
 
         private SimpleLock lock() {
             while (true) {
-                asked = System.nanoTime();
+                requestedAt = System.nanoTime();
                 Optional<SimpleLock> lock =
                         locks.lock(new LockConfiguration(Instant.now(), JOB, LEASE, Duration.ZERO));
                 if (lock.isPresent()) {
                     long before = heldUntil.getAndSet(
-                            asked + LEASE.minus(CLOCK_DIFFERENCE).toNanos());
+                            requestedAt + LEASE.minus(CLOCK_DIFFERENCE).toNanos());
                     assertThat(before == 0 || before - System.nanoTime() < 0)
                             .as("the lock was free")
                             .isTrue();

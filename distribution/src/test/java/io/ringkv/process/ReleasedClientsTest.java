@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** The Java library and {@code kv} of the latest release work with the servers of this build. */
 @Tag("process")
-class ReleasedClientsTest extends AtOneNode {
+class ReleasedClientsTest extends SharedClusterTestBase {
     private static final Release RELEASE = Release.V0_2_0;
     private static final Pattern JSON_FIELD = Pattern.compile("\"([^\"]+)\":");
 
@@ -40,7 +40,7 @@ class ReleasedClientsTest extends AtOneNode {
     private static Tool.Result run(String input, String words) {
         List<String> command = new ArrayList<>(List.of(releasedKv, "--server=" + coordinator()));
         command.addAll(words.isEmpty() ? List.of() : List.of(words.split(" ")));
-        return Tool.run(home, input, Tool.PATIENCE, command);
+        return Tool.run(home, input, Tool.TIMEOUT, command);
     }
 
     private static String released(String words) {

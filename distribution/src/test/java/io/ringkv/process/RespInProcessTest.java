@@ -36,16 +36,16 @@ class RespInProcessTest {
                 "--cluster-port=0");
         server = new RealServer("s1", PORT, dir, command).embedded(true);
         server.start();
-        Await.until("all databases are served", Tool.PATIENCE, () -> {
+        Await.until("all databases are served", Tool.TIMEOUT, () -> {
             try (Wire wire = server.wire()) {
-                return wire.ask("COUNT").isOk() && wire.ask("COUNT --db=15").isOk();
+                return wire.call("COUNT").isOk() && wire.call("COUNT --db=15").isOk();
             }
         });
     }
 
     @AfterAll
     static void stop() {
-        assertThat(server.stop(Tool.PATIENCE)).as(server.logged()).isZero();
+        assertThat(server.stop(Tool.TIMEOUT)).as(server.logText()).isZero();
     }
 
     @ParameterizedTest
@@ -91,7 +91,7 @@ class RespInProcessTest {
             })
     void a_coordinator_names_a_node_to_redis_clients(String command) throws IOException {
         try (RespWire wire = new RespWire(COORDINATOR_PORT)) {
-            assertThat(wire.ask(command.split(" ")))
+            assertThat(wire.call(command.split(" ")))
                     .startsWith("-ERR this is a coordinator")
                     .endsWith(" 127.0.0.1:" + PORT + "\r\n");
         }

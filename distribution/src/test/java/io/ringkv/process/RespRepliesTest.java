@@ -9,7 +9,7 @@ import java.io.IOException;
 
 /** A Redis client gets the same reply bytes as from Redis, through any node. */
 @Tag("process")
-class RespRepliesTest extends AtOneNode {
+class RespRepliesTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commandsAreAnsweredAsByRedis(int version) throws IOException {
@@ -23,7 +23,7 @@ class RespRepliesTest extends AtOneNode {
     }
 
     @Test
-    void commandsThatAreNotHereAreRefusedInRedisWords() throws IOException {
+    void unsupportedCommandsGetRedisStyleErrors() throws IOException {
         RespTable.check(node.port(), "here", 2);
     }
 }

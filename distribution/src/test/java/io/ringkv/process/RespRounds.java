@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * and the client starts a new one through the next node.
  */
 final class RespRounds implements AutoCloseable {
-    private static final Duration ENOUGH = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long PAUSE_MILLIS = 50;
     /** Leaves CPU for the failover that the test waits for. */
     private static final long ROUND_PAUSE_MILLIS = 10;
@@ -30,7 +30,7 @@ final class RespRounds implements AutoCloseable {
     }
 
     /** Creates a client, which connects at the latest in its first round. */
-    interface Connecting {
+    interface Connector {
         Client to(int port) throws Interrupted;
     }
 
@@ -44,9 +44,9 @@ final class RespRounds implements AutoCloseable {
 
         /** Wraps a transient error, and rethrows any other. */
         static Interrupted by(RuntimeException error) {
-            String words = String.valueOf(error.getMessage());
+            String message = String.valueOf(error.getMessage());
             if (List.of("TRYAGAIN ", "CLUSTERDOWN ", "UNKNOWN ").stream()
-                    .noneMatch(words::startsWith)) {
+                    .noneMatch(message::startsWith)) {
                 throw error;
             }
             return new Interrupted(error);
@@ -55,28 +55,28 @@ final class RespRounds implements AutoCloseable {
 
     private final String name;
     private final List<Integer> ports;
-    private final Connecting connecting;
+    private final Connector connector;
     private final Queue<String> done = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private volatile boolean stopped;
     private volatile @Nullable Throwable failure;
 
-    RespRounds(String name, List<Integer> ports, Connecting connecting) {
+    RespRounds(String name, List<Integer> ports, Connector connector) {
         this.name = name;
         this.ports = ports;
-        this.connecting = connecting;
+        this.connector = connector;
         thread = new Thread(this::run, name);
         thread.setDaemon(true);
         thread.start();
     }
 
     private void run() {
-        int begun = 0;
+        int started = 0;
         try {
             for (int i = 0; !stopped; i++) {
-                try (Client client = connecting.to(ports.get(i % ports.size()))) {
+                try (Client client = connector.to(ports.get(i % ports.size()))) {
                     while (!stopped) {
-                        String id = name + ":" + begun++;
+                        String id = name + ":" + started++;
                         client.round(id);
                         done.add(id);
                         Thread.sleep(ROUND_PAUSE_MILLIS);
@@ -92,10 +92,10 @@ final class RespRounds implements AutoCloseable {
 
     void awaitMore(int rounds) {
         int before = done.size();
-        boolean went =
-                Await.holdsWithin(ENOUGH, () -> failure != null || done.size() >= before + rounds);
+        boolean progressed =
+                Await.holdsWithin(TIMEOUT, () -> failure != null || done.size() >= before + rounds);
         assertThat(failure).isNull();
-        assertThat(went)
+        assertThat(progressed)
                 .as("%d more rounds of %s after %d", rounds, name, before)
                 .isTrue();
     }
@@ -105,7 +105,7 @@ final class RespRounds implements AutoCloseable {
         assertThat(failure).isNull();
         try (RespWire wire = new RespWire(port)) {
             for (String id : done) {
-                assertThat(wire.ask("GET", id)).isEqualTo("$" + id.length() + "\r\n" + id + "\r\n");
+                assertThat(wire.call("GET", id)).isEqualTo("$" + id.length() + "\r\n" + id + "\r\n");
             }
         }
     }
@@ -113,7 +113,7 @@ final class RespRounds implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         stopped = true;
-        thread.join(ENOUGH.toMillis());
+        thread.join(TIMEOUT.toMillis());
         assertThat(thread.isAlive()).isFalse();
     }
 }

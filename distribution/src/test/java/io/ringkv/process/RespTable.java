@@ -92,14 +92,14 @@ final class RespTable {
                     .filter(word -> !word.isEmpty())
                     .toList()));
             WrappedCommands wrapped = new WrappedCommands(wire, mode, version);
-            wire.ask(delete);
+            wire.call(delete);
             if (version == 3) {
-                all.assertThat(wire.ask("HELLO", "3")).startsWith("%7\r\n");
+                all.assertThat(wire.call("HELLO", "3")).startsWith("%7\r\n");
             }
             for (Row row : rows) {
                 String expected = version == 3 ? row.version3() : row.version2();
                 String answer = wrapped.run(row.words(), expected);
-                all.assertThat(sinceThen(row, answer, expected) ? expected : answer)
+                all.assertThat(isTtlWithinTolerance(row, answer, expected) ? expected : answer)
                         .as(row.line())
                         .isEqualTo(expected);
             }
@@ -109,7 +109,7 @@ final class RespTable {
     }
 
     /** Whether a TTL reply is the expected value minus the time that has passed since it was set. */
-    private static boolean sinceThen(Row row, String answer, String expected) {
+    private static boolean isTtlWithinTolerance(Row row, String answer, String expected) {
         Matcher left = POSITIVE.matcher(answer);
         Matcher most = POSITIVE.matcher(expected);
         if (!row.sent().startsWith("TTL ") || !left.matches() || !most.matches()) {
@@ -128,8 +128,8 @@ final class RespTable {
                 wire.send(unescaped(row.sent()));
                 boolean closes = row.version2().endsWith(RespWire.CLOSED);
                 String answers = closes
-                        ? wire.rest() + RespWire.CLOSED
-                        : wire.finishSending().rest();
+                        ? wire.readToEnd() + RespWire.CLOSED
+                        : wire.finishSending().readToEnd();
                 all.assertThat(answers).as(row.line()).isEqualTo(row.version2());
             }
         }

@@ -15,20 +15,20 @@ import java.util.List;
 /** A raw RESP connection. Replies are returned undecoded, as strings with one character per byte. */
 final class RespWire implements AutoCloseable {
     static final String CLOSED = "<closed>";
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Socket socket = new Socket();
     private final InputStream in;
 
     RespWire(int port) throws IOException {
-        this(port, PATIENCE);
+        this(port, TIMEOUT);
     }
 
-    RespWire(int port, Duration patience) throws IOException {
+    RespWire(int port, Duration timeout) throws IOException {
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout((int) patience.toMillis());
-            socket.connect(new InetSocketAddress("127.0.0.1", port), (int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.connect(new InetSocketAddress("127.0.0.1", port), (int) timeout.toMillis());
             in = new BufferedInputStream(socket.getInputStream());
         } catch (IOException e) {
             socket.close();
@@ -36,13 +36,13 @@ final class RespWire implements AutoCloseable {
         }
     }
 
-    String ask(String... words) throws IOException {
-        return ask(List.of(words));
+    String call(String... words) throws IOException {
+        return call(List.of(words));
     }
 
-    String ask(List<String> words) throws IOException {
+    String call(List<String> words) throws IOException {
         send(command(words));
-        return answer();
+        return readReply();
     }
 
     static String command(List<String> words) {
@@ -66,7 +66,7 @@ final class RespWire implements AutoCloseable {
     }
 
     /** Reads everything until the server closes the connection. */
-    String rest() throws IOException {
+    String readToEnd() throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try {
             in.transferTo(all);
@@ -97,7 +97,7 @@ final class RespWire implements AutoCloseable {
     }
 
     /** Reads the next complete reply. */
-    String answer() throws IOException {
+    String readReply() throws IOException {
         StringBuilder all = new StringBuilder();
         for (long left = 1; left > 0; left--) {
             String line = line();

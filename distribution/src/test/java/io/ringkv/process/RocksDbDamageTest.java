@@ -8,18 +8,18 @@ import java.util.List;
 
 /** RocksDB files are damaged or lost. RocksDB is not the default store, so this runs with the long fault tests. */
 @Tag("faults")
-class RocksDbDamageTest extends DamagedStores {
+class RocksDbDamageTest extends StoreDamageTestBase {
     RocksDbDamageTest() throws IOException {
         super(List.of("--store=rocksdb"));
     }
 
     @Test
-    void aFlippedBitInATablePutsTheStoreAside() throws IOException {
+    void aFlippedBitInATableQuarantinesTheStore() throws IOException {
         RealServer node = cluster.nodes().get(2);
         write();
         node.kill9();
         // Opening the store flushes its log into a table file.
         restart(node);
-        assertPutAside(node, "orrupt", StoreFiles::flipABitInATable);
+        assertQuarantined(node, "orrupt", StoreFiles::flipABitInATable);
     }
 }

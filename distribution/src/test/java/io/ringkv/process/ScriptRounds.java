@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ScriptRounds implements AutoCloseable {
     static final Path SCRIPTS = Tool.ROOT.resolve("distribution/src/test/resources/resp");
-    private static final Duration ENOUGH = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<String> command;
     private final Path out;
@@ -60,22 +60,22 @@ final class ScriptRounds implements AutoCloseable {
 
     void awaitMore(int rounds) throws IOException {
         int before = Files.readAllLines(out).size();
-        boolean went = Await.holdsWithin(
-                ENOUGH,
+        boolean progressed = Await.holdsWithin(
+                TIMEOUT,
                 () -> !process.isAlive() || Files.readAllLines(out).size() >= before + rounds);
-        assertThat(went && process.isAlive()).as(said()).isTrue();
+        assertThat(progressed && process.isAlive()).as(output()).isTrue();
     }
 
     /** Stops the client, which exits with 0 only if every acknowledged value is present. */
     void finish() throws IOException, InterruptedException {
         Files.createFile(stop);
-        assertThat(process.waitFor(ENOUGH.toSeconds(), TimeUnit.SECONDS))
-                .as(said())
+        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .as(output())
                 .isTrue();
-        assertThat(process.exitValue()).as(said()).isZero();
+        assertThat(process.exitValue()).as(output()).isZero();
     }
 
-    private String said() throws IOException {
+    private String output() throws IOException {
         return command + " said:\n" + Files.readString(out);
     }
 

@@ -28,7 +28,7 @@ import java.util.Random;
 @Tag("process")
 class ServerOptionsTest {
     private static final int VALUE_MAX = 8 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private static Path files;
     private static Path secret;
@@ -60,7 +60,7 @@ class ServerOptionsTest {
     }
 
     private static void awaitReady(RealServer server, String line) {
-        Await.until(line, PATIENCE, () -> server.logged().contains(line));
+        Await.until(line, TIMEOUT, () -> server.logText().contains(line));
     }
 
     // ---- --secret-file
@@ -68,13 +68,13 @@ class ServerOptionsTest {
     private static void assertNotAdmitted(String id, String... options) throws IOException {
         RealServer stranger = cluster.node(id, Tool.freePort(), options);
         stranger.start();
-        stranger.awaitEnd(PATIENCE);
+        stranger.awaitExit(TIMEOUT);
         assertThat(stranger.process().exitValue()).isEqualTo(1);
-        assertThat(stranger.logged().lines().filter(line -> line.startsWith("kv node: ")))
+        assertThat(stranger.logText().lines().filter(line -> line.startsWith("kv node: ")))
                 .singleElement()
                 .asString()
                 .contains("--secret-file");
-        assertThat(stranger.logged()).doesNotContain("\tat ").doesNotContain("Exception");
+        assertThat(stranger.logText()).doesNotContain("\tat ").doesNotContain("Exception");
     }
 
     @Test
@@ -83,17 +83,17 @@ class ServerOptionsTest {
         Path wrong = Files.writeString(files.resolve("wrong"), "open-barley");
         assertNotAdmitted("n8", "--secret-file=" + wrong);
         try (Wire wire = cluster.coordinator().wire()) {
-            assertThat(wire.ask("LIST_NODES").longField("nodes", 0)).isEqualTo(3);
+            assertThat(wire.call("LIST_NODES").longField("nodes", 0)).isEqualTo(3);
         }
         try (Wire wire = node(0).wire()) {
-            assertThat(wire.ask("PUT --level=all secret kept").isOk()).isTrue();
+            assertThat(wire.call("PUT --level=all secret kept").isOk()).isTrue();
         }
     }
 
     // ---- --max-value-bytes
 
     @Test
-    void aLargerValueGoesAllTheWayAndHelloSaysSo() throws IOException {
+    void aLargerValueLimitAppliesEverywhereAndHelloReportsIt() throws IOException {
         byte[] value = new byte[5 << 20];
         new Random(5).nextBytes(value);
         Request put = Request.builder(Verb.PUT)
@@ -102,17 +102,17 @@ class ServerOptionsTest {
                 .value(value)
                 .build();
         try (Wire wire = node(0).wire()) {
-            assertThat(wire.ask("HELLO 1").longField("value", 0)).isEqualTo(VALUE_MAX);
+            assertThat(wire.call("HELLO 1").longField("value", 0)).isEqualTo(VALUE_MAX);
             // Retry, because the key's primary may change if the machine stalls.
             Await.until(
                     "all replicas have it",
-                    PATIENCE,
-                    () -> "3/3".equals(wire.ask(put).field("acks")));
+                    TIMEOUT,
+                    () -> "3/3".equals(wire.call(put).field("acks")));
         }
         for (RealServer each : cluster.nodes()) {
             try (Wire wire = each.wire()) {
-                assertThat(wire.ask("GET large").block()).isEqualTo(value);
-                assertThat(wire.ask("GET --level=one large").block()).isEqualTo(value);
+                assertThat(wire.call("GET large").block()).isEqualTo(value);
+                assertThat(wire.call("GET --level=one large").block()).isEqualTo(value);
             }
         }
         try (Wire wire = node(0).wire()) {
@@ -163,7 +163,7 @@ class ServerOptionsTest {
     }
 
     @Test
-    void theCommandLineWinsOverTheVariableAndThatOverTheFile() throws IOException {
+    void theCommandLineOverridesTheVariableWhichOverridesTheFile() throws IOException {
         int inFile = Tool.freePort();
         int inVariable = Tool.freePort();
         int inCommand = Tool.freePort();
@@ -174,7 +174,7 @@ class ServerOptionsTest {
         String option = "--config=" + config;
         RealServer byFile = started("by-file", Tool.KV, "node", option);
         awaitReady(byFile, "ready node filed on 127.0.0.1:" + inFile);
-        assertThat(byFile.stop(PATIENCE)).isZero();
+        assertThat(byFile.stop(TIMEOUT)).isZero();
         RealServer byVariable = started(
                 "by-variable",
                 "env",
@@ -183,7 +183,7 @@ class ServerOptionsTest {
                 Tool.KV,
                 "node");
         awaitReady(byVariable, "ready node filed on 127.0.0.1:" + inVariable);
-        assertThat(byVariable.stop(PATIENCE)).isZero();
+        assertThat(byVariable.stop(TIMEOUT)).isZero();
         RealServer byCommand = started(
                 "by-command",
                 "env",
@@ -193,16 +193,16 @@ class ServerOptionsTest {
                 option,
                 "--port=" + inCommand);
         awaitReady(byCommand, "ready node filed on 127.0.0.1:" + inCommand);
-        assertThat(byCommand.stop(PATIENCE)).isZero();
+        assertThat(byCommand.stop(TIMEOUT)).isZero();
 
         Files.writeString(config, "prot=5001\n");
         RealServer misspelt = started("misspelt", Tool.KV, "node", option, "--data-dir=x");
-        misspelt.awaitEnd(PATIENCE);
+        misspelt.awaitExit(TIMEOUT);
         assertThat(misspelt.process().exitValue()).isEqualTo(2);
-        assertThat(misspelt.logged()).contains("has the key 'prot'", "--coordinator is missing");
+        assertThat(misspelt.logText()).contains("has the key 'prot'", "--coordinator is missing");
         RealServer missing = started("missing", Tool.KV, "node", "--config=/nowhere");
-        missing.awaitEnd(PATIENCE);
-        assertThat(missing.logged())
+        missing.awaitExit(TIMEOUT);
+        assertThat(missing.logText())
                 .contains("--config=/nowhere cannot be read: there is no such")
                 .as("what a file that cannot be read holds")
                 .doesNotContain("is missing");
@@ -211,7 +211,7 @@ class ServerOptionsTest {
     // ---- limits
 
     @Test
-    void aConnectionOverTheLimitIsToldAndTheOthersGoOn() throws IOException {
+    void aConnectionOverTheLimitGetsAnErrorAndTheOthersContinue() throws IOException {
         List<Socket> all = new ArrayList<>();
         try {
             for (int i = 0; i < 10_240; i++) {
@@ -220,12 +220,12 @@ class ServerOptionsTest {
             // The cluster's own connections count as well, so the last connections exceed the
             // limit.
             Socket last = all.get(all.size() - 1);
-            BufferedReader said = new BufferedReader(
+            BufferedReader response = new BufferedReader(
                     new InputStreamReader(last.getInputStream(), StandardCharsets.UTF_8));
-            assertThat(said.readLine())
+            assertThat(response.readLine())
                     .startsWith("ERR BUSY OVERLOADED retry-after=1s")
                     .contains("10240 connections", "close some");
-            assertThat(said.readLine()).isNull();
+            assertThat(response.readLine()).isNull();
             Socket first = all.get(0);
             first.getOutputStream().write("GET absent\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(new BufferedReader(new InputStreamReader(
@@ -237,15 +237,15 @@ class ServerOptionsTest {
                 one.close();
             }
         }
-        Await.until("others come in again", PATIENCE, () -> {
+        Await.until("others come in again", TIMEOUT, () -> {
             try (Wire wire = node(2).wire()) {
-                return !wire.ask("GET absent").isError();
+                return !wire.call("GET absent").isError();
             }
         });
     }
 
     @Test
-    void valuesInUnconfirmedAnswersAreBounded() throws Exception {
+    void valuesInUnconfirmedRepliesAreBounded() throws Exception {
         Request put = Request.builder(Verb.PUT)
                 .key("held".getBytes(StandardCharsets.US_ASCII))
                 .value(new byte[1 << 20])
@@ -256,7 +256,7 @@ class ServerOptionsTest {
         List<Wire> readers = new ArrayList<>();
         int each = 8;
         try (Wire another = primary.wire()) {
-            assertThat(another.ask(put).isOk()).isTrue();
+            assertThat(another.call(put).isOk()).isTrue();
             for (int i = 0; i < 8; i++) {
                 readers.add(primary.wire());
             }
@@ -265,8 +265,8 @@ class ServerOptionsTest {
             for (Wire reader : readers) {
                 reader.send("GET --timeout=60s held\n".repeat(each));
             }
-            Await.until("one more is refused", PATIENCE, () -> {
-                Reply reply = another.ask("GET --timeout=100ms held");
+            Await.until("one more is refused", TIMEOUT, () -> {
+                Reply reply = another.call("GET --timeout=100ms held");
                 return "OVERLOADED".equals(reply.errorCode());
             });
             cluster.others(primary).forEach(RealServer::resume);

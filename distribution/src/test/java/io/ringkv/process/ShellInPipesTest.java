@@ -70,12 +70,12 @@ class ShellInPipesTest {
 
     /** Java opens other sockets while it starts, so the node's port has to be at the other end. */
     private static boolean isConnectedTo(RealServer node, long pid) throws IOException {
-        String there = String.format(":%04X", node.port());
+        String remotePort = String.format(":%04X", node.port());
         Set<String> sockets = new HashSet<>();
         for (String table : List.of("tcp", "tcp6")) {
             for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/net/" + table))) {
                 String[] columns = line.trim().split(" +", -1);
-                if (columns[2].endsWith(there) && columns[3].equals(ESTABLISHED)) {
+                if (columns[2].endsWith(remotePort) && columns[3].equals(ESTABLISHED)) {
                     sockets.add("socket:[" + columns[9] + "]");
                 }
             }
@@ -101,7 +101,7 @@ class ShellInPipesTest {
     private static Tool.Result kv(String input, String... arguments) {
         List<String> command = new ArrayList<>(List.of(Tool.KV, "--server=" + server));
         command.addAll(List.of(arguments));
-        return Tool.run(cluster.dir(), input, Tool.PATIENCE, command);
+        return Tool.run(cluster.dir(), input, Tool.TIMEOUT, command);
     }
 
     @Test
@@ -155,7 +155,7 @@ class ShellInPipesTest {
 
     /** Uses the C locale, as cron and bare containers do, and a locale that is not installed. */
     @Test
-    void keysInAnyLanguageStayApartInAnyLocale() {
+    void nonAsciiKeysStayDistinctInAnyLocale() {
         String kv = "'" + Tool.KV + "' --server " + server;
         String script = "export LC_ALL=C\n" + kv + " put 北京 a\n" + kv + " put 東京 b\n" + kv
                 + " get 北京\nLC_ALL=nowhere " + kv + " put 東京 c\n" + kv + " get 東京\n";

@@ -66,7 +66,7 @@ class ShellInTerminalTest {
 
     /** Uses the README's first example. A pager for help would consume the keys that are typed after it. */
     @Test
-    void aCopiedCommandIsRunAndHelpTakesNoKeys() throws Exception {
+    void aCommandWithTheKvPrefixIsRunAndHelpStartsNoPager() throws Exception {
         String pager = "env PAGER=less '" + Tool.KV + "' shell --server " + server;
         try (Terminal terminal = new Terminal(cluster.dir(), pager)) {
             terminal.sees("kv> ")
@@ -127,7 +127,7 @@ class ShellInTerminalTest {
             try {
                 terminal.type("put during c\r");
                 // Until the line is accepted, Ctrl-C would only clear the line.
-                Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesTaken() == 2);
+                Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
                 Await.until("it is interrupted", Duration.ofSeconds(20), () -> {
                     terminal.type("\u0003");
                     return terminal.screen()
@@ -156,7 +156,7 @@ class ShellInTerminalTest {
             node.pause();
             try {
                 terminal.type("put meanwhile c\r");
-                Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesTaken() == 2);
+                Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
                 // Searches the history, runs the match, and exits.
                 terminal.type("\u0012sought\r\u0004");
             } finally {
@@ -168,7 +168,7 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void topIsSeenWhileItGoesOn() throws Exception {
+    void topShowsLiveOutput() throws Exception {
         try (Terminal terminal = shell()) {
             terminal.sees("kv> ").type("top\r").sees("writes/s").sees("Ctrl-C ends");
             terminal.type("\u0003").sees("interrupted").type("exit\r");
@@ -244,7 +244,7 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void aLineMeansWhatTheCommandMeans() throws Exception {
+    void aLineBehavesLikeTheCommandLine() throws Exception {
         Path file = Files.writeString(cluster.dir().resolve("typed-file"), "of a file");
         try (Terminal terminal = shell()) {
             terminal.sees("kv> ")
@@ -267,7 +267,7 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void whatCannotBeTakenBackIsAskedAtThePrompt() throws Exception {
+    void irreversibleRequestsAskForConfirmation() throws Exception {
         try (Terminal terminal = shell()) {
             terminal.sees("kv> ")
                     .type("ACCEPT_LOSS 1\r")
@@ -284,7 +284,7 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void whatIsPastedIsNotTornApart() throws Exception {
+    void pastedLinesNeedConfirmation() throws Exception {
         try (Terminal terminal = shell()) {
             terminal.sees("kv> ")
                     .type("\u001b[200~put js {\r\"a\": 1,\rPUT torn apart\u001b[201~\r")
@@ -314,7 +314,7 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void aValueDoesNotCommandTheTerminal() throws Exception {
+    void escapeSequencesInAValueAreNotSentToTheTerminal() throws Exception {
         assertThat(Tool.kv(cluster.dir(), server, "a\u001b[2Jx", "put", "loud", "-")
                         .exitCode())
                 .isZero();
@@ -337,7 +337,7 @@ class ShellInTerminalTest {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + both)) {
             terminal.sees("kv> ").type("status\r").sees("health=HEALTHY");
-            cluster.coordinator().stop(Tool.PATIENCE);
+            cluster.coordinator().stop(Tool.TIMEOUT);
             try {
                 terminal.type("status\r").sees("only a coordinator knows of losses");
                 Await.until("the prompt says so", Duration.ofSeconds(20), () -> {
@@ -381,7 +381,7 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void aClusterThatIsGoneEndsNoShell() throws Exception {
+    void theShellSurvivesAnUnreachableCluster() throws Exception {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server 127.0.0.1:1")) {
             terminal.sees("kv")

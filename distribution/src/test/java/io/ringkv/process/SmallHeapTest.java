@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 @Tag("load")
 class SmallHeapTest {
     private static final int VALUE_BYTES = 1_000_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static RealCluster start(String heap, String... nodeOptions) throws IOException {
         Map<String, String> java =
@@ -37,7 +37,7 @@ class SmallHeapTest {
     }
 
     private static Reply put(Wire wire, int key) throws IOException {
-        return wire.ask(Request.builder(Verb.PUT)
+        return wire.call(Request.builder(Verb.PUT)
                 .key(("k" + key).getBytes(java.nio.charset.StandardCharsets.US_ASCII))
                 .value(new byte[VALUE_BYTES])
                 .build());
@@ -63,30 +63,30 @@ class SmallHeapTest {
             assertThat(stored).isBetween(15, 30);
             Await.until(
                     "the status says so",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> cluster.status().items().toString().contains("is full"));
             for (int i = 0; i < stored; i++) {
-                assertThat(wire.ask("GET k" + i).block()).hasSize(VALUE_BYTES);
+                assertThat(wire.call("GET k" + i).block()).hasSize(VALUE_BYTES);
             }
             for (int i = 0; i < stored; i++) {
-                assertThat(wire.ask("DELETE k" + i).isOk()).isTrue();
+                assertThat(wire.call("DELETE k" + i).isOk()).isTrue();
             }
-            Await.until("there is room again", PATIENCE, () -> put(wire, 0).isOk());
+            Await.until("there is room again", TIMEOUT, () -> put(wire, 0).isOk());
             cluster.awaitHealthy();
             assertThat(putUntilFull(wire)).isBetween(15, 30);
-            assertThat(cluster.all()).allMatch(RealServer::runs);
+            assertThat(cluster.all()).allMatch(RealServer::isRunning);
         }
     }
 
     @Test
-    void theLeastHeapThatANodeAsksForIsEnoughForLargeValues() throws Exception {
+    void theMinimumHeapOfANodeIsEnoughForLargeValues() throws Exception {
         try (RealCluster cluster = start("70m")) {
             ExecutorService clients = Executors.newFixedThreadPool(6);
             List<Future<Integer>> stored = new ArrayList<>();
             for (int client = 0; client < 6; client++) {
                 RealServer node = cluster.nodes().get(client % 3);
                 int first = client * 10;
-                stored.add(clients.submit(() -> putAgainAndAgain(node, first)));
+                stored.add(clients.submit(() -> putRepeatedly(node, first)));
             }
             clients.shutdown();
             int all = 0;
@@ -94,11 +94,11 @@ class SmallHeapTest {
                 all += one.get();
             }
             assertThat(all).isGreaterThan(100);
-            assertThat(cluster.all()).allMatch(RealServer::runs);
+            assertThat(cluster.all()).allMatch(RealServer::isRunning);
         }
     }
 
-    private static int putAgainAndAgain(RealServer node, int first) throws IOException {
+    private static int putRepeatedly(RealServer node, int first) throws IOException {
         int stored = 0;
         try (Wire wire = node.wire()) {
             for (int i = 0; i < 60; i++) {

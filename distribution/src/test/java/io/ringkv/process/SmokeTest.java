@@ -21,7 +21,7 @@ import java.util.List;
         disabledReason = "the tests start servers by the shell script bin/kv")
 class SmokeTest {
     private static final int KEYS = 200;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void no_acknowledged_write_is_lost_with_a_killed_node() throws IOException {
@@ -29,19 +29,19 @@ class SmokeTest {
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             kv(cluster, "put", "greeting", "hello");
             RealServer primary = cluster.primaryOf("greeting");
-            writers.awaitMore(KEYS, PATIENCE);
+            writers.awaitMore(KEYS, TIMEOUT);
 
             primary.kill9();
-            writers.awaitMore(KEYS, PATIENCE);
+            writers.awaitMore(KEYS, TIMEOUT);
             assertThat(kv(cluster, "--command", "get greeting").out()).contains("hello");
 
             primary.start();
             cluster.awaitHealthy();
-            writers.awaitMore(KEYS, PATIENCE);
+            writers.awaitMore(KEYS, TIMEOUT);
             writers.close();
             assertThat(writers.check()).isEqualTo(KEYS);
             try (Jedis jedis =
-                    new Jedis(primary.host(), primary.port(), (int) PATIENCE.toMillis())) {
+                    new Jedis(primary.host(), primary.port(), (int) TIMEOUT.toMillis())) {
                 assertThat(jedis.get("greeting")).isEqualTo("hello");
             }
         }
@@ -52,7 +52,7 @@ class SmokeTest {
         List<String> command =
                 new ArrayList<>(List.of(Tool.KV, "--server=" + server, "--timeout=1m"));
         command.addAll(List.of(words));
-        Tool.Result result = Tool.run(cluster.dir(), "", PATIENCE, command);
+        Tool.Result result = Tool.run(cluster.dir(), "", TIMEOUT, command);
         assertThat(result.exitCode()).as(result.err()).isZero();
         return result;
     }

@@ -13,26 +13,26 @@ import java.time.Duration;
 /** The only replica of all slots is repeatedly stopped right after it starts. */
 @Tag("process")
 class SoonStoppedTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int STARTS = 6;
 
     @Test
-    void however_soon_a_node_is_stopped_its_store_stays_beyond_doubt() throws IOException {
+    void a_store_does_not_become_suspect_however_soon_its_node_is_stopped() throws IOException {
         try (RealCluster cluster = RealCluster.embedded(1)) {
             RealServer node = cluster.nodes().get(0);
             try (Wire wire = node.wire()) {
-                assertThat(wire.ask("PUT precious 1").isOk()).isTrue();
+                assertThat(wire.call("PUT precious 1").isOk()).isTrue();
             }
-            assertThat(node.stop(PATIENCE)).isZero();
+            assertThat(node.stop(TIMEOUT)).isZero();
             for (int i = 0; i < STARTS; i++) {
                 long ready = readyLines(node);
                 node.start();
-                Await.until("it listens", PATIENCE, () -> readyLines(node) > ready);
-                assertThat(node.stop(PATIENCE)).isZero();
+                Await.until("it listens", TIMEOUT, () -> readyLines(node) > ready);
+                assertThat(node.stop(TIMEOUT)).isZero();
             }
             node.start();
             cluster.awaitHealthy();
-            assertThat(node.logged()).doesNotContain("older copy", "may have lost");
+            assertThat(node.logText()).doesNotContain("older copy", "may have lost");
             assertThat(cluster.status().items().toString()).doesNotContain("may be lost");
             Path identity = cluster.dir().resolve(node.name()).resolve("identity.properties");
             assertThat(Files.readString(identity)).contains("doubtful=false");
@@ -40,6 +40,6 @@ class SoonStoppedTest {
     }
 
     private static long readyLines(RealServer node) {
-        return node.logged().lines().filter(line -> line.startsWith("ready")).count();
+        return node.logText().lines().filter(line -> line.startsWith("ready")).count();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Runs the damage tests with the default store, and adds tests of whole disks that are lost or replaced. */
 @Tag("process")
-class StoreDamageTest extends DamagedStores {
+class StoreDamageTest extends StoreDamageTestBase {
     StoreDamageTest() throws IOException {
         super(List.of());
     }
@@ -23,22 +23,22 @@ class StoreDamageTest extends DamagedStores {
     }
 
     @Test
-    void aWipedDirectoryIsANewDiskInTheSamePlace() throws IOException {
+    void aWipedDirectoryRejoinsAsANewDisk() throws IOException {
         RealServer node = cluster.nodes().get(1);
         write();
         node.kill9();
         Tool.delete(files(node).data());
         restart(node);
-        assertAllThere();
+        assertAllKeysPresent();
         for (RealServer other : cluster.others(node)) {
             other.kill9();
             restart(other);
         }
-        assertAllThere();
+        assertAllKeysPresent();
     }
 
     @Test
-    void twoOfThreeDamagedAtOnceWaitForAPersonAndThenGoOnWithTheThird() throws IOException {
+    void twoDamagedReplicasOfThreeWaitForAnOperatorAndThenContinueWithTheThird() throws IOException {
         write();
         List<RealServer> damaged = cluster.nodes().subList(0, 2);
         for (RealServer node : cluster.nodes()) {
@@ -62,7 +62,7 @@ class StoreDamageTest extends DamagedStores {
                 Duration.ofSeconds(20),
                 () -> kv("accept-loss", "--yes").exitCode() == 0);
         cluster.awaitHealthy();
-        assertAllThere();
+        assertAllKeysPresent();
         assertThat(kv("status").out()).contains("NOTE", "kv acknowledge-loss");
         assertThat(kv("acknowledge-loss").exitCode()).isZero();
         write();
@@ -74,7 +74,7 @@ class StoreDamageTest extends DamagedStores {
         write();
         assertThat(node.stop(Duration.ofSeconds(15))).isZero();
         Path copy = cluster.dir().resolve("copy");
-        Tool.demand(cluster.dir(), "cp", "-a", files(node).data().toString(), copy.toString());
+        Tool.runOrFail(cluster.dir(), "cp", "-a", files(node).data().toString(), copy.toString());
         restart(node);
         write();
         node.kill9();
@@ -84,8 +84,8 @@ class StoreDamageTest extends DamagedStores {
         Await.until(
                 "the copy is found out, and brought in sync",
                 Duration.ofSeconds(20),
-                () -> node.logged().contains("so it is an older copy")
-                        && node.logged().contains("in sync again and no longer doubtful"));
-        assertAllThere();
+                () -> node.logText().contains("so it is an older copy")
+                        && node.logText().contains("in sync again and no longer doubtful"));
+        assertAllKeysPresent();
     }
 }

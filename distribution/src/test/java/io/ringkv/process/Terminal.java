@@ -18,7 +18,7 @@ final class Terminal implements AutoCloseable {
     private final Path screen;
     private final Process process;
     private final OutputStream keys;
-    private int seen;
+    private int searchFrom;
 
     /** @param dir the working directory, which also holds the file with the output */
     Terminal(Path dir, String command) throws IOException {
@@ -49,7 +49,7 @@ final class Terminal implements AutoCloseable {
     }
 
     /** Counts the accepted lines: the line editor turns bracketed paste off after each. */
-    int linesTaken() throws IOException {
+    int linesAccepted() throws IOException {
         return raw().split("\u001b\\[\\?2004l", -1).length - 1;
     }
 
@@ -61,10 +61,10 @@ final class Terminal implements AutoCloseable {
 
     /** Waits until the text appears after the previous match. */
     Terminal sees(String text) throws IOException {
-        boolean there =
-                Await.holdsWithin(Duration.ofSeconds(20), () -> screen().indexOf(text, seen) >= 0);
-        assertThat(there).as("%s on the screen: %s", text, screen()).isTrue();
-        seen = screen().indexOf(text, seen) + text.length();
+        boolean found =
+                Await.holdsWithin(Duration.ofSeconds(20), () -> screen().indexOf(text, searchFrom) >= 0);
+        assertThat(found).as("%s on the screen: %s", text, screen()).isTrue();
+        searchFrom = screen().indexOf(text, searchFrom) + text.length();
         return this;
     }
 

@@ -84,7 +84,7 @@ class TlsClientsTest {
 
     /** This Redis reuses the nodes' certificate. */
     @Test
-    void a_redis_that_speaks_it_is_copied() throws IOException {
+    void a_redis_with_tls_is_copied() throws IOException {
         int securePort = Tool.freePort();
         String from = "--from-redis=rediss://localhost:" + securePort;
         try (RealRedis redis = new RealRedis(
@@ -96,8 +96,8 @@ class TlsClientsTest {
                         certificate.resolveSibling("key.pem").toString(),
                         "--tls-auth-clients",
                         "no");
-                RespWire there = new RespWire(redis.port())) {
-            assertThat(there.ask("SET", "moved", "there")).isEqualTo("+OK\r\n");
+                RespWire source = new RespWire(redis.port())) {
+            assertThat(source.call("SET", "moved", "there")).isEqualTo("+OK\r\n");
             Tool.Result refused = kv("load", from);
             assertThat(refused.exitCode()).as("%s", refused).isEqualTo(3);
             assertThat(refused.err())
@@ -113,14 +113,14 @@ class TlsClientsTest {
     }
 
     @Test
-    void redis_cli_speaks_it_or_not_on_one_port() {
+    void redis_cli_works_with_and_without_tls_on_one_port() {
         assertThat(redisCli("--tls", "--cacert", certificate.toString(), "SET", "cli", "secret"))
                 .isEqualTo("OK\n");
         assertThat(redisCli("GET", "cli")).isEqualTo("secret\n");
     }
 
     @Test
-    void kv_bench_sends_its_load_under_it() {
+    void kv_bench_sends_its_load_over_tls() {
         Tool.Result result = Tool.run(
                 cluster.dir(),
                 "",

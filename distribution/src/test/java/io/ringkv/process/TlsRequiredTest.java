@@ -24,17 +24,17 @@ import java.util.concurrent.TimeUnit;
 @Tag("process")
 @Tag("machine")
 class TlsRequiredTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SECRET = "open-sesame";
     private static final String REQUIRED = "--tls-required";
 
     @TempDir
     private Path dir;
 
-    private Path authority = Path.of("");
+    private Path caFile = Path.of("");
 
     private RealCluster start(TestCertificate signer) throws Exception {
-        authority = signer.writeCertificate(dir.resolve("ca.pem"));
+        caFile = signer.writeCertificate(dir.resolve("ca.pem"));
         TestCertificate server = signer.sign("localhost");
         Path certificate = server.writeCertificate(dir.resolve("cert.pem"));
         Path key = server.writeKey(dir.resolve("key.pem"));
@@ -47,7 +47,7 @@ class TlsRequiredTest {
                                 "--secret-file=" + secret,
                                 "--tls-cert=" + certificate,
                                 "--tls-key=" + key,
-                                "--tls-client-ca=" + authority),
+                                "--tls-client-ca=" + caFile),
                         List.of(),
                         signer.trusted().getSocketFactory()),
                 "n2");
@@ -63,7 +63,7 @@ class TlsRequiredTest {
             try (Writers writers = new Writers(cluster.nodes(), 4, 400)) {
                 writers.awaitMore(300);
                 for (RealServer server : order) {
-                    assertThat(server.stop(PATIENCE)).isZero();
+                    assertThat(server.stop(TIMEOUT)).isZero();
                     server.start(REQUIRED);
                     cluster.awaitHealthy();
                     writers.awaitMore(300);
@@ -71,16 +71,16 @@ class TlsRequiredTest {
                 writers.close();
                 assertThat(writers.check()).isEqualTo(400);
             }
-            clientsWithoutItAreRefused(cluster, first);
+            clientsWithoutTlsAreRefused(cluster, first);
             certificatesNameUsers(cluster, first, signer.sign("app"));
-            theJavaLibraryGoesOnWhileANodeIsAway(cluster);
+            theJavaLibraryContinuesWhileANodeIsDown(cluster);
             for (RealServer server : cluster.all()) {
-                assertThat(server.logged()).doesNotContain(SECRET);
+                assertThat(server.logText()).doesNotContain(SECRET);
             }
         }
     }
 
-    private static void clientsWithoutItAreRefused(RealCluster cluster, RealServer node) {
+    private static void clientsWithoutTlsAreRefused(RealCluster cluster, RealServer node) {
         Tool.Result refused = Tool.kv(cluster.dir(), address(node), "", "get", "k");
         assertThat(refused.exitCode()).isEqualTo(3);
         assertThat(refused.err()).contains("TLS is required here");
@@ -91,7 +91,7 @@ class TlsRequiredTest {
             throws Exception {
         Path certificate = app.writeCertificate(dir.resolve("app.pem"));
         Path key = app.writeKey(dir.resolve("app.key"));
-        String trust = "--tls-ca=" + authority;
+        String trust = "--tls-ca=" + caFile;
         List<String[]> commands = List.of(
                 new String[] {trust, "users", "set", "app", "on", "~*", "+@all"},
                 new String[] {trust, "users", "set", "default", "resetkeys", "~serves"},
@@ -102,12 +102,12 @@ class TlsRequiredTest {
             Tool.Result done = Tool.kv(cluster.dir(), address(node), "", command);
             assertThat(done.exitCode()).as(done.err()).isZero();
         }
-        String[] tls = {"--tls", "--cacert", authority.toString(), "GET", "closed"};
+        String[] tls = {"--tls", "--cacert", caFile.toString(), "GET", "closed"};
         assertThat(redisCli(cluster, node, tls)).startsWith("NOPERM");
         String[] named = {
             "--tls",
             "--cacert",
-            authority.toString(),
+            caFile.toString(),
             "--cert",
             certificate.toString(),
             "--key",
@@ -118,18 +118,18 @@ class TlsRequiredTest {
         assertThat(redisCli(cluster, node, named)).isEqualTo("1\n");
     }
 
-    private void theJavaLibraryGoesOnWhileANodeIsAway(RealCluster cluster) throws Exception {
+    private void theJavaLibraryContinuesWhileANodeIsDown(RealCluster cluster) throws Exception {
         RealServer lost = cluster.nodes().get(1);
         List<HostAndPort> servers =
                 List.of(HostAndPort.parse(address(cluster.nodes().get(2))));
-        Tls tls = Tls.trusting(authority).with(dir.resolve("app.pem"), dir.resolve("app.key"));
+        Tls tls = Tls.trusting(caFile).with(dir.resolve("app.pem"), dir.resolve("app.key"));
         Credentials nobody = null;
         try (RingKvClient client = RingKvClient.connect("test", servers, nobody, tls)) {
             client.put("java", "1").get(10, TimeUnit.SECONDS);
             lost.kill9();
             Await.until(
                     "keys of the lost node are served by others",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> writes(client, 100));
             lost.start(REQUIRED);
             cluster.awaitHealthy();

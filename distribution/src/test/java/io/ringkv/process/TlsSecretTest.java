@@ -18,7 +18,7 @@ import java.util.Map;
 /** Servers with a wrong secret, or none, in a cluster that requires TLS. */
 @Tag("process")
 class TlsSecretTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String DIFFERS = "the cluster secret does not match";
 
     @TempDir
@@ -47,41 +47,41 @@ class TlsSecretTest {
         return "--secret-file=" + Files.writeString(dir.resolve("secret"), secret);
     }
 
-    private static void endsWith(RealServer server, String why) {
-        server.awaitEnd(PATIENCE);
+    private static void assertExitsWith(RealServer server, String why) {
+        server.awaitExit(TIMEOUT);
         assertThat(server.process().exitValue()).isEqualTo(1);
-        assertThat(server.logged()).contains(why);
+        assertThat(server.logText()).contains(why);
     }
 
     private static long lines(RealServer server, String text) {
-        return server.logged().lines().filter(line -> line.contains(text)).count();
+        return server.logText().lines().filter(line -> line.contains(text)).count();
     }
 
     @Test
-    void a_node_with_another_secret_ends_and_says_why() throws Exception {
+    void a_node_with_another_secret_exits_and_says_why() throws Exception {
         try (RealCluster cluster = start(1)) {
             RealServer stranger = cluster.node("n9", Tool.freePort(), secretFile("wrong"));
             stranger.start();
-            endsWith(stranger, DIFFERS);
-            RealServer forgetful = cluster.node("n8", Tool.freePort());
-            forgetful.start();
-            endsWith(forgetful, "this cluster requires TLS between servers");
+            assertExitsWith(stranger, DIFFERS);
+            RealServer withoutSecret = cluster.node("n8", Tool.freePort());
+            withoutSecret.start();
+            assertExitsWith(withoutSecret, "this cluster requires TLS between servers");
             RealServer member = cluster.nodes().get(0);
-            member.stop(PATIENCE);
+            member.stop(TIMEOUT);
             member.embedded(false).start();
-            endsWith(member, DIFFERS);
+            assertExitsWith(member, DIFFERS);
             assertThat(lines(cluster.coordinator(), DIFFERS)).isBetween(1L, 2L);
         }
     }
 
     @Test
-    void a_coordinator_with_another_secret_ends_and_says_why() throws Exception {
+    void a_coordinator_with_another_secret_exits_and_says_why() throws Exception {
         try (RealCluster cluster = start(3)) {
             RealServer third = cluster.coordinators().get(2);
-            third.stop(PATIENCE);
+            third.stop(TIMEOUT);
             secretFile("wrong");
             third.embedded(false).start();
-            endsWith(third, DIFFERS);
+            assertExitsWith(third, DIFFERS);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class Tool {
     /** The JVM options of the servers that tests start. */
     static final String SERVER_OPTIONS = System.getProperty("ringkv.server.java.opts", "");
 
-    static final Duration PATIENCE = Duration.ofSeconds(120);
+    static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     public record Result(int exitCode, String out, String err) {
         List<String> errLines() {
@@ -89,7 +89,7 @@ public final class Tool {
                 false,
                 Map.of("HOME", home.toString()));
         int exitCode = assertTimeoutPreemptively(
-                PATIENCE,
+                TIMEOUT,
                 () -> Kv.run(streams, words.toArray(String[]::new)),
                 () -> words + " did not end; it said: " + out + err);
         return new Result(
@@ -99,11 +99,11 @@ public final class Tool {
     }
 
     public static Result run(Path dir, String input, String... command) {
-        return run(dir, input, PATIENCE, Arrays.asList(command));
+        return run(dir, input, TIMEOUT, Arrays.asList(command));
     }
 
     /** Output goes through files: a server that is left behind must not hold a pipe open. */
-    static Result run(Path dir, String input, Duration atMost, List<String> command) {
+    static Result run(Path dir, String input, Duration timeout, List<String> command) {
         try {
             Path in = Files.writeString(Files.createTempFile(dir, "in", ""), input);
             Path out = Files.createTempFile(dir, "out", "");
@@ -113,7 +113,7 @@ public final class Tool {
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile())
                     .start();
-            if (!process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
                 fail(command + " did not end; it said: " + Files.readString(out)
                         + Files.readString(err));
@@ -135,7 +135,7 @@ public final class Tool {
     }
 
     /** Runs a command, which may need root, and fails the test if the command fails. */
-    public static void demand(Path dir, String... command) {
+    public static void runOrFail(Path dir, String... command) {
         Result result = run(dir, "", command);
         if (result.exitCode() != 0) {
             fail(String.join(" ", command) + ": " + result.err()
@@ -145,7 +145,7 @@ public final class Tool {
 
     /** @param which {@code -STOP} or {@code -CONT} */
     public static void signal(Path dir, String which, Process process) {
-        demand(dir, "kill", which, Long.toString(process.pid()));
+        runOrFail(dir, "kill", which, Long.toString(process.pid()));
     }
 
     public static void delete(Path tree) throws IOException {

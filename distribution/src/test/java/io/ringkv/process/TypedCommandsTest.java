@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Redis commands from netcat, {@code kv} and the Java library, through a node that is not the primary of every key. */
 
-class TypedCommandsTest extends AtOneNode {
+class TypedCommandsTest extends SharedClusterTestBase {
     private Tool.Result kv(String input, String... words) throws IOException {
         return Tool.kv(cluster.dir(), "127.0.0.1:" + cluster.nodes().get(0).port(), input, words);
     }
@@ -20,7 +20,7 @@ class TypedCommandsTest extends AtOneNode {
     void netcat_runs_commands_and_transactions() throws IOException {
         try (Wire wire = cluster.nodes().get(0).wire()) {
             String lines = "MSET nc:a 1 nc:b 2\nMGET nc:a nc:b nc:c\nCALL WATCH nc:a\nMULTI\nINCRBY nc:a 4\nEXEC\nHELP SETEX\n";
-            assertThat(wire.send(lines).finishSending().rest().lines())
+            assertThat(wire.send(lines).finishSending().readToEnd().lines())
                     .containsExactly("OK", "* 1 1", "* 2 2", "* 3 : nil", "OK count=3", "OK", "OK", "OK QUEUED", "* 1 5", "OK count=1",
                             "* SYNTAX : SETEX key seconds value", "* DOES : Sets a key with a time to live in seconds.", "OK");
         }

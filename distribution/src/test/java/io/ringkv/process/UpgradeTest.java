@@ -18,7 +18,7 @@ import java.util.List;
 @Tag("process")
 class UpgradeTest {
     private static final String EXPIRING = "PUT --ttl=1m expires soon";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Starts each server with the old jars, until a marker file with its name says that it is upgraded. */
     private static final class Machines implements RealCluster.Machines {
@@ -56,7 +56,7 @@ class UpgradeTest {
 
         void upgrade(RealServer server) throws IOException {
             Files.createFile(dir.resolve("upgraded-" + server.name()));
-            assertThat(server.stop(PATIENCE)).isZero();
+            assertThat(server.stop(TIMEOUT)).isZero();
             server.start();
         }
     }
@@ -97,7 +97,7 @@ class UpgradeTest {
                 machines.upgrade(cluster.coordinator());
                 Await.until(
                         "the status names the older nodes",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> cluster.status().toString().contains("n1, n2, n3"));
                 for (RealServer node : cluster.nodes()) {
                     machines.upgrade(node);
@@ -112,15 +112,15 @@ class UpgradeTest {
                 }
                 Await.until(
                         "keys expire once every member knows them",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> ask(first, EXPIRING).isOk());
                 Await.until(
                         "there are further databases",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> ask(first, "PUT --db=15 k of-15").isOk());
                 Await.until(
                         "clients in cluster mode find every node",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> clusterNodes(first) == 3);
                 writers.awaitMore(300);
                 writers.close();
@@ -136,14 +136,14 @@ class UpgradeTest {
         assertThat(clusterNodes(node)).isEqualTo(1);
         try (RespWire wire = new RespWire(node.port() + 10_000)) {
             for (int i = 0; i < 20; i++) {
-                assertThat(wire.ask("SET", "cluster:" + i, "1")).isEqualTo("+OK\r\n");
+                assertThat(wire.call("SET", "cluster:" + i, "1")).isEqualTo("+OK\r\n");
             }
         }
     }
 
     private static long clusterNodes(RealServer node) throws IOException {
         try (RespWire wire = new RespWire(node.port())) {
-            return wire.ask("CLUSTER", "NODES")
+            return wire.call("CLUSTER", "NODES")
                     .lines()
                     .filter(line -> line.contains(" connected "))
                     .count();
@@ -154,20 +154,20 @@ class UpgradeTest {
         RealServer old = cluster.join();
         Await.until(
                 "a node of the old version is refused by name",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.status().toString().contains("it runs an older version"));
         old.kill9();
     }
 
     private static Reply ask(RealServer node, String line) throws IOException {
         try (Wire wire = node.wire()) {
-            return wire.ask(line);
+            return wire.call(line);
         }
     }
 
     private static String version(RealServer server) throws IOException {
         try (Wire wire = server.wire()) {
-            return wire.ask("INFO process").items().stream()
+            return wire.call("INFO process").items().stream()
                     .filter(item -> item.word(0).equals("version"))
                     .map(item -> item.word(1))
                     .findFirst()

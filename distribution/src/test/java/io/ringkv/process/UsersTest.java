@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 @Tag("process")
 class UsersTest {
     /** Checking a password takes seconds on a busy machine without the optimizing compiler. */
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private static RealCluster cluster;
 
@@ -48,7 +48,7 @@ class UsersTest {
     }
 
     @Test
-    void a_user_has_the_same_rights_everywhere_and_after_a_restart() throws IOException {
+    void a_user_has_the_same_permissions_everywhere_and_after_a_restart() throws IOException {
         Path password = cluster.dir().resolve("password");
         Files.writeString(password, "s3cret\n");
         Tool.Result set = kv(
@@ -64,7 +64,7 @@ class UsersTest {
         assertThat(set.exitCode()).as(set.err()).isZero();
 
         RealServer node = cluster.nodes().get(0);
-        try (Jedis jedis = new Jedis("127.0.0.1", node.port(), PATIENCE_MILLIS)) {
+        try (Jedis jedis = new Jedis("127.0.0.1", node.port(), TIMEOUT_MILLIS)) {
             jedis.auth("app", "s3cret");
             assertThat(jedis.set("app:1", "x")).isEqualTo("OK");
             assertThatThrownBy(() -> jedis.get("other"))
@@ -106,7 +106,7 @@ class UsersTest {
                 .isEqualTo(401);
         Await.until(
                 "probes need no login",
-                Tool.PATIENCE,
+                Tool.TIMEOUT,
                 () -> HttpTest.send(node, "GET", "/readyz", "").statusCode() == 200);
         cluster.coordinator().kill9();
         node.kill9();
@@ -117,7 +117,7 @@ class UsersTest {
             node.wire().close();
             return true;
         });
-        try (Jedis jedis = new Jedis("127.0.0.1", node.port(), PATIENCE_MILLIS)) {
+        try (Jedis jedis = new Jedis("127.0.0.1", node.port(), TIMEOUT_MILLIS)) {
             assertThatThrownBy(() -> jedis.get("app:1")).hasMessageStartingWith("NOAUTH");
         }
     }

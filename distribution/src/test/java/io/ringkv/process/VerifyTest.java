@@ -19,7 +19,7 @@ class VerifyTest {
     }
 
     @Test
-    void whatThreeNodesHoldIsVerifiedWhileTheyTakeWritesAndNotWhenOneIsGone() throws Exception {
+    void threeNodesAreVerifiedUnderWriteLoadAndNotWhenOneIsDown() throws Exception {
         try (RealCluster cluster = RealCluster.embedded(3, "n3");
                 Writers writers = new Writers(List.copyOf(cluster.nodes()), 2, KEYS)) {
             writers.awaitMore(2 * KEYS);

@@ -26,12 +26,12 @@ class WindowsLauncherTest {
     private static final String SYSTEM_PROGRAMS = ".wine/drive_c/windows/system32";
 
     private static Path dir;
-    private static Path said;
+    private static Path outputFile;
 
     @BeforeAll
-    static void makeAWindows() throws IOException {
+    static void setUpWine() throws IOException {
         dir = Files.createTempDirectory("ringkv-windows");
-        said = dir.resolve("said");
+        outputFile = dir.resolve("said");
         Files.createSymbolicLink(dir.resolve("a place"), Tool.ROOT);
         Path java = Files.createDirectories(dir.resolve("a java/bin")).resolve("java.exe");
         Files.writeString(
@@ -42,16 +42,16 @@ class WindowsLauncherTest {
                         "[ \"$*\" != -version ] || exit 0",
                         "path=$(printf %s \"$CLASSPATH\" | tr '\\\\' / | cut -c 3-)",
                         "java='" + System.getProperty("java.home") + "/bin/java'",
-                        "{ CLASSPATH=$path \"$java\" \"$@\" 2>&1; echo \"exit $?\"; } >'" + said
+                        "{ CLASSPATH=$path \"$java\" \"$@\" 2>&1; echo \"exit $?\"; } >'" + outputFile
                                 + ".part'",
-                        "mv '" + said + ".part' '" + said + "'",
+                        "mv '" + outputFile + ".part' '" + outputFile + "'",
                         ""));
         assertThat(java.toFile().setExecutable(true)).isTrue();
         // Keep wineserver running during these tests: a program that connects while it is shutting
         // down exits silently.
         Files.createDirectory(dir.resolve(".wine"));
-        Tool.demand(dir, "wineserver", "-p");
-        Tool.demand(dir, "env", "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml=", "wineboot");
+        Tool.runOrFail(dir, "wineserver", "-p");
+        Tool.runOrFail(dir, "env", "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml=", "wineboot");
     }
 
     @AfterAll
@@ -61,8 +61,8 @@ class WindowsLauncherTest {
     }
 
     @BeforeEach
-    void forget() throws IOException {
-        Files.deleteIfExists(said);
+    void deleteOutput() throws IOException {
+        Files.deleteIfExists(outputFile);
     }
 
     /** Runs a line as if it were typed at the prompt, with this directory as JAVA_HOME. */
@@ -87,8 +87,8 @@ class WindowsLauncherTest {
         Await.until(
                 line + " starts a program; " + result.out() + result.err(),
                 Duration.ofSeconds(30),
-                () -> Files.exists(said));
-        return Files.readString(said);
+                () -> Files.exists(outputFile));
+        return Files.readString(outputFile);
     }
 
     @Test
@@ -116,7 +116,7 @@ class WindowsLauncherTest {
     void serversAndTheSimulatorAreCommandsOfTheirOwn() throws IOException {
         for (String name :
                 List.of("coordinator", "node", "grpc", "sim", "migrate-store", "check-history")) {
-            forget();
+            deleteOutput();
             assertThat(programStartedBy("\"a place\\bin\\kv.bat\" " + name + " --help"))
                     .contains("Usage: kv " + name)
                     .endsWith("exit 0\n");
@@ -130,7 +130,7 @@ class WindowsLauncherTest {
                 .contains("-XX:+ExitOnOutOfMemoryError", "-XX:ErgoHeapSizeLimit=", "-XX:+UseG1GC")
                 .doesNotContain("TieredStopAtLevel", "UseSerialGC", "CompilerThreadPriority")
                 .endsWith("exit 0\n");
-        forget();
+        deleteOutput();
         assertThat(programStartedBy(flags + "\"a place\\bin\\kv.bat\" coordinator --help"))
                 .contains("-XX:TieredStopAtLevel=1");
     }
@@ -168,7 +168,7 @@ class WindowsLauncherTest {
     }
 
     @Test
-    void theyAreShortAndHaveTheLineEndsOfWindows() throws IOException {
+    void theLaunchersAreShortAndHaveWindowsLineEndings() throws IOException {
         for (String name : List.of("bin/kv.bat", "quickstart.bat")) {
             String text = Files.readString(Tool.ROOT.resolve(name));
             assertThat(text.lines()).as(name).hasSizeLessThanOrEqualTo(LINES_MAX);

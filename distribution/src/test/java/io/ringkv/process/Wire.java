@@ -33,21 +33,21 @@ public final class Wire implements AutoCloseable {
         this.socket = socket;
     }
 
-    static Wire open(int port, Duration patience) throws IOException {
-        return open("127.0.0.1", port, patience);
+    static Wire open(int port, Duration timeout) throws IOException {
+        return open("127.0.0.1", port, timeout);
     }
 
-    public static Wire open(String host, int port, Duration patience) throws IOException {
-        return open(SocketFactory.getDefault(), host, port, patience);
+    public static Wire open(String host, int port, Duration timeout) throws IOException {
+        return open(SocketFactory.getDefault(), host, port, timeout);
     }
 
-    static Wire open(SocketFactory sockets, String host, int port, Duration patience)
+    static Wire open(SocketFactory sockets, String host, int port, Duration timeout)
             throws IOException {
         Socket socket = sockets.createSocket();
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout((int) patience.toMillis());
-            socket.connect(new InetSocketAddress(host, port), (int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
             return new Wire(socket);
         } catch (IOException e) {
             socket.close();
@@ -77,12 +77,12 @@ public final class Wire implements AutoCloseable {
         return send(bytes);
     }
 
-    public Reply ask(Request request) throws IOException {
+    public Reply call(Request request) throws IOException {
         return send(request).reply();
     }
 
     /** Sends one line, to which it adds the line ending, and returns the reply. */
-    public Reply ask(String line) throws IOException {
+    public Reply call(String line) throws IOException {
         return send(line + "\n").reply();
     }
 
@@ -91,7 +91,7 @@ public final class Wire implements AutoCloseable {
             Incoming next = decoder.next(received);
             while (!(next instanceof Reply)) {
                 if (next == null) {
-                    more();
+                    readMore();
                 }
                 next = decoder.next(received);
             }
@@ -101,7 +101,7 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    private void more() throws IOException {
+    private void readMore() throws IOException {
         int count = socket.getInputStream().read(chunk);
         if (count < 0) {
             throw new EOFException("closed by the other side");
@@ -115,10 +115,10 @@ public final class Wire implements AutoCloseable {
     }
 
     /** Reads everything until the connection is closed or reset. */
-    String rest() throws IOException {
+    String readToEnd() throws IOException {
         try {
             while (true) {
-                more();
+                readMore();
             }
         } catch (EOFException | java.net.SocketException e) {
             return received.readCharSequence(received.readableBytes(), StandardCharsets.UTF_8)

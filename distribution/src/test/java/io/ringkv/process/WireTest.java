@@ -19,9 +19,9 @@ import java.util.Random;
 
 /** Tests a node with the input that telnet, netcat, browsers and broken programs send, over real sockets. */
 @Tag("process")
-class WireTest extends AtOneNode {
+class WireTest extends SharedClusterTestBase {
     @Test
-    void aPipeThatIsHalfClosedGetsAllAnswers() throws IOException {
+    void aHalfClosedConnectionGetsAllReplies() throws IOException {
         StringBuilder lines = new StringBuilder();
         StringBuilder answers = new StringBuilder();
         for (int i = 0; i < 100; i++) {
@@ -30,7 +30,7 @@ class WireTest extends AtOneNode {
             answers.append("v").append(i).append('\n');
         }
         try (Wire wire = node.wire()) {
-            String all = wire.send(lines.toString()).finishSending().rest();
+            String all = wire.send(lines.toString()).finishSending().readToEnd();
             assertThat(all.lines().filter(line -> line.startsWith("OK v="))).hasSize(100);
             assertThat(all.lines().filter(line -> line.matches("v[0-9]+")))
                     .containsExactlyElementsOf(answers.toString().lines().toList());
@@ -74,14 +74,14 @@ class WireTest extends AtOneNode {
     void quotedKeysHoldAnything() throws IOException {
         try (Wire wire = node.wire()) {
             String quoted = "\"two words \\\" \\n\\r\\t\\0\\xff\"";
-            assertThat(wire.ask("PUT " + quoted + " quoted").isOk()).isTrue();
-            assertThat(text(wire.ask("GET " + quoted))).isEqualTo("quoted");
+            assertThat(wire.call("PUT " + quoted + " quoted").isOk()).isTrue();
+            assertThat(text(wire.call("GET " + quoted))).isEqualTo("quoted");
             byte[] key = "two words \" \n\r\t\0?".getBytes(StandardCharsets.ISO_8859_1);
             key[key.length - 1] = (byte) 0xff;
             Request get = Request.builder(Verb.GET).key(key).build();
-            assertThat(text(wire.ask(get))).isEqualTo("quoted");
-            assertThat(wire.ask("GET \"a\"b").errorCode()).isEqualTo("SYNTAX");
-            assertThat(wire.ask("GET \"\"").errorCode()).isEqualTo("BAD_KEY");
+            assertThat(text(wire.call(get))).isEqualTo("quoted");
+            assertThat(wire.call("GET \"a\"b").errorCode()).isEqualTo("SYNTAX");
+            assertThat(wire.call("GET \"\"").errorCode()).isEqualTo("BAD_KEY");
         }
     }
 
@@ -91,11 +91,11 @@ class WireTest extends AtOneNode {
         try (Wire wire = node.wire()) {
             wire.send("PUT --length=" + block.length() + " block\r\n" + block + "\r\n");
             assertThat(wire.reply().isOk()).isTrue();
-            assertThat(text(wire.ask("GET block"))).isEqualTo(block);
+            assertThat(text(wire.call("GET block"))).isEqualTo(block);
             // The block of a rejected request is not parsed as requests either.
             wire.send("PUT --length=" + block.length() + " --nonsense block\n" + block + "\n");
             assertThat(wire.reply().isError()).isTrue();
-            assertThat(text(wire.ask("GET block"))).isEqualTo(block);
+            assertThat(text(wire.call("GET block"))).isEqualTo(block);
         }
     }
 
@@ -106,37 +106,37 @@ class WireTest extends AtOneNode {
                 "PUT /k HTTP/1.1\r\nContent-Length: 12\r\n\r\nPUT evil 1\r\n",
                 "\r\nDELETE /others HTTP/1.0\r\n\r\n")) {
             try (Wire wire = node.wire()) {
-                assertThat(wire.send(first).rest()).startsWith("HTTP/1.1 400 ").contains("kv");
+                assertThat(wire.send(first).readToEnd()).startsWith("HTTP/1.1 400 ").contains("kv");
             }
         }
         try (Wire wire = node.wire()) {
-            assertThat(wire.ask("GET evil").status()).isEqualTo(Status.NOT_FOUND);
+            assertThat(wire.call("GET evil").status()).isEqualTo(Status.NOT_FOUND);
         }
     }
 
     @Test
-    void whatIsTooLongIsRefusedByName() throws IOException {
+    void oversizedInputIsRejectedWithItsLimit() throws IOException {
         try (Wire wire = node.wire()) {
-            assertThat(wire.send("GET " + "k".repeat(9_000) + "\n").rest())
+            assertThat(wire.send("GET " + "k".repeat(9_000) + "\n").readToEnd())
                     .startsWith("ERR FATAL TOO_LARGE")
                     .contains("8192");
         }
         try (Wire wire = node.wire()) {
-            assertThat(wire.ask("PUT " + "k".repeat(1_024) + " edge").isOk()).isTrue();
-            Reply key = wire.ask("GET " + "k".repeat(1_025));
+            assertThat(wire.call("PUT " + "k".repeat(1_024) + " edge").isOk()).isTrue();
+            Reply key = wire.call("GET " + "k".repeat(1_025));
             assertThat(key.isError()).isTrue();
             assertThat(key.toString()).contains("1024");
             int over = (1 << 20) + 1;
             wire.send("PUT --length=" + over + " big\n").send(new byte[over]).send("\n");
             assertThat(wire.reply().errorCode()).isEqualTo("TOO_LARGE");
-            assertThat(wire.ask("PING").status()).isEqualTo(Status.PONG);
+            assertThat(wire.call("PING").status()).isEqualTo(Status.PONG);
         }
         try (Wire wire = node.wire()) {
-            assertThat(wire.send("PUT --length=99999999999 big\n").rest()).startsWith("ERR FATAL");
+            assertThat(wire.send("PUT --length=99999999999 big\n").readToEnd()).startsWith("ERR FATAL");
         }
         try (Wire wire = node.wire()) {
             wire.send("PUT --length=-1 big\n");
-            assertThat(wire.rest()).startsWith("ERR FATAL");
+            assertThat(wire.readToEnd()).startsWith("ERR FATAL");
         }
     }
 
@@ -146,7 +146,7 @@ class WireTest extends AtOneNode {
             byte[] more = "x".repeat(64 << 10).getBytes(StandardCharsets.US_ASCII);
             boolean refused = false;
             for (int i = 0; i < 1_000 && !refused; i++) {
-                refused = !sent(wire, more);
+                refused = !trySend(wire, more);
             }
             assertThat(refused).as("64 MB of one line").isTrue();
         }
@@ -160,56 +160,56 @@ class WireTest extends AtOneNode {
             byte[] garbage = new byte[random.nextInt(4_000) + 1];
             random.nextBytes(garbage);
             try (Wire wire = node.wire(Duration.ofSeconds(10))) {
-                if (sent(wire, garbage)) {
-                    wire.finishSending().rest();
+                if (trySend(wire, garbage)) {
+                    wire.finishSending().readToEnd();
                 }
             } catch (SocketException e) {
                 // A reset while sending is also an acceptable outcome.
             }
         }
-        assertThat(node.runs()).isTrue();
+        assertThat(node.isRunning()).isTrue();
         assertOthersAreServed();
     }
 
     @Test
-    void foreignProtocolsAreToldWhatThisIs() throws IOException {
+    void otherProtocolsGetAReplyOrAreClosed() throws IOException {
         try (Wire wire = node.wire()) {
             wire.send("*1\r\n$4\r\nPING\r\n");
-            assertThat(wire.finishSending().rest()).isEqualTo("+PONG\r\n");
+            assertThat(wire.finishSending().readToEnd()).isEqualTo("+PONG\r\n");
         }
         try (Wire wire = node.wire()) {
             wire.send(new byte[] {0x16, 3, 1, 0, 5, 1, 2, 3, 4, 5});
-            wire.rest();
+            wire.readToEnd();
         }
         try (Wire wire = node.wire()) {
-            assertThat(wire.send("PING\r\n").finishSending().rest()).startsWith("+PONG");
+            assertThat(wire.send("PING\r\n").finishSending().readToEnd()).startsWith("+PONG");
         }
     }
 
     @Test
     void unknownAndUnsupportedVerbsAreNamed() throws IOException {
         try (Wire wire = node.wire()) {
-            Reply unknown = wire.ask("FROBNICATE x");
+            Reply unknown = wire.call("FROBNICATE x");
             assertThat(unknown.errorCode()).isEqualTo("UNKNOWN_COMMAND");
             assertThat(unknown.text()).contains("FROBNICATE").contains("HELP");
             for (String line : List.of("MDELETE a b", "TOUCH k", "MGET a b")) {
-                Reply later = wire.ask(line);
+                Reply later = wire.call(line);
                 assertThat(later.errorCode()).as(line).isEqualTo("UNSUPPORTED");
                 assertThat(later.text()).contains(line.split(" ")[0]);
             }
-            assertThat(wire.ask("PUT k").errorCode()).isEqualTo("SYNTAX");
-            assertThat(wire.ask("HELP PUT").toString()).contains("PUT");
-            assertThat(wire.ask("PING").status()).isEqualTo(Status.PONG);
+            assertThat(wire.call("PUT k").errorCode()).isEqualTo("SYNTAX");
+            assertThat(wire.call("HELP PUT").toString()).contains("PUT");
+            assertThat(wire.call("PING").status()).isEqualTo(Status.PONG);
         }
     }
 
     @Test
-    void everyProcessDescribesItsSurroundings() throws IOException {
+    void everyProcessReportsItsRuntimeEnvironment() throws IOException {
         for (RealServer each : cluster.all()) {
             long before = System.currentTimeMillis();
             Reply reply;
             try (Wire wire = each.wire()) {
-                reply = wire.ask("INFO process");
+                reply = wire.call("INFO process");
             }
             assertThat(reply.items())
                     .extracting(item -> item.word(0))
@@ -237,17 +237,17 @@ class WireTest extends AtOneNode {
                 .value(value)
                 .build();
         try (Wire wire = node.wire()) {
-            assertThat(wire.ask(put).isOk()).isTrue();
+            assertThat(wire.call(put).isOk()).isTrue();
         }
         for (RealServer each : cluster.nodes()) {
             try (Wire wire = each.wire()) {
-                assertThat(wire.ask("GET mebibyte").block()).isEqualTo(value);
+                assertThat(wire.call("GET mebibyte").block()).isEqualTo(value);
             }
         }
     }
 
     @Test
-    void whatNodesNeverSendEndsItsConnectionAndNothingElse() throws IOException {
+    void aMalformedNodeMessageClosesOnlyItsConnection() throws IOException {
         for (String line : List.of(
                 "FETCH_SLOT --length=3\nabc\n",
                 "SYNC_SLOT --mode=x --slot=20000 --term=5 --pos=0 --count=1 --length=3\nabc\n",
@@ -255,21 +255,21 @@ class WireTest extends AtOneNode {
                 "DIGEST --length=3\nabc\n",
                 "REPLICATE --pos=0 --count=9 --length=3\nabc\n")) {
             try (Wire wire = node.wire()) {
-                assertThat(wire.ask("HELLO --role=node 1").isOk()).isTrue();
+                assertThat(wire.call("HELLO --role=node 1").isOk()).isTrue();
                 wire.send(line);
-                wire.rest();
+                wire.readToEnd();
             }
-            assertThat(node.runs()).as(line).isTrue();
+            assertThat(node.isRunning()).as(line).isTrue();
         }
         assertOthersAreServed();
     }
 
     @Test
-    void aRegistrationThatCannotStandInTheLogIsRefused() throws IOException {
+    void anInvalidRegistrationIsRefused() throws IOException {
         for (String words : List.of("n9 127.0.0.1 99999", "\"n 9\" 127.0.0.1 5", "127.0.0.1 5")) {
             try (Wire wire = cluster.coordinator().wire()) {
-                assertThat(wire.ask("HELLO --role=node 1").isOk()).isTrue();
-                assertThat(wire.ask("REGISTER_NODE " + words).errorCode())
+                assertThat(wire.call("HELLO --role=node 1").isOk()).isTrue();
+                assertThat(wire.call("REGISTER_NODE " + words).errorCode())
                         .as(words)
                         .isEqualTo("BAD_ARGUMENT");
             }

@@ -33,7 +33,7 @@ final class WrappedCommands {
 
     private void selectDatabase() throws IOException {
         if (mode != RespTable.Mode.PLAIN) {
-            assertThat(wire.ask("SELECT", "1")).isEqualTo("+OK\r\n");
+            assertThat(wire.call("SELECT", "1")).isEqualTo("+OK\r\n");
         }
     }
 
@@ -45,7 +45,7 @@ final class WrappedCommands {
     String run(List<String> row, String expected) throws IOException {
         if (mode == RespTable.Mode.PLAIN) {
             count++;
-            return wire.ask(row);
+            return wire.call(row);
         }
         List<String> words = withSwappedDatabases(row);
         Command command = RedisCommands.TABLE.find(words.stream().map(word -> word.getBytes(StandardCharsets.ISO_8859_1)).toList());
@@ -66,7 +66,7 @@ final class WrappedCommands {
     }
 
     private String plain(String name, List<String> words) throws IOException {
-        String reply = wire.ask(words);
+        String reply = wire.call(words);
         boolean ends = List.of("exec", "discard", "reset").contains(name) && (inTransaction || !reply.startsWith("-"));
         inTransaction = !ends && (inTransaction || name.equals("multi") && reply.startsWith("+"));
         watching = !ends && !name.equals("unwatch") && (watching || name.equals("watch") && reply.startsWith("+"));
@@ -78,9 +78,9 @@ final class WrappedCommands {
 
     private String inMulti(List<String> words) throws IOException {
         count++;
-        assertThat(wire.ask("MULTI")).isEqualTo("+OK\r\n");
-        String queued = wire.ask(words);
-        String executed = wire.ask("EXEC");
+        assertThat(wire.call("MULTI")).isEqualTo("+OK\r\n");
+        String queued = wire.call(words);
+        String executed = wire.call("EXEC");
         if (!queued.equals("+QUEUED\r\n")) {
             assertThat(executed).as("%s", words).startsWith("-EXECABORT");
             return queued;
@@ -94,10 +94,10 @@ final class WrappedCommands {
         int inScript = version == 3 && expected.matches("(?s)[%~=].*") ? 3 : 2;
         List<String> eval = new ArrayList<>(List.of("EVAL", "redis.setresp(" + inScript + ") return redis.pcall(unpack(ARGV))", "0"));
         eval.addAll(words);
-        String reply = wire.ask(eval);
+        String reply = wire.call(eval);
         if (command == null || !command.accepts(words.size()) || command.handler() instanceof SessionHandler) {
             assertThat(reply).as("%s", words).matches("-ERR .*script.*\r\n");
-            return wire.ask(words);
+            return wire.call(words);
         }
         count++;
         // Lua's numbers are doubles, so a script rounds a large integer.

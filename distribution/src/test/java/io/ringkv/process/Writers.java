@@ -20,14 +20,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Threads that each write their own keys through random nodes, and remember what was acknowledged. */
 public final class Writers implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final Duration ENOUGH = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(40);
 
     /** Writers pause, because slot moves yield to client load, and full load would only make the test slower. */
     private static final long PAUSE_NANOS = 4_000_000L;
 
     /** The last acknowledged write of a key, and the later writes whose outcome is unknown. */
-    private static final class Known {
+    private static final class KeyState {
         private Version version = Version.NONE;
         private String value = "";
         private final List<String> unknown = new ArrayList<>();
@@ -36,7 +36,7 @@ public final class Writers implements AutoCloseable {
     private final class Writer implements Runnable {
         private final int number;
         private final Random random;
-        private final Map<String, Known> known = new HashMap<>();
+        private final Map<String, KeyState> known = new HashMap<>();
         private final Map<RealServer, Wire> wires = new HashMap<>();
 
         Writer(int number) {
@@ -54,19 +54,19 @@ public final class Writers implements AutoCloseable {
         }
 
         private void write(String key, String value) {
-            Known before = known.computeIfAbsent(key, absent -> {
-                keysBegun.incrementAndGet();
-                return new Known();
+            KeyState before = known.computeIfAbsent(key, absent -> {
+                keysStarted.incrementAndGet();
+                return new KeyState();
             });
             List<RealServer> now = List.copyOf(nodes);
             RealServer node = now.get(random.nextInt(now.size()));
             try {
-                Reply reply = wire(node).ask("PUT " + key + " " + value);
+                Reply reply = wire(node).call("PUT " + key + " " + value);
                 if (reply.isOk()) {
                     Version version = Version.parse(String.valueOf(reply.field("v")));
                     assertThat(version).as("%s", reply).isNotNull();
                     if (version.compareTo(before.version) <= 0) {
-                        backwards.add(key + ": " + version + " after " + before.version);
+                        versionRegressions.add(key + ": " + version + " after " + before.version);
                     }
                     before.version = version;
                     before.value = value;
@@ -88,7 +88,7 @@ public final class Writers implements AutoCloseable {
         private Wire wire(RealServer node) throws IOException {
             Wire wire = wires.get(node);
             if (wire == null) {
-                wire = node.wire(PATIENCE);
+                wire = node.wire(TIMEOUT);
                 wires.put(node, wire);
             }
             return wire;
@@ -98,8 +98,8 @@ public final class Writers implements AutoCloseable {
     private final List<RealServer> nodes;
     private final int keysEach;
     private final AtomicInteger acknowledged = new AtomicInteger();
-    private final AtomicInteger keysBegun = new AtomicInteger();
-    private final List<String> backwards =
+    private final AtomicInteger keysStarted = new AtomicInteger();
+    private final List<String> versionRegressions =
             java.util.Collections.synchronizedList(new ArrayList<>());
     private final List<Writer> writers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -129,50 +129,50 @@ public final class Writers implements AutoCloseable {
      * far behind.
      */
     public void awaitMore(int count) {
-        awaitMore(count, ENOUGH);
+        awaitMore(count, PROGRESS_TIMEOUT);
     }
 
-    public void awaitMore(int count, Duration atMost) {
+    public void awaitMore(int count, Duration timeout) {
         int before = acknowledged();
         int keys = keysEach * writers.size();
         if (!Await.holdsWithin(
-                atMost, () -> acknowledged() >= before + count && keysBegun.get() == keys)) {
+                timeout, () -> acknowledged() >= before + count && keysStarted.get() == keys)) {
             fail("%d of %d acknowledged within %d s; last refused: %s"
-                    .formatted(acknowledged() - before, count, atMost.toSeconds(), lastRefusal));
+                    .formatted(acknowledged() - before, count, timeout.toSeconds(), lastRefusal));
         }
     }
 
     /** Reads back and checks every key, an equal share through each node. Returns the number of keys. */
     public int check() throws IOException {
-        assertThat(backwards).isEmpty();
-        List<Map.Entry<String, Known>> keys = writers.stream()
+        assertThat(versionRegressions).isEmpty();
+        List<Map.Entry<String, KeyState>> keys = writers.stream()
                 .flatMap(writer -> writer.known.entrySet().stream())
                 .toList();
         for (int first = 0; first < nodes.size(); first++) {
             try (Wire wire = nodes.get(first).wire()) {
                 for (int i = first; i < keys.size(); i += nodes.size()) {
                     String key = keys.get(i).getKey();
-                    checkOne(key, keys.get(i).getValue(), wire.ask("GET " + key));
+                    checkOne(key, keys.get(i).getValue(), wire.call("GET " + key));
                 }
             }
         }
         return keys.size();
     }
 
-    private static void checkOne(String key, Known known, Reply reply) {
+    private static void checkOne(String key, KeyState known, Reply reply) {
         if (known.version.isNone() && reply.status() == Status.NOT_FOUND) {
             return;
         }
-        String said = key + " acknowledged " + known.version + " = " + known.value + ", read "
+        String description = key + " acknowledged " + known.version + " = " + known.value + ", read "
                 + reply.line() + " " + reply.text();
-        assertThat(reply.status()).as(said).isEqualTo(Status.VALUE);
+        assertThat(reply.status()).as(description).isEqualTo(Status.VALUE);
         Version version = Version.parse(String.valueOf(reply.field("v")));
         String value = new String(reply.block(), StandardCharsets.UTF_8);
         if (version.equals(known.version)) {
-            assertThat(value).as(said).isEqualTo(known.value);
+            assertThat(value).as(description).isEqualTo(known.value);
         } else {
-            assertThat(version).as(said).isGreaterThan(known.version);
-            assertThat(known.unknown).as(said).contains(value);
+            assertThat(version).as(description).isGreaterThan(known.version);
+            assertThat(known.unknown).as(description).contains(value);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The base class of tests that run the quickstart, in a directory with a space in its name. */
-abstract class InQuickstart {
+abstract class QuickstartTestBase {
     private static final Pattern PROCESS = Pattern.compile("process ([0-9]+)");
 
     private Path parent;
@@ -57,7 +57,7 @@ abstract class InQuickstart {
     }
 
     /** A process that has exited stays a zombie until its new parent reaps it, which may take seconds. */
-    protected static boolean runs(long pid) {
+    protected static boolean isRunning(long pid) {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
             return !stat.startsWith("Z", stat.lastIndexOf(')') + 2);

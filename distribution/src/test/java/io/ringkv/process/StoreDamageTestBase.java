@@ -18,13 +18,13 @@ import java.util.Map;
  * deleted, the other nodes bring the node in sync, and no acknowledged write is lost.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class DamagedStores {
+abstract class StoreDamageTestBase {
     private static final int KEYS = 300;
 
     final RealCluster cluster;
     private int round;
 
-    DamagedStores(List<String> options) throws IOException {
+    StoreDamageTestBase(List<String> options) throws IOException {
         cluster = RealCluster.embedded(
                 3, new RealCluster.Options(Map.of(), List.of(), options), "n1", "n2", "n3");
     }
@@ -44,16 +44,16 @@ abstract class DamagedStores {
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
                 String put = "PUT --level=all key:" + i + " round-" + round + "-" + i;
-                Await.until(put, Duration.ofSeconds(20), () -> wire.ask(put).isOk());
+                Await.until(put, Duration.ofSeconds(20), () -> wire.call(put).isOk());
             }
         }
     }
 
-    void assertAllThere() throws IOException {
+    void assertAllKeysPresent() throws IOException {
         for (RealServer each : cluster.nodes()) {
             try (Wire wire = each.wire()) {
                 for (int i = 0; i < KEYS; i++) {
-                    assertThat(wire.ask("GET key:" + i).block())
+                    assertThat(wire.call("GET key:" + i).block())
                             .as("key:%d through %s", i, each.name())
                             .asString()
                             .isEqualTo("round-" + round + "-" + i);
@@ -68,9 +68,9 @@ abstract class DamagedStores {
     }
 
     /** Returns the data id that the node reports to other servers. */
-    private static String toldDataId(RealServer node) throws IOException {
+    private static String advertisedDataId(RealServer node) throws IOException {
         try (Wire wire = node.wire()) {
-            return String.valueOf(wire.ask("HELLO --role=coordinator 1").field("data-id"));
+            return String.valueOf(wire.call("HELLO --role=coordinator 1").field("data-id"));
         }
     }
 
@@ -78,42 +78,42 @@ abstract class DamagedStores {
         void to(StoreFiles files) throws IOException;
     }
 
-    void assertPutAside(RealServer node, String reason, Damage damage) throws IOException {
+    void assertQuarantined(RealServer node, String reason, Damage damage) throws IOException {
         write();
         int before = files(node).quarantined().size();
         node.kill9();
         damage.to(files(node));
         restart(node);
         assertThat(files(node).quarantined()).hasSize(before + 1);
-        assertThat(node.logged()).contains(reason, "starts empty and copies its data");
-        assertThat(toldDataId(node))
+        assertThat(node.logText()).contains(reason, "starts empty and copies its data");
+        assertThat(advertisedDataId(node))
                 .as("an empty disk is another one")
                 .isEqualTo(files(node).dataId());
-        assertAllThere();
+        assertAllKeysPresent();
         write();
     }
 
     @Test
-    void aFlippedBitInTheLogPutsTheStoreAside() throws IOException {
-        assertPutAside(cluster.nodes().get(0), "orrupt", StoreFiles::flipABitInTheLog);
+    void aFlippedBitInTheLogQuarantinesTheStore() throws IOException {
+        assertQuarantined(cluster.nodes().get(0), "orrupt", StoreFiles::flipABitInTheLog);
     }
 
     @Test
-    void aDeletedLogPutsTheStoreAside() throws IOException {
+    void aDeletedLogQuarantinesTheStore() throws IOException {
         RealServer node = cluster.nodes().get(1);
         write();
         Await.until(
                 "synced",
                 Duration.ofSeconds(10),
                 () -> Files.size(files(node).store().resolve("SYNCED")) > 0);
-        assertPutAside(
+        assertQuarantined(
                 node,
                 "lost the end of its log",
                 files -> Files.delete(files.largest(StoreFiles.LOG)));
     }
 
     @Test
-    void aTornTailOfTheLogIsCutOffAndTheStoreGoesOn() throws IOException {
+    void aTornTailOfTheLogIsTruncatedAndTheStoreIsKept() throws IOException {
         RealServer node = cluster.nodes().get(0);
         write();
         int before = files(node).quarantined().size();
@@ -125,6 +125,6 @@ abstract class DamagedStores {
         Files.write(log, longer);
         restart(node);
         assertThat(files(node).quarantined()).hasSize(before);
-        assertAllThere();
+        assertAllKeysPresent();
     }
 }

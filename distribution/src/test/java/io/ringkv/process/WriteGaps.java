@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
  * Writes continuously with one thread per key, and measures the longest time that any thread went without an
  * acknowledgement.
  */
-final class Gaps implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMillis(400);
+final class WriteGaps implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMillis(400);
     private static final long PAUSE_NANOS = 1_000_000L;
 
     private final List<Thread> threads = new ArrayList<>();
@@ -23,10 +23,10 @@ final class Gaps implements AutoCloseable {
     private final AtomicLong longestNanos = new AtomicLong();
     private final AtomicBoolean stopped = new AtomicBoolean();
 
-    Gaps(List<String> keys, List<RealServer> through) {
+    WriteGaps(List<String> keys, List<RealServer> viaNodes) {
         for (int i = 0; i < keys.size(); i++) {
             String key = keys.get(i);
-            RealServer node = through.get(i % through.size());
+            RealServer node = viaNodes.get(i % viaNodes.size());
             AtomicLong count = new AtomicLong();
             acks.add(count);
             Thread thread = new Thread(() -> write(key, node, count), "gap-" + key);
@@ -39,9 +39,9 @@ final class Gaps implements AutoCloseable {
     private void write(String key, RealServer node, AtomicLong count) {
         long last = System.nanoTime();
         while (!stopped.get()) {
-            try (Wire wire = node.wire(PATIENCE)) {
+            try (Wire wire = node.wire(TIMEOUT)) {
                 while (!stopped.get()) {
-                    Reply reply = wire.ask("PUT --timeout=300ms " + key + " " + count);
+                    Reply reply = wire.call("PUT --timeout=300ms " + key + " " + count);
                     if (reply.isOk()) {
                         long now = System.nanoTime();
                         long gap = now - last;
@@ -70,7 +70,7 @@ final class Gaps implements AutoCloseable {
         });
     }
 
-    void forget() {
+    void reset() {
         longestNanos.set(0);
     }
 

@@ -18,9 +18,9 @@ import java.util.List;
  * cluster: each finds it healthy and empty, and may kill its nodes, but must leave its members and users unchanged.
  */
 @Tag("shared")
-abstract class AtOneNode {
+abstract class SharedClusterTestBase {
     /** The offset from a node's main port to its port for Redis Cluster clients. */
-    protected static final int SECOND_PORT = 10_000;
+    protected static final int CLUSTER_PORT_OFFSET = 10_000;
 
     protected static RealCluster cluster;
     protected static RealServer node;
@@ -30,13 +30,13 @@ abstract class AtOneNode {
         if (cluster == null) {
             cluster = RealCluster.start(3);
             node = cluster.nodes().get(0);
-            Runtime.getRuntime().addShutdownHook(new Thread(AtOneNode::closeCluster));
+            Runtime.getRuntime().addShutdownHook(new Thread(SharedClusterTestBase::closeCluster));
         }
         cluster.startAll();
         cluster.awaitHealthy();
-        Await.until("all keys are deleted", Tool.PATIENCE, () -> {
-            try (RespWire wire = new RespWire(node.port(), Tool.PATIENCE)) {
-                return wire.ask("FLUSHALL").equals("+OK\r\n");
+        Await.until("all keys are deleted", Tool.TIMEOUT, () -> {
+            try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
+                return wire.call("FLUSHALL").equals("+OK\r\n");
             }
         });
     }
@@ -62,13 +62,13 @@ abstract class AtOneNode {
     /** Asserts that a new connection is served normally. */
     protected static void assertOthersAreServed() throws IOException {
         try (Wire wire = node.wire()) {
-            assertThat(wire.ask("PUT others served").isOk()).isTrue();
-            assertThat(text(wire.ask("GET others"))).isEqualTo("served");
+            assertThat(wire.call("PUT others served").isOk()).isTrue();
+            assertThat(text(wire.call("GET others"))).isEqualTo("served");
         }
     }
 
     /** Sends the bytes. Returns false if the connection is closed. */
-    protected static boolean sent(Wire wire, byte[] bytes) {
+    protected static boolean trySend(Wire wire, byte[] bytes) {
         try {
             wire.send(bytes);
             return true;
