@@ -10,23 +10,23 @@ final class BrokenConnections {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(BrokenConnections.class);
 
     /** A strong reference: java.util.logging drops an unreferenced logger, and its filter with it. */
-    private static final Logger OF_LIBRARY =
+    private static final Logger GRPC_LOGGER =
             Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
 
     private BrokenConnections() {}
 
-    static void log() {
-        OF_LIBRARY.setFilter(BrokenConnections::isForLibrary);
+    static void installLogFilter() {
+        GRPC_LOGGER.setFilter(BrokenConnections::filter);
     }
 
-    private static boolean isForLibrary(LogRecord event) {
-        Throwable why = event.getThrown();
-        if (why != null) {
+    private static boolean filter(LogRecord event) {
+        Throwable cause = event.getThrown();
+        if (cause != null) {
             // The message may quote data from the peer, so control characters are removed.
             LOG.info(
                     "closes a connection: {}",
-                    String.valueOf(why.getMessage()).replaceAll("\\p{Cntrl}", " "));
+                    String.valueOf(cause.getMessage()).replaceAll("\\p{Cntrl}", " "));
         }
-        return why == null;
+        return cause == null;
     }
 }

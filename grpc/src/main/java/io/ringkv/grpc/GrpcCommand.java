@@ -94,7 +94,7 @@ public final class GrpcCommand implements ServerCommand {
     String config;
 
     private InetSocketAddress address = new InetSocketAddress(0);
-    private @Nullable PortCertificate shown;
+    private @Nullable PortCertificate portCertificate;
     private List<HostAndPort> servers = List.of();
 
     public static void main(String[] args) {
@@ -109,7 +109,7 @@ public final class GrpcCommand implements ServerCommand {
                     + Address.LOOPBACK);
         }
         if (certificate != null && key != null) {
-            protect(problems, certificate, key);
+            loadCertificate(problems, certificate, key);
         } else if (certificate != null || key != null) {
             problems.add("--grpc-cert and --grpc-key belong together; give both, or neither");
         }
@@ -121,12 +121,12 @@ public final class GrpcCommand implements ServerCommand {
         }
     }
 
-    private void protect(Problems problems, String chain, String itsKey) {
+    private void loadCertificate(Problems problems, String chain, String keyPath) {
         Path chainFile = problems.file("--grpc-cert", chain);
-        Path keyFile = problems.file("--grpc-key", itsKey);
+        Path keyFile = problems.file("--grpc-key", keyPath);
         if (problems.none()) {
             try {
-                shown = new PortCertificate(chainFile, keyFile);
+                portCertificate = new PortCertificate(chainFile, keyFile);
             } catch (IOException e) {
                 problems.add("--grpc-cert=" + chain + " cannot be used: " + e.getMessage());
             }
@@ -136,13 +136,13 @@ public final class GrpcCommand implements ServerCommand {
     @Override
     public Running start(Consumer<Throwable> onFailure) throws IOException {
         LogSetup.serve(LogFormat.TEXT);
-        BrokenConnections.log();
+        BrokenConnections.installLogFilter();
         RingKvClient cluster = connection.connect("grpc", servers, System.getenv());
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus("", ServingStatus.SERVING);
         ClusterHealth clusterHealth = new ClusterHealth(cluster, health);
         clusterHealth.start();
-        Server server = NettyServerBuilder.forAddress(address, protection())
+        Server server = NettyServerBuilder.forAddress(address, serverCredentials())
                 .directExecutor()
                 .maxConcurrentCallsPerConnection(CALLS_MAX)
                 .addService(new KeyValueService(cluster))
@@ -160,8 +160,8 @@ public final class GrpcCommand implements ServerCommand {
         return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
     }
 
-    private ServerCredentials protection() {
-        PortCertificate certified = shown;
+    private ServerCredentials serverCredentials() {
+        PortCertificate certified = portCertificate;
         if (certified == null) {
             return InsecureServerCredentials.create();
         }

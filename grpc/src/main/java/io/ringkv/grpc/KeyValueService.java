@@ -88,7 +88,7 @@ final class KeyValueService implements BindableService {
     }
 
     private void get(GetRequest request, StreamObserver<GetResponse> caller) {
-        answer(
+        respond(
                 caller,
                 () -> database(request.getDatabase())
                         .get(
@@ -102,7 +102,7 @@ final class KeyValueService implements BindableService {
     }
 
     private void put(PutRequest request, StreamObserver<PutResponse> caller) {
-        answer(
+        respond(
                 caller,
                 () -> database(request.getDatabase())
                         .put(
@@ -115,7 +115,7 @@ final class KeyValueService implements BindableService {
     }
 
     private void delete(DeleteRequest request, StreamObserver<DeleteResponse> caller) {
-        answer(
+        respond(
                 caller,
                 () -> database(request.getDatabase())
                         .delete(request.getKey().toByteArray(), options(request)),
@@ -133,7 +133,7 @@ final class KeyValueService implements BindableService {
                     options,
                     request.getLimit());
         } catch (IllegalArgumentException e) {
-            caller.onError(Refusals.status(e));
+            caller.onError(GrpcStatuses.status(e));
         }
     }
 
@@ -206,7 +206,7 @@ final class KeyValueService implements BindableService {
     }
 
     /** Sends the response for a result, or the error status for its failure. */
-    private static <T, R> void answer(
+    private static <T, R> void respond(
             StreamObserver<R> caller,
             Supplier<CompletableFuture<T>> work,
             Function<T, R> response) {
@@ -218,11 +218,11 @@ final class KeyValueService implements BindableService {
                     caller.onNext(response.apply(result));
                     caller.onCompleted();
                 } else {
-                    caller.onError(Refusals.status(failure));
+                    caller.onError(GrpcStatuses.status(failure));
                 }
             });
         } catch (IllegalArgumentException e) {
-            caller.onError(Refusals.status(e));
+            caller.onError(GrpcStatuses.status(e));
         }
     }
 

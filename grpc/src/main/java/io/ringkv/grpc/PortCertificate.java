@@ -20,7 +20,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 
 /** The server certificate of the gRPC port. It is reloaded when its files change, and applies to new connections. */
 final class PortCertificate extends X509ExtendedKeyManager {
-    private static final String NAME = "port";
+    private static final String ALIAS = "port";
 
     private final ChangingFiles<Identity> files;
 
@@ -48,7 +48,7 @@ final class PortCertificate extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return keyType.equals(getPrivateKey(NAME).getAlgorithm()) ? NAME : null;
+        return keyType.equals(getPrivateKey(ALIAS).getAlgorithm()) ? ALIAS : null;
     }
 
     @Override
@@ -59,7 +59,7 @@ final class PortCertificate extends X509ExtendedKeyManager {
 
     @Override
     public String[] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        return new String[] {NAME};
+        return new String[] {ALIAS};
     }
 
     @Override

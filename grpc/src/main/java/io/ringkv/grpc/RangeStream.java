@@ -29,10 +29,10 @@ final class RangeStream {
     private final ServerCallStreamObserver<Entry> caller;
     private final boolean isLimited;
 
-    private long left;
+    private long remaining;
     private Iterator<ListedKey> page = Collections.emptyIterator();
     private Optional<ScanOptions> next;
-    private boolean isWaiting;
+    private boolean isFetching;
     private boolean hasEnded;
 
     /** @param limit the maximum number of keys; 0 for all */
@@ -45,7 +45,7 @@ final class RangeStream {
         this.caller = caller;
         next = Optional.of(first);
         isLimited = limit != 0;
-        left = limit;
+        remaining = limit;
     }
 
     /** @param limit the maximum number of keys; 0 for all */
@@ -65,13 +65,13 @@ final class RangeStream {
 
     /** Sends until the caller is not ready for more, or the next page must be fetched. */
     private synchronized void send() {
-        while (!hasEnded && !isWaiting && caller.isReady()) {
-            boolean isEnough = isLimited && left == 0;
-            if (page.hasNext() && !isEnough) {
-                left--;
+        while (!hasEnded && !isFetching && caller.isReady()) {
+            boolean limitReached = isLimited && remaining == 0;
+            if (page.hasNext() && !limitReached) {
+                remaining--;
                 caller.onNext(entry(page.next()));
-            } else if (next.isPresent() && !isEnough) {
-                ask(next.get());
+            } else if (next.isPresent() && !limitReached) {
+                fetchPage(next.get());
             } else {
                 hasEnded = true;
                 caller.onCompleted();
@@ -79,21 +79,21 @@ final class RangeStream {
         }
     }
 
-    private void ask(ScanOptions options) {
-        isWaiting = true;
+    private void fetchPage(ScanOptions options) {
+        isFetching = true;
         CompletableFuture<KeyPage> unused = client.scan(
-                        isLimited ? options.withLimit((int) Math.min(left, PAGE)) : options)
+                        isLimited ? options.withLimit((int) Math.min(remaining, PAGE)) : options)
                 .whenComplete(this::received);
     }
 
     private synchronized void received(@Nullable KeyPage received, @Nullable Throwable failure) {
-        isWaiting = false;
+        isFetching = false;
         if (hasEnded) {
             return;
         }
         if (received == null) {
             hasEnded = true;
-            caller.onError(Refusals.status(Objects.requireNonNull(failure, "no page")));
+            caller.onError(GrpcStatuses.status(Objects.requireNonNull(failure, "no page")));
             return;
         }
         page = received.keys().iterator();

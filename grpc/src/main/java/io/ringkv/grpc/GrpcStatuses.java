@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletionException;
 
 /** Maps request failures to gRPC status codes. */
-final class Refusals {
-    private Refusals() {}
+final class GrpcStatuses {
+    private GrpcStatuses() {}
 
     static StatusException status(Throwable failure) {
         Throwable cause = failure instanceof CompletionException && failure.getCause() != null
