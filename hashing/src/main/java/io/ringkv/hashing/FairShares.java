@@ -12,18 +12,18 @@ final class FairShares {
     private final double[] primaries;
     private final double[] replicas;
 
-    /** @param copies the effective replica count, at most the number of members */
-    FairShares(List<RingMember> members, Zones zones, int copies) {
+    /** @param replicaCount the effective replica count, at most the number of members */
+    FairShares(List<RingMember> members, Zones zones, int replicaCount) {
         double[] weights = new double[members.size()];
         double[] zoneWeights = new double[zones.count()];
         for (int i = 0; i < weights.length; i++) {
             weights[i] = members.get(i).weight();
             zoneWeights[zones.of(i)] += weights[i];
         }
-        primaries = divide(Slots.COUNT, weights, oneOfEachSlot(weights.length));
+        primaries = divide(Slots.COUNT, weights, nodeCeilings(weights.length));
         replicas = new double[weights.length];
         double[] perZone =
-                divide((double) copies * Slots.COUNT, zoneWeights, ceilings(zones, copies));
+                divide((double) replicaCount * Slots.COUNT, zoneWeights, ceilings(zones, replicaCount));
         for (int zone = 0; zone < perZone.length; zone++) {
             divideInZone(zones.membersOf(zone), perZone[zone], weights);
         }
@@ -42,14 +42,14 @@ final class FairShares {
         for (int i = 0; i < zoneWeights.length; i++) {
             zoneWeights[i] = weights[inZone.get(i)];
         }
-        double[] shares = divide(amount, zoneWeights, oneOfEachSlot(zoneWeights.length));
+        double[] shares = divide(amount, zoneWeights, nodeCeilings(zoneWeights.length));
         for (int i = 0; i < shares.length; i++) {
             replicas[inZone.get(i)] = shares[i];
         }
     }
 
     /** Returns each zone's capacity. If the quotas cannot hold all replicas, only its number of nodes limits a zone. */
-    private static double[] ceilings(Zones zones, int copies) {
+    private static double[] ceilings(Zones zones, int replicaCount) {
         double[] byQuota = new double[zones.count()];
         double[] bySize = new double[zones.count()];
         for (int zone = 0; zone < byQuota.length; zone++) {
@@ -57,7 +57,7 @@ final class FairShares {
             bySize[zone] = (double) size * Slots.COUNT;
             byQuota[zone] = (double) Math.min(zones.quota(), size) * Slots.COUNT;
         }
-        return Arrays.stream(byQuota).sum() < (double) copies * Slots.COUNT ? bySize : byQuota;
+        return Arrays.stream(byQuota).sum() < (double) replicaCount * Slots.COUNT ? bySize : byQuota;
     }
 
     /**
@@ -88,7 +88,7 @@ final class FairShares {
         return shares;
     }
 
-    private static double[] oneOfEachSlot(int members) {
+    private static double[] nodeCeilings(int members) {
         double[] ceilings = new double[members];
         Arrays.fill(ceilings, Slots.COUNT);
         return ceilings;

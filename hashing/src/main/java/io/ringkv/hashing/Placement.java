@@ -8,18 +8,18 @@ import java.util.List;
  * <p>{@link #compute} walks the {@link Ring} with bounded loads, after Mirrokni, Thorup and Zadimoghaddam ("Consistent
  * hashing with bounded loads"). Slots are visited in a fixed pseudo-random order. The walk skips a node that holds
  * {@code ceil((1 + loadBound) * its fair share)} of all replicas or, when choosing a primary, of all primaries. Each
- * slot always has min(replicas, nodes) distinct nodes. {@link DatabasePlaces} then gives databases 1–15 the replica
+ * slot always has min(replicas, nodes) distinct nodes. {@link DatabasePlacement} then gives databases 1–15 the replica
  * sets of some of these slots.
  */
 public final class Placement {
     private final List<RingMember> members;
     private final RingSettings settings;
-    private final List<List<String>> lists;
+    private final List<List<String>> replicaSets;
 
-    private Placement(List<RingMember> members, RingSettings settings, List<List<String>> lists) {
+    private Placement(List<RingMember> members, RingSettings settings, List<List<String>> replicaSets) {
         this.members = members;
         this.settings = settings;
-        this.lists = lists;
+        this.replicaSets = replicaSets;
     }
 
     /**
@@ -30,12 +30,12 @@ public final class Placement {
     public static Placement compute(List<RingMember> members, RingSettings settings) {
         Ring ring = Ring.of(members, settings);
         return new Placement(
-                ring.members(), settings, new PlacementBuilder(ring, settings).replicaLists());
+                ring.members(), settings, new PlacementBuilder(ring, settings).replicaSets());
     }
 
     /** Returns the nodes that hold a slot, its preferred primary first. */
     public List<String> replicasOf(int slot) {
-        return lists.get(Slots.check(slot, Slots.ALL));
+        return replicaSets.get(Slots.check(slot, Slots.ALL));
     }
 
     /** Returns the members, ordered by id. */

@@ -16,59 +16,59 @@ final class PlacementBuilder {
     private final Ring ring;
     private final Ring.Walk walk;
     private final Zones zones;
-    private final int copies;
-    private final int[] primaryRoom;
-    private final int[] replicaRoom;
-    private final int[] chosenIn;
+    private final int replicaCount;
+    private final int[] primaryCapacity;
+    private final int[] replicaCapacity;
+    private final int[] chosenInRound;
     private final int[] chosenInZone;
 
     PlacementBuilder(Ring ring, RingSettings settings) {
         this.ring = ring;
         walk = ring.new Walk();
         List<RingMember> members = ring.members();
-        copies = Math.min(settings.replicas(), members.size());
-        zones = new Zones(members, copies);
-        primaryRoom = new int[members.size()];
-        replicaRoom = new int[members.size()];
-        chosenIn = new int[members.size()];
+        replicaCount = Math.min(settings.replicas(), members.size());
+        zones = new Zones(members, replicaCount);
+        primaryCapacity = new int[members.size()];
+        replicaCapacity = new int[members.size()];
+        chosenInRound = new int[members.size()];
         chosenInZone = new int[zones.count()];
-        FairShares shares = new FairShares(members, zones, copies);
-        for (int i = 0; i < primaryRoom.length; i++) {
-            primaryRoom[i] = bound(shares.primaries(i), settings.loadBound());
-            replicaRoom[i] = bound(shares.replicas(i), settings.loadBound());
+        FairShares shares = new FairShares(members, zones, replicaCount);
+        for (int i = 0; i < primaryCapacity.length; i++) {
+            primaryCapacity[i] = bound(shares.primaries(i), settings.loadBound());
+            replicaCapacity[i] = bound(shares.replicas(i), settings.loadBound());
         }
     }
 
     /** Returns the replica set of each slot, its preferred primary first. */
-    List<List<String>> replicaLists() {
+    List<List<String>> replicaSets() {
         List<List<String>> lists = new ArrayList<>(Slots.COUNT);
         for (int slot = 0; slot < Slots.COUNT; slot++) {
             lists.add(List.of());
         }
-        for (int position = 0; position < Slots.COUNT && copies > 0; position++) {
+        for (int position = 0; position < Slots.COUNT && replicaCount > 0; position++) {
             int slot = SlotOrder.slotAt(position);
             lists.set(slot, place(slot, position + 1));
         }
-        lists.addAll(new DatabasePlaces(ring.members()).among(lists));
+        lists.addAll(new DatabasePlacement(ring.members()).place(lists));
         return List.copyOf(lists);
     }
 
     private List<String> place(int slot, int round) {
         Arrays.fill(chosenInZone, 0);
-        String[] chosen = new String[copies];
+        String[] chosen = new String[replicaCount];
         int primary = choosePrimary(slot);
-        primaryRoom[primary]--;
+        primaryCapacity[primary]--;
         chosen[0] = choose(primary, round);
-        for (int i = 1; i < copies; i++) {
+        for (int i = 1; i < replicaCount; i++) {
             chosen[i] = choose(chooseReplica(slot, round), round);
         }
         return List.of(chosen);
     }
 
     private String choose(int member, int round) {
-        chosenIn[member] = round;
+        chosenInRound[member] = round;
         chosenInZone[zones.of(member)]++;
-        replicaRoom[member]--;
+        replicaCapacity[member]--;
         return ring.members().get(member).id();
     }
 
@@ -76,33 +76,33 @@ final class PlacementBuilder {
         walk.from(slot);
         int first = -1;
         for (int member = walk.next(); member >= 0; member = walk.next()) {
-            if (primaryRoom[member] > 0 && replicaRoom[member] > 0) {
+            if (primaryCapacity[member] > 0 && replicaCapacity[member] > 0) {
                 return member;
             }
             // The primary capacities add up to more than all slots, so such a member always exists.
-            first = first < 0 && primaryRoom[member] > 0 ? member : first;
+            first = first < 0 && primaryCapacity[member] > 0 ? member : first;
         }
         return first;
     }
 
     private int chooseReplica(int slot, int round) {
         walk.from(slot);
-        int spread = -1;
-        int roomy = -1;
+        int firstWithinQuota = -1;
+        int firstWithCapacity = -1;
         int any = -1;
         for (int member = walk.next(); member >= 0; member = walk.next()) {
-            if (chosenIn[member] != round) {
-                boolean spreads = chosenInZone[zones.of(member)] < zones.quota();
-                boolean hasRoom = replicaRoom[member] > 0;
-                if (spreads && hasRoom) {
+            if (chosenInRound[member] != round) {
+                boolean withinQuota = chosenInZone[zones.of(member)] < zones.quota();
+                boolean hasCapacity = replicaCapacity[member] > 0;
+                if (withinQuota && hasCapacity) {
                     return member;
                 }
-                spread = spread < 0 && spreads ? member : spread;
-                roomy = roomy < 0 && hasRoom ? member : roomy;
+                firstWithinQuota = firstWithinQuota < 0 && withinQuota ? member : firstWithinQuota;
+                firstWithCapacity = firstWithCapacity < 0 && hasCapacity ? member : firstWithCapacity;
                 any = any < 0 ? member : any;
             }
         }
-        return spread >= 0 ? spread : roomy >= 0 ? roomy : any;
+        return firstWithinQuota >= 0 ? firstWithinQuota : firstWithCapacity >= 0 ? firstWithCapacity : any;
     }
 
     private static int bound(double share, double loadBound) {

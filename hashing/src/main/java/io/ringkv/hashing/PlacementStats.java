@@ -73,7 +73,7 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
 
     private static FairShares shares(Placement placement) {
         List<RingMember> members = placement.members();
-        int copies = Math.min(placement.settings().replicas(), members.size());
-        return new FairShares(members, new Zones(members, copies), copies);
+        int replicaCount = Math.min(placement.settings().replicas(), members.size());
+        return new FairShares(members, new Zones(members, replicaCount), replicaCount);
     }
 }

@@ -96,7 +96,7 @@ public final class Ring {
      * Its state is separate from the ring, which is immutable.
      */
     final class Walk {
-        private final int[] metIn = new int[members.size()];
+        private final int[] metInRound = new int[members.size()];
         private int round;
         private int start;
         private int step;
@@ -111,11 +111,11 @@ public final class Ring {
 
         /** Returns the index of the next member that the walk has not met yet, or -1 once it has met all. */
         int next() {
-            while (met < metIn.length) {
+            while (met < metInRound.length) {
                 step++;
                 int owner = owners[at()];
-                if (metIn[owner] != round) {
-                    metIn[owner] = round;
+                if (metInRound[owner] != round) {
+                    metInRound[owner] = round;
                     met++;
                     return owner;
                 }

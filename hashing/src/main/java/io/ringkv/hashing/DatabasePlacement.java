@@ -10,40 +10,40 @@ import java.util.Map;
  * preferred primary of more databases than its share by weight, rounded up. Each database starts its search at its own
  * slot of database 0, so a new node moves few of them.
  */
-final class DatabasePlaces {
+final class DatabasePlacement {
     private static final int DATABASES = Slots.ALL - Slots.COUNT;
 
-    private final Map<String, Integer> room = new LinkedHashMap<>();
+    private final Map<String, Integer> primaryQuota = new LinkedHashMap<>();
 
-    DatabasePlaces(List<RingMember> members) {
+    DatabasePlacement(List<RingMember> members) {
         int weights = members.stream().mapToInt(RingMember::weight).sum();
         for (RingMember member : members) {
-            room.put(member.id(), (DATABASES * member.weight() + weights - 1) / weights);
+            primaryQuota.put(member.id(), (DATABASES * member.weight() + weights - 1) / weights);
         }
     }
 
     /**
      * Returns the replica set of each database, the preferred primary first.
      *
-     * @param lists the replica set of each slot of database 0
+     * @param replicaSets the replica set of each slot of database 0
      */
-    List<List<String>> among(List<List<String>> lists) {
+    List<List<String>> place(List<List<String>> replicaSets) {
         List<List<String>> found = new ArrayList<>(DATABASES);
         for (int i = 0; i < DATABASES; i++) {
-            found.add(nextFrom(i * (Slots.COUNT / Slots.DATABASES), lists));
+            found.add(nextFrom(i * (Slots.COUNT / Slots.DATABASES), replicaSets));
         }
         return found;
     }
 
-    private List<String> nextFrom(int first, List<List<String>> lists) {
+    private List<String> nextFrom(int first, List<List<String>> replicaSets) {
         for (int i = 0; i < Slots.COUNT; i++) {
-            List<String> nodes = lists.get((first + i) % Slots.COUNT);
-            int left = nodes.isEmpty() ? 0 : room.getOrDefault(nodes.get(0), 0);
+            List<String> nodes = replicaSets.get((first + i) % Slots.COUNT);
+            int left = nodes.isEmpty() ? 0 : primaryQuota.getOrDefault(nodes.get(0), 0);
             if (left > 0) {
-                room.put(nodes.get(0), left - 1);
+                primaryQuota.put(nodes.get(0), left - 1);
                 return nodes;
             }
         }
-        return lists.get(first);
+        return replicaSets.get(first);
     }
 }
