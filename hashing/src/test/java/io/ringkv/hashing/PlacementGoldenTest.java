@@ -46,7 +46,7 @@ class PlacementGoldenTest {
     }
 
     @Test
-    void theFirstSlotsOfThreeNodesReadLikeThis() {
+    void sampleSlotsOfThreeNodesNeverChange() {
         Placement placement = Placement.compute(Members.numbered(3), RingSettings.DEFAULT);
 
         assertThat(placement.replicasOf(0)).containsExactly("n3", "n1", "n2");

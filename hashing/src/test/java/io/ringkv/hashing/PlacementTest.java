@@ -82,13 +82,13 @@ class PlacementTest {
     void databasesAreSpreadOverTheNodes(int nodes) {
         for (int set = 0; set < NAME_SETS; set++) {
             Placement placement = placement(Members.named("set" + set + "-", nodes));
-            Map<String, Integer> led = new TreeMap<>();
+            Map<String, Integer> primaries = new TreeMap<>();
             for (int database = 1; database < Slots.DATABASES; database++) {
                 List<String> replicas = placement.replicasOf(Slots.ofDatabase(database));
                 assertThat(replicas).hasSize(Math.min(3, nodes)).doesNotHaveDuplicates();
-                led.merge(replicas.get(0), 1, Integer::sum);
+                primaries.merge(replicas.get(0), 1, Integer::sum);
             }
-            assertThat(led.values()).allMatch(count -> count <= (14 + nodes) / nodes);
+            assertThat(primaries.values()).allMatch(count -> count <= (14 + nodes) / nodes);
         }
     }
 
@@ -125,7 +125,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1,1,1", "2,2,2", "4,3,3", "5,1,1", "10,10,10", "3,3,3,3,3"})
-    void withZonesEnoughNoTwoReplicasShareOne(String sizes) {
+    void withEnoughZonesNoTwoReplicasShareAZone(String sizes) {
         Placement placement = placement(Members.inZones(numbers(sizes)));
         for (int slot = 0; slot < Slots.COUNT; slot++) {
             assertThat(zonesOf(placement, slot)).doesNotHaveDuplicates().hasSize(3);
@@ -144,7 +144,7 @@ class PlacementTest {
     }
 
     @Test
-    void zonesThatCannotHoldTheirPartGiveWayToOthers() {
+    void replicasThatASmallZoneCannotHoldGoToOtherZones() {
         Placement placement =
                 Placement.compute(Members.inZones(1, 5), new RingSettings(4, 100, 0.1));
         for (int slot = 0; slot < Slots.COUNT; slot++) {
@@ -179,7 +179,7 @@ class PlacementTest {
     }
 
     @Test
-    void aWeightTooLargeForOneCopyOfEachSlotIsSharedByTheOthers() {
+    void weightBeyondOneReplicaPerSlotIsRedistributed() {
         Placement placement = placement(List.of(
                 new RingMember("big", 50, ""),
                 RingMember.of("x"),
@@ -201,7 +201,7 @@ class PlacementTest {
     }
 
     @Test
-    void aFirstNodeAndAnEmptyClusterHaveNumbersToo() {
+    void statsAreDefinedForOneNodeAndForAnEmptyCluster() {
         Placement none = placement(List.of());
         Placement one = placement(Members.numbered(1));
 

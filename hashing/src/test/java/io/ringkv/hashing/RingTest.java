@@ -30,7 +30,7 @@ class RingTest {
     }
 
     @Test
-    void slotsStandOnTheCircleAtEqualDistances() {
+    void slotsAreEvenlySpacedOnTheRing() {
         assertThat(Ring.positionOf(0)).isZero();
         assertThat(Ring.positionOf(1)).isEqualTo(1L << 50);
         assertThat(Ring.positionOf(8192)).isEqualTo(Long.MIN_VALUE);
@@ -40,7 +40,7 @@ class RingTest {
     }
 
     @Test
-    void aWalkMeetsEveryNodeOnceClockwiseFromTheSlot() {
+    void aWalkVisitsEveryNodeOnceClockwiseFromTheSlot() {
         Ring ring = Ring.of(Members.numbered(20), RingSettings.DEFAULT);
         SplittableRandom random = new SplittableRandom(20);
         for (int i = 0; i < 200; i++) {
@@ -58,20 +58,20 @@ class RingTest {
                 assertThat(Long.compareUnsigned(before, after)).isNegative();
             }
             assertThat(walk)
-                    .allSatisfy(met ->
-                            assertThat(met.token()).isEqualTo(Ring.token(met.node(), met.index())));
+                    .allSatisfy(visited ->
+                            assertThat(visited.token()).isEqualTo(Ring.token(visited.node(), visited.index())));
         }
     }
 
     @Test
-    void aWalkPastTheLastTokenGoesOnAtTheFirst() {
+    void aWalkWrapsAroundAfterTheLastToken() {
         Ring ring = Ring.of(Members.numbered(1), new RingSettings(1, 1, 0.1));
 
         assertThat(ring.walk(0)).isEqualTo(ring.walk(Slots.COUNT - 1)).hasSize(1);
     }
 
     @Test
-    void aRingWithoutMembersHasNobodyToMeet() {
+    void aWalkOfAnEmptyRingIsEmpty() {
         assertThat(Ring.of(List.of(), RingSettings.DEFAULT).walk(7)).isEmpty();
     }
 

@@ -57,7 +57,7 @@ class SlotsTest {
         "foo}bar{, foo}bar{",
         "}{a}, a",
     })
-    void theTagIsWhatStandsBetweenTheFirstBraceAndTheNextClosingOne(String key, String hashed) {
+    void theHashTagIsTheTextBetweenTheFirstBraceAndTheNextClosingOne(String key, String hashed) {
         byte[] part = bytes(hashed);
 
         assertThat(Slots.of(bytes(key))).isEqualTo(Slots.crc16(part, 0, part.length) % Slots.COUNT);
