@@ -18,42 +18,42 @@ final class BasicLogin {
     private BasicLogin() {}
 
     /** Executes a request as the HTTP request's user. The reply is an error if that user lacks the permission. */
-    static CompletableFuture<Reply> ask(ActorLoop loop, Request request, Question question) {
+    static CompletableFuture<Reply> executeAsUser(ActorLoop loop, Request request, HttpCall httpRequest) {
         try {
-            return loop.ask(request, visitor(question));
-        } catch (IllegalArgumentException wrong) {
+            return loop.ask(request, visitor(httpRequest));
+        } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(
-                    Reply.error(ErrorCode.NOT_LOGGED_IN, String.valueOf(wrong.getMessage())));
+                    Reply.error(ErrorCode.NOT_LOGGED_IN, String.valueOf(invalid.getMessage())));
         }
     }
 
     /** Returns the client's identity. Throws an IllegalArgumentException if the header is malformed. */
-    static Visitor visitor(Question question) {
-        String given = question.headers().get(HttpHeaderNames.AUTHORIZATION);
+    static Visitor visitor(HttpCall httpRequest) {
+        String given = httpRequest.headers().get(HttpHeaderNames.AUTHORIZATION);
         if (given == null) {
-            return new Visitor(question.address(), question.certifiedUser(), null);
+            return new Visitor(httpRequest.address(), httpRequest.certifiedUser(), null);
         }
         if (!given.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-            throw unreadable();
+            throw malformedHeader();
         }
         String pair = new String(decoded(given.substring(SCHEME.length())), StandardCharsets.UTF_8);
         int colon = pair.indexOf(':');
         if (colon < 0) {
-            throw unreadable();
+            throw malformedHeader();
         }
         return Visitor.named(
-                question.address(), pair.substring(0, colon), pair.substring(colon + 1));
+                httpRequest.address(), pair.substring(0, colon), pair.substring(colon + 1));
     }
 
     private static byte[] decoded(String text) {
         try {
             return Base64.getDecoder().decode(text.strip());
         } catch (IllegalArgumentException e) {
-            throw unreadable();
+            throw malformedHeader();
         }
     }
 
-    private static IllegalArgumentException unreadable() {
+    private static IllegalArgumentException malformedHeader() {
         return new IllegalArgumentException(
                 "Authorization has Basic and user:password in Base64, as curl --user writes it;"
                         + " nothing was applied");

@@ -25,16 +25,16 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ChangeStream implements Subscriber {
     static final String TYPE = "text/event-stream";
 
-    private static final int PULSE_SECONDS = 15;
-    private static final byte[] PULSE = ":\n\n".getBytes(StandardCharsets.UTF_8);
+    private static final int KEEP_ALIVE_SECONDS = 15;
+    private static final byte[] KEEP_ALIVE = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
     private final ActorLoop loop;
     private final boolean isEventSource;
-    private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+    private final CompletableFuture<HttpReply> response = new CompletableFuture<>();
     private final CompletableFuture<Channel> opened = new CompletableFuture<>();
     private final AtomicLong unsent = new AtomicLong();
     /** Completes once all earlier events were handed to the channel. Only the event loop thread assigns it. */
-    private CompletableFuture<Channel> last = opened;
+    private CompletableFuture<Channel> lastWrite = opened;
 
     /**
      * @param isEventSource whether the client is a browser's EventSource, which never reconnects after a status other
@@ -45,25 +45,25 @@ final class ChangeStream implements Subscriber {
         this.loop = loop;
     }
 
-    CompletableFuture<Answer> answer() {
-        return answer;
+    CompletableFuture<HttpReply> response() {
+        return response;
     }
 
     @Override
     public void answered(Reply reply) {
-        boolean isNew = answer.complete(
-                reply.isError() ? refusal(reply) : Answer.endless(TYPE, this::begin));
+        boolean isNew = response.complete(
+                reply.isError() ? errorResponse(reply) : HttpReply.streaming(TYPE, this::begin));
         assert isNew;
     }
 
-    private Answer refusal(Reply error) {
+    private HttpReply errorResponse(Reply error) {
         ErrorClass errorClass = error.errorClass();
         if (!isEventSource || errorClass == ErrorClass.FATAL || errorClass == ErrorClass.AUTH) {
             return Problem.of(error);
         }
         String end =
                 new String(event(Push.of("END").withText(error.text())), StandardCharsets.UTF_8);
-        return Answer.of(200, TYPE, ("retry: 1000\n" + end).getBytes(StandardCharsets.UTF_8));
+        return HttpReply.of(200, TYPE, ("retry: 1000\n" + end).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -71,14 +71,14 @@ final class ChangeStream implements Subscriber {
      * detected.
      */
     private void begin(Channel channel) {
-        var pulse = channel.eventLoop()
+        var keepAlive = channel.eventLoop()
                 .scheduleAtFixedRate(
-                        () -> write(channel, PULSE),
-                        PULSE_SECONDS,
-                        PULSE_SECONDS,
+                        () -> write(channel, KEEP_ALIVE),
+                        KEEP_ALIVE_SECONDS,
+                        KEEP_ALIVE_SECONDS,
                         TimeUnit.SECONDS);
         channel.closeFuture().addListener(closed -> {
-            pulse.cancel(false);
+            keepAlive.cancel(false);
             loop.unsubscribe(this);
         });
         opened.complete(channel);
@@ -88,7 +88,7 @@ final class ChangeStream implements Subscriber {
     public void pushed(Push push) {
         byte[] event = event(push);
         unsent.addAndGet(event.length);
-        last = last.thenApply(channel -> {
+        lastWrite = lastWrite.thenApply(channel -> {
             channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(event)))
                     .addListener(written -> unsent.addAndGet(-event.length));
             return channel;
@@ -101,7 +101,7 @@ final class ChangeStream implements Subscriber {
 
     @Override
     public void ended() {
-        last = last.thenApply(channel -> {
+        lastWrite = lastWrite.thenApply(channel -> {
             channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
                     .addListener(ChannelFutureListener.CLOSE);
             // A client that does not read never receives the last chunk either, so close after a

@@ -29,10 +29,10 @@ import java.util.function.Function;
 
 /** The state of the cluster as JSON: {@code /v1/status}, {@code /v1/nodes} and so on. */
 public final class ClusterEndpoint implements Endpoint {
-    static final int SECONDS_MAX = 5;
+    static final int TIMEOUT_SECONDS = 5;
 
     /** The request behind a path, and the function that converts its reply. */
-    private record Source(Request request, Function<Reply, Answer> writer) {}
+    private record Source(Request request, Function<Reply, HttpReply> writer) {}
 
     private static final Map<String, Source> SOURCES = Map.of(
             "/v1/status", new Source(Request.of(Verb.STATUS), reply -> list(reply, "reasons")),
@@ -59,28 +59,28 @@ public final class ClusterEndpoint implements Endpoint {
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
-        if (!question.method().equals("GET")) {
-            return CompletableFuture.completedStage(Answer.onlyGet());
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("GET")) {
+            return CompletableFuture.completedStage(HttpReply.onlyGet());
         }
-        boolean isSlot = question.path().equals(SLOT);
+        boolean isSlot = httpRequest.path().equals(SLOT);
         try {
-            Parameters.check(question, isSlot ? new String[] {"key"} : new String[0]);
-        } catch (IllegalArgumentException wrong) {
-            return CompletableFuture.completedStage(Problem.of(wrong));
+            Parameters.check(httpRequest, isSlot ? new String[] {"key"} : new String[0]);
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedStage(Problem.of(invalid));
         }
         if (isSlot) {
-            return CompletableFuture.completedStage(slot(question.parameter("key")));
+            return CompletableFuture.completedStage(slot(httpRequest.parameter("key")));
         }
-        Source source = requireNonNull(SOURCES.get(question.path()));
-        return BasicLogin.ask(loop, source.request, question)
-                .completeOnTimeout(late(), SECONDS_MAX, TimeUnit.SECONDS)
+        Source source = requireNonNull(SOURCES.get(httpRequest.path()));
+        return BasicLogin.executeAsUser(loop, source.request, httpRequest)
+                .completeOnTimeout(timeoutReply(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 // Off the event loop: serializing all slots must not delay requests.
                 .thenApplyAsync(
                         reply -> reply.isError() ? Problem.of(reply) : source.writer.apply(reply));
     }
 
-    private static Answer slot(@Nullable String key) {
+    private static HttpReply slot(@Nullable String key) {
         if (key == null || key.isEmpty()) {
             return Problem.refused(
                     400, ErrorCode.BAD_KEY.name(), "name a key: /v1/slot?key=user:alice");
@@ -89,17 +89,17 @@ public final class ClusterEndpoint implements Endpoint {
                 .key(key.getBytes(StandardCharsets.UTF_8))
                 .build()
                 .slot();
-        return JsonText.answer(json -> json.writeNumberField("slot", slot));
+        return JsonText.response(json -> json.writeNumberField("slot", slot));
     }
 
-    static Reply late() {
+    static Reply timeoutReply() {
         return Reply.error(
-                ErrorCode.STARTING, "this process does not answer within " + SECONDS_MAX + " s");
+                ErrorCode.STARTING, "this process does not answer within " + TIMEOUT_SECONDS + " s");
     }
 
     /** Converts a reply to JSON: its fields, and its items as an array with the given name. */
-    private static Answer list(Reply reply, String items) {
-        return JsonText.answer(json -> {
+    private static HttpReply list(Reply reply, String items) {
+        return JsonText.response(json -> {
             for (int i = 0; i < reply.fields().size(); i++) {
                 if (!reply.fields().name(i).equals(items)) {
                     writeField(json, reply.fields(), i);
@@ -142,9 +142,9 @@ public final class ClusterEndpoint implements Endpoint {
     }
 
     /** Writes the slots, grouped by primary and replica set. */
-    private static Answer slots(Reply reply) {
+    private static HttpReply slots(Reply reply) {
         View view = ViewCodec.decode(requireNonNull(reply.block()));
-        return JsonText.answer(json -> {
+        return JsonText.response(json -> {
             json.writeNumberField("epoch", view.epoch());
             json.writeNumberField("replicas", view.replicas());
             json.writeArrayFieldStart("lists");

@@ -16,7 +16,7 @@ public final class DashboardEndpoint implements Endpoint {
     private static final String POLICY =
             "default-src 'self'; img-src data:; frame-ancestors 'none'";
 
-    private final Map<String, Answer> files = new LinkedHashMap<>();
+    private final Map<String, HttpReply> files = new LinkedHashMap<>();
 
     public DashboardEndpoint() {
         add("/", "index.html", "text/html; charset=utf-8");
@@ -29,7 +29,7 @@ public final class DashboardEndpoint implements Endpoint {
                 DashboardEndpoint.class.getResourceAsStream("dashboard/" + file), file)) {
             files.put(
                     path,
-                    Answer.of(200, type, in.readAllBytes())
+                    HttpReply.of(200, type, in.readAllBytes())
                             .with("Content-Security-Policy", POLICY));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -42,10 +42,10 @@ public final class DashboardEndpoint implements Endpoint {
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
         return CompletableFuture.completedStage(
-                question.method().equals("GET")
-                        ? requireNonNull(files.get(question.path()))
-                        : Answer.onlyGet());
+                httpRequest.method().equals("GET")
+                        ? requireNonNull(files.get(httpRequest.path()))
+                        : HttpReply.onlyGet());
     }
 }

@@ -7,5 +7,5 @@ public interface Endpoint {
     boolean serves(String path);
 
     /** Returns the response asynchronously. Must not block, because all connections share one thread. */
-    CompletionStage<Answer> answer(Question question);
+    CompletionStage<HttpReply> handle(HttpCall httpRequest);
 }

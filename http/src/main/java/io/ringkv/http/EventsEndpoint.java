@@ -44,25 +44,25 @@ public final class EventsEndpoint implements Endpoint {
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
-        if (!question.method().equals("GET")) {
-            return CompletableFuture.completedStage(Answer.onlyGet());
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("GET")) {
+            return CompletableFuture.completedStage(HttpReply.onlyGet());
         }
         try {
-            Parameters.check(question);
-        } catch (IllegalArgumentException wrong) {
-            return CompletableFuture.completedStage(Problem.of(wrong));
+            Parameters.check(httpRequest);
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedStage(Problem.of(invalid));
         }
         // Traced requests are events too, and reveal their keys. So events need the same permission
         // as the slow log.
-        return BasicLogin.ask(loop, Request.of(Verb.SLOWLOG), question)
+        return BasicLogin.executeAsUser(loop, Request.of(Verb.SLOWLOG), httpRequest)
                 .completeOnTimeout(
-                        ClusterEndpoint.late(), ClusterEndpoint.SECONDS_MAX, TimeUnit.SECONDS)
+                        ClusterEndpoint.timeoutReply(), ClusterEndpoint.TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .thenApplyAsync(reply -> reply.isError() ? Problem.of(reply) : list());
     }
 
-    private Answer list() {
-        return JsonText.answer(json -> {
+    private HttpReply list() {
+        return JsonText.response(json -> {
             json.writeArrayFieldStart("events");
             for (Event event : newest()) {
                 json.writeStartObject();

@@ -28,8 +28,8 @@ public final class FollowEndpoint implements Endpoint {
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
-        if (!question.method().equals("GET") && !question.method().equals("POST")) {
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("GET") && !httpRequest.method().equals("POST")) {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_ARGUMENT.name(),
@@ -38,30 +38,30 @@ public final class FollowEndpoint implements Endpoint {
         }
         try {
             ChangeStream stream = new ChangeStream(
-                    loop, question.headers().containsValue("Accept", ChangeStream.TYPE, true));
-            loop.subscribe(request(question), BasicLogin.visitor(question), stream);
-            return stream.answer();
-        } catch (IllegalArgumentException wrong) {
-            return CompletableFuture.completedStage(Problem.of(wrong));
+                    loop, httpRequest.headers().containsValue("Accept", ChangeStream.TYPE, true));
+            loop.subscribe(request(httpRequest), BasicLogin.visitor(httpRequest), stream);
+            return stream.response();
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedStage(Problem.of(invalid));
         }
     }
 
-    private static Request request(Question question) {
-        Parameters.check(question, "prefix", "database");
-        Request.Builder follow = Request.builder(Verb.FOLLOW).value(cursor(question));
-        String prefix = question.parameter("prefix");
+    private static Request request(HttpCall httpRequest) {
+        Parameters.check(httpRequest, "prefix", "database");
+        Request.Builder follow = Request.builder(Verb.FOLLOW).value(cursor(httpRequest));
+        String prefix = httpRequest.parameter("prefix");
         if (prefix != null && !prefix.isEmpty()) {
             follow.argument(prefix);
         }
-        Parameters.copy(question, "database", follow, Option.DB);
+        Parameters.copy(httpRequest, "database", follow, Option.DB);
         return follow.build();
     }
 
     /** Returns the cursor: the body of a POST, or the last event id that a reconnecting browser sends. */
-    private static byte @Nullable [] cursor(Question question) {
-        String last = question.headers().get("Last-Event-ID");
-        if (question.method().equals("POST")) {
-            return question.body();
+    private static byte @Nullable [] cursor(HttpCall httpRequest) {
+        String last = httpRequest.headers().get("Last-Event-ID");
+        if (httpRequest.method().equals("POST")) {
+            return httpRequest.body();
         }
         return last == null ? null : last.getBytes(StandardCharsets.UTF_8);
     }

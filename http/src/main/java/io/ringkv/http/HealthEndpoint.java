@@ -16,22 +16,22 @@ import java.util.function.Function;
 public final class HealthEndpoint implements Endpoint {
     private static final String LIVE = "/livez";
     private static final String READY = "/readyz";
-    private static final long TURN_SECONDS_MAX = 60;
-    private static final int SECONDS_MAX = 2;
+    private static final long STALL_SECONDS_MAX = 60;
+    private static final int TIMEOUT_SECONDS = 2;
 
     private final ActorLoop loop;
-    private final Request question;
-    private final Function<Reply, String> problem;
+    private final Request readinessProbe;
+    private final Function<Reply, String> notReadyReason;
     private volatile boolean stopping;
 
     /**
-     * @param question the request that probes readiness
-     * @param problem returns why the process is not ready, given the probe's reply; empty if it is ready
+     * @param readinessProbe the request that probes readiness
+     * @param notReadyReason returns why the process is not ready, given the probe's reply; empty if it is ready
      */
-    public HealthEndpoint(ActorLoop loop, Request question, Function<Reply, String> problem) {
+    public HealthEndpoint(ActorLoop loop, Request readinessProbe, Function<Reply, String> notReadyReason) {
         this.loop = loop;
-        this.question = question;
-        this.problem = problem;
+        this.readinessProbe = readinessProbe;
+        this.notReadyReason = notReadyReason;
     }
 
     /** Reports "not ready" from now on, so that requests go to other processes. */
@@ -45,34 +45,34 @@ public final class HealthEndpoint implements Endpoint {
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question of) {
-        if (!of.method().equals("GET")) {
-            return CompletableFuture.completedStage(Answer.onlyGet());
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("GET")) {
+            return CompletableFuture.completedStage(HttpReply.onlyGet());
         }
-        return of.path().equals(LIVE) ? CompletableFuture.completedStage(live()) : ready();
+        return httpRequest.path().equals(LIVE) ? CompletableFuture.completedStage(live()) : ready();
     }
 
-    private Answer live() {
+    private HttpReply live() {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(loop.turnAgeNanos());
-        return seconds <= TURN_SECONDS_MAX
-                ? Answer.text(200, "live")
-                : Answer.text(
+        return seconds <= STALL_SECONDS_MAX
+                ? HttpReply.text(200, "live")
+                : HttpReply.text(
                         503,
                         "the event loop has been stalled for " + seconds + " s");
     }
 
-    private CompletionStage<Answer> ready() {
+    private CompletionStage<HttpReply> ready() {
         if (stopping) {
-            return CompletableFuture.completedStage(Answer.text(503, "this process is stopping"));
+            return CompletableFuture.completedStage(HttpReply.text(503, "this process is stopping"));
         }
-        return loop.ask(question)
-                .thenApply(problem)
+        return loop.ask(readinessProbe)
+                .thenApply(notReadyReason)
                 .completeOnTimeout(
-                        "it does not answer within " + SECONDS_MAX + " s",
-                        SECONDS_MAX,
+                        "it does not answer within " + TIMEOUT_SECONDS + " s",
+                        TIMEOUT_SECONDS,
                         TimeUnit.SECONDS)
                 .thenApply(why -> why.isEmpty()
-                        ? Answer.text(200, "ready")
-                        : Answer.text(503, "not ready: " + why));
+                        ? HttpReply.text(200, "ready")
+                        : HttpReply.text(503, "not ready: " + why));
     }
 }

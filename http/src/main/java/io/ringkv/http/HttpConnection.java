@@ -46,23 +46,23 @@ import java.util.function.Consumer;
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
-    private static final int SECONDS_MAX = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /** Responses must not be cached, and no proxy may compress them, which would change their ETag. */
     private static final String CACHE = "no-store, no-transform";
 
     private final HttpPort port;
-    private @Nullable ScheduledFuture<?> limit;
+    private @Nullable ScheduledFuture<?> timeout;
     private @Nullable HttpRequest head;
     private RequestBody body;
     private boolean lacksTls;
     private String certifiedUser = "";
-    private boolean isEndless;
+    private boolean isStreaming;
     /**
      * Whether the rest of a rejected body is being discarded. Closing instead would reset the client before it reads
      * the 413.
      */
-    private boolean drains;
+    private boolean discardingBody;
 
     HttpConnection(HttpPort port) {
         this.port = port;
@@ -71,7 +71,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        restartLimit(context);
+        restartTimeout(context);
         port.idle(context.channel());
     }
 
@@ -84,14 +84,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         context.fireUserEventTriggered(event);
     }
 
-    private void restartLimit(ChannelHandlerContext context) {
-        endLimit();
-        limit = context.executor().schedule(() -> close(context), SECONDS_MAX, TimeUnit.SECONDS);
+    private void restartTimeout(ChannelHandlerContext context) {
+        cancelTimeout();
+        timeout = context.executor().schedule(() -> close(context), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void endLimit() {
-        if (limit != null) {
-            limit.cancel(false);
+    private void cancelTimeout() {
+        if (timeout != null) {
+            timeout.cancel(false);
         }
     }
 
@@ -101,7 +101,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        endLimit();
+        cancelTimeout();
         body.free();
         context.fireChannelInactive();
     }
@@ -110,11 +110,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-        if (isEndless) {
+        if (isStreaming) {
             // No request can be served after a streaming response.
             return;
         }
-        if (drains) {
+        if (discardingBody) {
             if (part instanceof LastHttpContent) {
                 close(context);
             }
@@ -123,17 +123,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (part instanceof HttpRequest request) {
             head = request;
             port.busy(context.channel());
-            restartLimit(context);
+            restartTimeout(context);
             if (request.decoderResult().isFailure()) {
-                answer(context, request, done(malformed(request.decoderResult().cause())), false);
+                reply(context, request, completed(malformed(request.decoderResult().cause())), false);
                 return;
             }
-            boolean waits = HttpUtil.is100ContinueExpected(request);
+            boolean expectsContinue = HttpUtil.is100ContinueExpected(request);
             if (HttpUtil.getContentLength(request, 0L) > port.bodyBytesMax()) {
-                refuseAsTooLong(context, request, !waits);
+                refuseAsTooLong(context, request, !expectsContinue);
                 return;
             }
-            if (waits) {
+            if (expectsContinue) {
                 var unused = context.writeAndFlush(new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
             }
@@ -141,17 +141,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         HttpRequest request = head;
         if (part instanceof HttpContent content && request != null) {
             if (content.decoderResult().isFailure()) {
-                answer(
+                reply(
                         context,
                         request,
-                        done(Answer.text(
+                        completed(HttpReply.text(
                                 400, "the body's chunks are malformed; nothing was applied")),
                         false);
                 return;
             }
             body.add(content.content());
             if (part instanceof LastHttpContent) {
-                answer(context, request, answerTo(context, request), HttpUtil.isKeepAlive(request));
+                reply(context, request, dispatch(context, request), HttpUtil.isKeepAlive(request));
             } else if (body.isTooLong()) {
                 refuseAsTooLong(context, request, true);
             }
@@ -160,17 +160,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void refuseAsTooLong(
             ChannelHandlerContext context, HttpRequest request, boolean clientSends) {
-        drains = clientSends;
-        answer(context, request, done(RequestBody.tooLong(port.bodyBytesMax())), false);
+        discardingBody = clientSends;
+        reply(context, request, completed(RequestBody.tooLong(port.bodyBytesMax())), false);
     }
 
-    private CompletionStage<Answer> answerTo(ChannelHandlerContext context, HttpRequest request) {
-        Answer refusal = body.refusal();
+    private CompletionStage<HttpReply> dispatch(ChannelHandlerContext context, HttpRequest request) {
+        HttpReply refusal = body.refusal();
         if (refusal != null) {
-            return done(refusal);
+            return completed(refusal);
         }
         if (!port.hosts().allow(request.headers().get(HttpHeaderNames.HOST))) {
-            return done(Problem.refused(
+            return completed(Problem.refused(
                     421,
                     ErrorCode.BAD_ARGUMENT.name(),
                     "this server does not accept that Host header; use its address, or start it with"
@@ -182,16 +182,16 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 .build(request.uri().replaceFirst("^https?://[^/]*", ""));
         String path = uri.rawPath();
         if (lacksTls && !port.isForProbes(path)) {
-            return done(Problem.tlsRequired());
+            return completed(Problem.tlsRequired());
         }
         Endpoint endpoint = port.endpointOf(path);
         if (endpoint == null) {
-            return done(Answer.text(404, "there is nothing at this path"));
+            return completed(HttpReply.text(404, "there is nothing at this path"));
         }
         String address = context.channel().remoteAddress() instanceof InetSocketAddress from
                 ? from.getAddress().getHostAddress()
                 : "";
-        return endpoint.answer(new Question(
+        return endpoint.handle(new HttpCall(
                 isHead(request) ? "GET" : request.method().name(),
                 path,
                 uri.parameters(),
@@ -205,27 +205,27 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         return request.method().equals(HttpMethod.HEAD);
     }
 
-    private static CompletionStage<Answer> done(Answer answer) {
-        return CompletableFuture.completedStage(answer);
+    private static CompletionStage<HttpReply> completed(HttpReply reply) {
+        return CompletableFuture.completedStage(reply);
     }
 
-    private static Answer malformed(Throwable why) {
+    private static HttpReply malformed(Throwable why) {
         return why instanceof TooLongFrameException
-                ? Answer.text(431, "the request line or its headers are too long")
-                : Answer.text(400, "this is not a valid HTTP request");
+                ? HttpReply.text(431, "the request line or its headers are too long")
+                : HttpReply.text(400, "this is not a valid HTTP request");
     }
 
     // ---- responses out
 
     /** Sends a response, and stops reading until it is written. */
-    private void answer(
+    private void reply(
             ChannelHandlerContext context,
             HttpRequest request,
-            CompletionStage<Answer> answer,
+            CompletionStage<HttpReply> reply,
             boolean keepsAlive) {
         context.channel().config().setAutoRead(false);
         head = null;
-        answer.whenCompleteAsync(
+        reply.whenCompleteAsync(
                 (given, failure) -> write(
                         context,
                         failure == null ? given : failed(failure),
@@ -234,22 +234,22 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 context.executor());
     }
 
-    private static Answer failed(Throwable failure) {
+    private static HttpReply failed(Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         if (cause instanceof TimeoutException) {
-            return Answer.text(503, "this process did not answer in time");
+            return HttpReply.text(503, "this process did not answer in time");
         }
         LOG.error("an HTTP request failed", cause);
-        return Answer.text(500, "this request failed; the log of this process says why");
+        return HttpReply.text(500, "this request failed; the log of this process says why");
     }
 
     private void write(
-            ChannelHandlerContext context, Answer answer, boolean isHead, boolean keepsAlive) {
+            ChannelHandlerContext context, HttpReply reply, boolean isHead, boolean keepsAlive) {
         body.free();
         body = port.newBody();
-        Consumer<Channel> rest = answer.rest();
-        if (rest != null) {
-            writeEndless(context, answer, rest);
+        Consumer<Channel> streamer = reply.streamer();
+        if (streamer != null) {
+            writeStreaming(context, reply, streamer);
             if (isHead) {
                 close(context);
             }
@@ -257,21 +257,21 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(answer.status()),
-                isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
-        describe(response, answer);
-        if (answer.hasBody()) {
-            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
+                HttpResponseStatus.valueOf(reply.status()),
+                isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(reply.body()));
+        setCommonHeaders(response, reply);
+        if (reply.hasBody()) {
+            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length);
         }
-        answer.headers().forEach((name, value) -> response.headers().set(name, value));
+        reply.headers().forEach((name, value) -> response.headers().set(name, value));
         HttpUtil.setKeepAlive(response, keepsAlive);
         ChannelFuture sent = context.writeAndFlush(response);
         sent.addListener((ChannelFutureListener) written -> {
             if (keepsAlive && written.isSuccess()) {
-                restartLimit(context);
+                restartTimeout(context);
                 port.idle(context.channel());
                 context.channel().config().setAutoRead(true);
-            } else if (drains && written.isSuccess()) {
+            } else if (discardingBody && written.isSuccess()) {
                 context.channel().config().setAutoRead(true);
             } else {
                 close(context);
@@ -279,27 +279,27 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         });
     }
 
-    private static void describe(HttpResponse response, Answer answer) {
+    private static void setCommonHeaders(HttpResponse response, HttpReply reply) {
         response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, answer.type())
+                .set(HttpHeaderNames.CONTENT_TYPE, reply.type())
                 .set(HttpHeaderNames.CACHE_CONTROL, CACHE)
                 .set(HttpHeaderNames.DATE, Date.from(Instant.now()))
                 .set("X-Content-Type-Options", "nosniff");
     }
 
     /** Starts a streaming response. Reading continues only to detect a disconnect. */
-    private void writeEndless(
-            ChannelHandlerContext context, Answer answer, Consumer<Channel> rest) {
-        endLimit();
-        isEndless = true;
+    private void writeStreaming(
+            ChannelHandlerContext context, HttpReply reply, Consumer<Channel> streamer) {
+        cancelTimeout();
+        isStreaming = true;
         HttpResponse response = new DefaultHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
-        describe(response, answer);
+                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()));
+        setCommonHeaders(response, reply);
         HttpUtil.setTransferEncodingChunked(response, true);
         HttpUtil.setKeepAlive(response, false);
         var unused = context.writeAndFlush(response);
         context.channel().config().setAutoRead(true);
-        rest.accept(context.channel());
+        streamer.accept(context.channel());
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class HttpPort implements AutoCloseable {
     private final List<Endpoint> endpoints = new ArrayList<>();
     private final AllowedHosts hosts;
     private final int bodyBytesMax;
-    private final BodyRoom bodies;
+    private final BodyBudget bodies;
     private final ServerTls tls;
     private final IoThread thread =
             new IoThread(new DefaultThreadFactory("http"), NioIoHandler.newFactory());
@@ -62,7 +62,7 @@ public final class HttpPort implements AutoCloseable {
             ServerTls tls) {
         this.tls = tls;
         this.bodyBytesMax = bodyBytesMax;
-        this.bodies = new BodyRoom(Math.max(BODIES_BYTES_MAX, bodyBytesMax));
+        this.bodies = new BodyBudget(Math.max(BODIES_BYTES_MAX, bodyBytesMax));
         this.health = health;
         this.hosts = hosts;
         List<MetricSource> sources = new ArrayList<>(metrics);
@@ -128,10 +128,10 @@ public final class HttpPort implements AutoCloseable {
     /** Accepts a connection. At the limit, closes the longest idle connection, or the new one if none is idle. */
     private void accept(Channel channel) {
         if (connections >= CONNECTIONS_MAX) {
-            Channel ends = idle.isEmpty() ? channel : idle.iterator().next();
+            Channel victim = idle.isEmpty() ? channel : idle.iterator().next();
             LOG.debug("closes an HTTP connection, because {} are open", connections);
-            var unused = ends.close();
-            if (ends == channel) {
+            var unused = victim.close();
+            if (victim == channel) {
                 return;
             }
         }

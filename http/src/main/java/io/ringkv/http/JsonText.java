@@ -21,8 +21,8 @@ final class JsonText {
 
     private JsonText() {}
 
-    static Answer answer(Members members) {
-        return Answer.of(200, "application/json", bytes(members));
+    static HttpReply response(Members members) {
+        return HttpReply.of(200, "application/json", bytes(members));
     }
 
     /** Writes bytes as text if they are UTF-8, else as {@code {"b64": ...}}, as {@code kv --output json} does. */

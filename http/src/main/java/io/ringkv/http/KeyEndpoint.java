@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** {@code /v1/keys}: values as raw bytes, versions as ETags, and key listings. */
 public final class KeyEndpoint implements Endpoint {
     /** Longer than the node's own request timeout. */
-    private static final int SECONDS_MAX = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE");
 
@@ -35,19 +35,19 @@ public final class KeyEndpoint implements Endpoint {
 
     @Override
     public boolean serves(String path) {
-        return KeyRequests.isAboutKeys(path);
+        return KeyRequests.isKeyPath(path);
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
-        if (question.path().equals(KeyRequests.LIST) && !question.method().equals("GET")) {
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (httpRequest.path().equals(KeyRequests.LIST) && !httpRequest.method().equals("GET")) {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_KEY.name(),
                             "the key is missing: write it after /v1/keys/; nothing was applied")
                     .with("Allow", "GET, HEAD"));
         }
-        if (!METHODS.contains(question.method())) {
+        if (!METHODS.contains(httpRequest.method())) {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_ARGUMENT.name(),
@@ -56,87 +56,87 @@ public final class KeyEndpoint implements Endpoint {
         }
         Request request;
         try {
-            request = KeyRequests.of(question);
-        } catch (IllegalArgumentException wrong) {
-            return CompletableFuture.completedStage(Problem.of(wrong));
+            request = KeyRequests.of(httpRequest);
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedStage(Problem.of(invalid));
         }
         if (request.verb() != Verb.SCAN
                 && (request.key().length == 0 || request.key().length > keyBytesMax)) {
             return CompletableFuture.completedStage(Problem.refused(
                     400, ErrorCode.BAD_KEY.name(), "a key has 1 to " + keyBytesMax + " bytes"));
         }
-        return ask(request, question)
-                .completeOnTimeout(late(), SECONDS_MAX, TimeUnit.SECONDS)
-                .thenApplyAsync(reply -> answer(question, request, reply));
+        return execute(request, httpRequest)
+                .completeOnTimeout(timeoutReply(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenApplyAsync(reply -> answer(httpRequest, request, reply));
     }
 
     /**
      * Executes a request. A write has only one condition, but {@code If-Match} may list several versions: if a conflict
      * reports one of them as current, the write is retried with it.
      */
-    private CompletableFuture<Reply> ask(Request request, Question question) {
-        return BasicLogin.ask(loop, request, question).thenCompose(reply -> {
-            String present = reply.field("v");
+    private CompletableFuture<Reply> execute(Request request, HttpCall httpRequest) {
+        return BasicLogin.executeAsUser(loop, request, httpRequest).thenCompose(reply -> {
+            String current = reply.field("v");
             if (reply.status() == Status.CONFLICT
-                    && present != null
-                    && !present.equals(request.option(Option.IF))
-                    && KeyRequests.versions(question).contains(present)) {
-                return ask(request.toBuilder().option(Option.IF, present).build(), question);
+                    && current != null
+                    && !current.equals(request.option(Option.IF))
+                    && KeyRequests.versions(httpRequest).contains(current)) {
+                return execute(request.toBuilder().option(Option.IF, current).build(), httpRequest);
             }
             return CompletableFuture.completedFuture(reply);
         });
     }
 
-    private static Reply late() {
+    private static Reply timeoutReply() {
         return Reply.error(
-                ErrorCode.TIMEOUT, "this node did not answer within " + SECONDS_MAX + " s");
+                ErrorCode.TIMEOUT, "this node did not answer within " + TIMEOUT_SECONDS + " s");
     }
 
-    private static Answer answer(Question question, Request request, Reply reply) {
+    private static HttpReply answer(HttpCall httpRequest, Request request, Reply reply) {
         return switch (reply.status()) {
             case ERR -> Problem.of(reply);
             case NOT_FOUND -> Problem.refused(404, "NOT_FOUND", "the key has no value");
             case CONFLICT -> conflict(reply);
-            case VALUE -> value(question, reply);
+            case VALUE -> value(httpRequest, reply);
             default -> request.verb() == Verb.SCAN ? list(reply) : written(request, reply);
         };
     }
 
-    private static Answer conflict(Reply reply) {
-        return tagged(
+    private static HttpReply conflict(Reply reply) {
+        return withETag(
                 Problem.refused(
                         412, "CONFLICT", "the key is not in the state that the request names"),
                 reply);
     }
 
-    private static Answer value(Question question, Reply reply) {
-        String match = question.headers().get(HttpHeaderNames.IF_MATCH);
-        if (match != null && !KeyRequests.isKnown(match, reply.field("v"))) {
+    private static HttpReply value(HttpCall httpRequest, Reply reply) {
+        String match = httpRequest.headers().get(HttpHeaderNames.IF_MATCH);
+        if (match != null && !KeyRequests.matchesETag(match, reply.field("v"))) {
             return conflict(reply);
         }
         byte[] value = reply.block();
-        boolean isKnown = KeyRequests.isKnown(
-                question.headers().get(HttpHeaderNames.IF_NONE_MATCH), reply.field("v"));
-        return tagged(
-                isKnown || value == null
-                        ? Answer.empty(304)
-                        : Answer.of(200, "application/octet-stream", value),
+        boolean notModified = KeyRequests.matchesETag(
+                httpRequest.headers().get(HttpHeaderNames.IF_NONE_MATCH), reply.field("v"));
+        return withETag(
+                notModified || value == null
+                        ? HttpReply.empty(304)
+                        : HttpReply.of(200, "application/octet-stream", value),
                 reply);
     }
 
-    private static Answer written(Request request, Reply reply) {
+    private static HttpReply written(Request request, Reply reply) {
         boolean isNew = "absent".equals(request.option(Option.IF));
-        return tagged(Answer.empty(isNew ? 201 : 204), reply);
+        return withETag(HttpReply.empty(isNew ? 201 : 204), reply);
     }
 
-    private static Answer tagged(Answer answer, Reply reply) {
+    private static HttpReply withETag(HttpReply answer, Reply reply) {
         String version = reply.field("v");
         return version == null ? answer : answer.with("ETag", "\"" + version + "\"");
     }
 
     /** Writes the keys, and the cursor of the next page. */
-    private static Answer list(Reply reply) {
-        return JsonText.answer(json -> {
+    private static HttpReply list(Reply reply) {
+        return JsonText.response(json -> {
             json.writeArrayFieldStart("keys");
             for (ListedKey each : ListedKeys.decode(requireNonNull(reply.block()))) {
                 JsonText.writeBytes(json, each.key());

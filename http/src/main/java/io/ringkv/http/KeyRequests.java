@@ -23,40 +23,40 @@ import java.util.regex.Pattern;
  */
 final class KeyRequests {
     static final String LIST = "/v1/keys";
-    private static final String ONE = LIST + "/";
-    private static final String ONE_IN_BASE64 = "/v1/keys64/";
+    private static final String KEY_PREFIX = LIST + "/";
+    private static final String BASE64_KEY_PREFIX = "/v1/keys64/";
     private static final int KEYS_MAX = 1_000;
-    private static final Pattern TAG = Pattern.compile("\"([0-9]+\\.[0-9]+)\"");
+    private static final Pattern ETAG = Pattern.compile("\"([0-9]+\\.[0-9]+)\"");
 
     private KeyRequests() {}
 
-    static boolean isAboutKeys(String path) {
-        return path.equals(LIST) || path.startsWith(ONE) || path.startsWith(ONE_IN_BASE64);
+    static boolean isKeyPath(String path) {
+        return path.equals(LIST) || path.startsWith(KEY_PREFIX) || path.startsWith(BASE64_KEY_PREFIX);
     }
 
-    static Request of(Question question) {
-        if (question.path().equals(LIST)) {
-            return list(question);
+    static Request of(HttpCall httpRequest) {
+        if (httpRequest.path().equals(LIST)) {
+            return list(httpRequest);
         }
-        if (question.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
+        if (httpRequest.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
             throw new IllegalArgumentException(
                     "a value is written as a whole, without Content-Range");
         }
-        Request.Builder request = switch (question.method()) {
-            case "PUT" -> Request.builder(Verb.PUT).value(question.body());
+        Request.Builder request = switch (httpRequest.method()) {
+            case "PUT" -> Request.builder(Verb.PUT).value(httpRequest.body());
             case "DELETE" -> Request.builder(Verb.DELETE);
             default -> Request.builder(Verb.GET);
         };
-        request.key(key(question.path()));
-        if (question.method().equals("PUT")) {
-            Parameters.check(question, "level", "database", "ttl");
-            Parameters.copy(question, "ttl", request, Option.TTL);
+        request.key(key(httpRequest.path()));
+        if (httpRequest.method().equals("PUT")) {
+            Parameters.check(httpRequest, "level", "database", "ttl");
+            Parameters.copy(httpRequest, "ttl", request, Option.TTL);
         } else {
-            Parameters.check(question, "level", "database");
+            Parameters.check(httpRequest, "level", "database");
         }
-        Parameters.copy(question, "level", request, Option.LEVEL);
-        Parameters.copy(question, "database", request, Option.DB);
-        String condition = question.method().equals("GET") ? null : condition(question);
+        Parameters.copy(httpRequest, "level", request, Option.LEVEL);
+        Parameters.copy(httpRequest, "database", request, Option.DB);
+        String condition = httpRequest.method().equals("GET") ? null : condition(httpRequest);
         if (condition != null) {
             request.option(Option.IF, condition);
         }
@@ -68,9 +68,9 @@ final class KeyRequests {
         return made;
     }
 
-    private static Request list(Question question) {
-        Parameters.check(question, "prefix", "limit", "cursor", "database");
-        String limit = question.parameter("limit");
+    private static Request list(HttpCall httpRequest) {
+        Parameters.check(httpRequest, "prefix", "limit", "cursor", "database");
+        String limit = httpRequest.parameter("limit");
         if (limit != null && !limit.matches("[1-9][0-9]{0,8}")) {
             throw new IllegalArgumentException("limit is a number from 1, not " + limit);
         }
@@ -79,12 +79,12 @@ final class KeyRequests {
                 .option(
                         Option.LIMIT,
                         limit == null ? KEYS_MAX : Math.min(KEYS_MAX, Long.parseLong(limit)));
-        String cursor = question.parameter("cursor");
+        String cursor = httpRequest.parameter("cursor");
         if (cursor != null && !cursor.isEmpty()) {
             request.option(Option.CURSOR, UrlCursor.parse(cursor));
         }
-        Parameters.copy(question, "database", request, Option.DB);
-        String prefix = question.parameter("prefix");
+        Parameters.copy(httpRequest, "database", request, Option.DB);
+        String prefix = httpRequest.parameter("prefix");
         if (prefix != null && !prefix.isEmpty()) {
             request.argument(prefix);
         }
@@ -92,9 +92,9 @@ final class KeyRequests {
     }
 
     /** Returns the write's condition; null for none. */
-    private static @Nullable String condition(Question question) {
-        String match = question.headers().get(HttpHeaderNames.IF_MATCH);
-        String noneMatch = question.headers().get(HttpHeaderNames.IF_NONE_MATCH);
+    private static @Nullable String condition(HttpCall httpRequest) {
+        String match = httpRequest.headers().get(HttpHeaderNames.IF_MATCH);
+        String noneMatch = httpRequest.headers().get(HttpHeaderNames.IF_NONE_MATCH);
         if (noneMatch != null) {
             if (!noneMatch.trim().equals("*") || match != null) {
                 throw new IllegalArgumentException(
@@ -105,19 +105,19 @@ final class KeyRequests {
         if (match == null || match.trim().equals("*")) {
             return match == null ? null : "present";
         }
-        return versions(question).get(0);
+        return versions(httpRequest).get(0);
     }
 
     /** Returns the versions in the {@code If-Match} of a write; none without the header, or for {@code *}. */
-    static List<String> versions(Question question) {
-        String match = String.join(",", question.headers().getAll(HttpHeaderNames.IF_MATCH));
-        if (!question.headers().contains(HttpHeaderNames.IF_MATCH)
+    static List<String> versions(HttpCall httpRequest) {
+        String match = String.join(",", httpRequest.headers().getAll(HttpHeaderNames.IF_MATCH));
+        if (!httpRequest.headers().contains(HttpHeaderNames.IF_MATCH)
                 || match.trim().equals("*")) {
             return List.of();
         }
         List<String> versions = new ArrayList<>();
         for (String tag : match.split(",", -1)) {
-            Matcher version = TAG.matcher(tag.trim());
+            Matcher version = ETAG.matcher(tag.trim());
             if (!version.matches()) {
                 throw new IllegalArgumentException(
                         "If-Match takes ETags as a reply had them, such as \"17.812\", or *");
@@ -128,7 +128,7 @@ final class KeyRequests {
     }
 
     /** Whether a header with ETags matches this version. */
-    static boolean isKnown(@Nullable String tags, @Nullable String version) {
+    static boolean matchesETag(@Nullable String tags, @Nullable String version) {
         return tags != null
                 && (tags.trim().equals("*")
                         || Arrays.stream(tags.split(","))
@@ -138,10 +138,10 @@ final class KeyRequests {
     }
 
     private static byte[] key(String path) {
-        if (path.startsWith(ONE_IN_BASE64)) {
-            return Base64.getUrlDecoder().decode(path.substring(ONE_IN_BASE64.length()));
+        if (path.startsWith(BASE64_KEY_PREFIX)) {
+            return Base64.getUrlDecoder().decode(path.substring(BASE64_KEY_PREFIX.length()));
         }
-        return percentDecoded(path.substring(ONE.length()));
+        return percentDecoded(path.substring(KEY_PREFIX.length()));
     }
 
     /** Decodes the key once, and leaves everything else as it is: a slash or two dots are part of the key. */

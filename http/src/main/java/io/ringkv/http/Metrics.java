@@ -70,7 +70,7 @@ public final class Metrics {
      *
      * @param p50Micros the median, in microseconds
      */
-    public Metrics recent(String name, String help, long count, long p50Micros, long p99Micros) {
+    public Metrics summary(String name, String help, long count, long p50Micros, long p99Micros) {
         all.add(SummarySnapshot.builder()
                 .name(PREFIX + name)
                 .help(help)

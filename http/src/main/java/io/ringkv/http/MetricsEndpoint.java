@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code /metrics}: the metrics of this process, in the Prometheus or OpenMetrics text format. */
 public final class MetricsEndpoint implements Endpoint {
-    private static final int SECONDS_MAX = 5;
+    private static final int TIMEOUT_SECONDS = 5;
 
     private final List<MetricSource> sources;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
@@ -34,33 +34,33 @@ public final class MetricsEndpoint implements Endpoint {
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
-        if (!question.method().equals("GET")) {
-            return CompletableFuture.completedStage(Answer.onlyGet());
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("GET")) {
+            return CompletableFuture.completedStage(HttpReply.onlyGet());
         }
         ExpositionFormatWriter writer =
-                formats.findWriter(question.headers().get(HttpHeaderNames.ACCEPT));
+                formats.findWriter(httpRequest.headers().get(HttpHeaderNames.ACCEPT));
         CompletableFuture<MetricSnapshots.Builder> all =
                 CompletableFuture.completedFuture(MetricSnapshots.builder());
         for (MetricSource source : sources) {
-            all = all.thenCombine(source.read(), (together, part) -> {
-                part.snapshots().forEach(together::metricSnapshot);
-                return together;
+            all = all.thenCombine(source.read(), (merged, part) -> {
+                part.snapshots().forEach(merged::metricSnapshot);
+                return merged;
             });
         }
-        return all.orTimeout(SECONDS_MAX, TimeUnit.SECONDS).thenApply(together -> {
-            jvm.scrape().forEach(together::metricSnapshot);
-            return write(writer, together.build());
+        return all.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).thenApply(merged -> {
+            jvm.scrape().forEach(merged::metricSnapshot);
+            return write(writer, merged.build());
         });
     }
 
-    private static Answer write(ExpositionFormatWriter writer, MetricSnapshots metrics) {
+    private static HttpReply write(ExpositionFormatWriter writer, MetricSnapshots metrics) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             writer.write(text, metrics);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Answer.of(200, writer.getContentType(), text.toByteArray());
+        return HttpReply.of(200, writer.getContentType(), text.toByteArray());
     }
 }

@@ -7,12 +7,12 @@ import java.util.concurrent.CompletionStage;
 public final class NoKeysEndpoint implements Endpoint {
     @Override
     public boolean serves(String path) {
-        return KeyRequests.isAboutKeys(path) || path.equals(FollowEndpoint.PATH);
+        return KeyRequests.isKeyPath(path) || path.equals(FollowEndpoint.PATH);
     }
 
     @Override
-    public CompletionStage<Answer> answer(Question question) {
-        return CompletableFuture.completedStage(Answer.text(
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        return CompletableFuture.completedStage(HttpReply.text(
                 404,
                 "a coordinator holds no keys; nothing was applied. Use a node's HTTP port, by default"
                         + " 2000 above its port in /v1/nodes, such as 7001"));

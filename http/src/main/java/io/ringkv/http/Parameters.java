@@ -19,8 +19,8 @@ final class Parameters {
     private Parameters() {}
 
     /** Rejects an unknown parameter, since the client expects it to have an effect. */
-    static void check(Question question, String... known) {
-        for (String name : question.parameters().keySet()) {
+    static void check(HttpCall httpRequest, String... known) {
+        for (String name : httpRequest.parameters().keySet()) {
             if (!List.of(known).contains(name)) {
                 throw new IllegalArgumentException("nothing was applied: '" + name
                         + "' is not a parameter of this request, which accepts "
@@ -31,7 +31,7 @@ final class Parameters {
     }
 
     /** Copies a parameter, if present, to the corresponding protocol option. */
-    static void copy(Question from, String parameter, Request.Builder to, Option option) {
+    static void copy(HttpCall from, String parameter, Request.Builder to, Option option) {
         String value = from.parameter(parameter);
         if (value == null) {
             return;

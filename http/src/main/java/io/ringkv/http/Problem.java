@@ -13,23 +13,23 @@ final class Problem {
     private Problem() {}
 
     /** @param reply an error */
-    static Answer of(Reply reply) {
+    static HttpReply of(Reply reply) {
         if (reply.isError(ErrorCode.NOT_LOGGED_IN)) {
             return notLoggedIn(reply.text());
         }
         ErrorClass known = Objects.requireNonNullElse(reply.errorClass(), ErrorClass.UNKNOWN);
         String code = Objects.requireNonNullElse(reply.errorCode(), "");
-        Answer answer = of(status(known, code), known, code, reply.text());
-        return known == ErrorClass.BUSY ? answer.with("Retry-After", "1") : answer;
+        HttpReply response = of(status(known, code), known, code, reply.text());
+        return known == ErrorClass.BUSY ? response.with("Retry-After", "1") : response;
     }
 
     /** Returns the 401 response that makes browsers prompt for a user and password. */
-    static Answer notLoggedIn(String text) {
+    static HttpReply notLoggedIn(String text) {
         return of(401, ErrorClass.AUTH, ErrorCode.NOT_LOGGED_IN.name(), text)
                 .with("WWW-Authenticate", "Basic realm=\"RingKV\", charset=\"UTF-8\"");
     }
 
-    static Answer tlsRequired() {
+    static HttpReply tlsRequired() {
         return of(
                 403,
                 ErrorClass.AUTH,
@@ -48,17 +48,17 @@ final class Problem {
         };
     }
 
-    /** @param wrong its message tells the client what is wrong with the request */
-    static Answer of(IllegalArgumentException wrong) {
-        return refused(400, ErrorCode.BAD_ARGUMENT.name(), String.valueOf(wrong.getMessage()));
+    /** @param invalid its message tells the client what is wrong with the request */
+    static HttpReply of(IllegalArgumentException invalid) {
+        return refused(400, ErrorCode.BAD_ARGUMENT.name(), String.valueOf(invalid.getMessage()));
     }
 
     /** Returns an error for a request that was rejected before it reached the node core. */
-    static Answer refused(int status, String code, String text) {
+    static HttpReply refused(int status, String code, String text) {
         return of(status, ErrorClass.FATAL, code, text);
     }
 
-    static Answer of(int status, ErrorClass errorClass, String code, String text) {
+    static HttpReply of(int status, ErrorClass errorClass, String code, String text) {
         byte[] body = JsonText.bytes(json -> {
             json.writeStringField("title", text);
             json.writeNumberField("status", status);
@@ -70,6 +70,6 @@ final class Problem {
                 json.writeBooleanField("applied", false);
             }
         });
-        return Answer.of(status, TYPE, body);
+        return HttpReply.of(status, TYPE, body);
     }
 }

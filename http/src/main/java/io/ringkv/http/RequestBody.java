@@ -12,13 +12,13 @@ import java.io.ByteArrayOutputStream;
 final class RequestBody {
     private static final int TOO_LONG = 413;
 
-    private final BodyRoom room;
+    private final BodyBudget budget;
     private final int bytesMax;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private @Nullable Answer refusal;
+    private @Nullable HttpReply refusal;
 
-    RequestBody(BodyRoom room, int bytesMax) {
-        this.room = room;
+    RequestBody(BodyBudget budget, int bytesMax) {
+        this.budget = budget;
         this.bytesMax = bytesMax;
     }
 
@@ -29,7 +29,7 @@ final class RequestBody {
         }
         if (bytes.size() + (long) length > bytesMax) {
             refuse(tooLong(bytesMax));
-        } else if (!room.take(length)) {
+        } else if (!budget.tryReserve(length)) {
             refuse(Problem.of(
                             503,
                             ErrorClass.RETRY,
@@ -43,7 +43,7 @@ final class RequestBody {
         }
     }
 
-    static Answer tooLong(int bytesMax) {
+    static HttpReply tooLong(int bytesMax) {
         return Problem.of(
                 TOO_LONG,
                 ErrorClass.FATAL,
@@ -55,14 +55,14 @@ final class RequestBody {
         return refusal != null && refusal.status() == TOO_LONG;
     }
 
-    private void refuse(Answer why) {
+    private void refuse(HttpReply why) {
         free();
         refusal = why;
     }
 
     /** Returns the error response for a rejected body; null if the body is fine. */
     @Nullable
-    Answer refusal() {
+    HttpReply refusal() {
         return refusal;
     }
 
@@ -72,7 +72,7 @@ final class RequestBody {
 
     /** Returns the memory to the budget, once the response is sent or the connection has closed. */
     void free() {
-        room.free(bytes.size());
+        budget.free(bytes.size());
         bytes.reset();
     }
 }

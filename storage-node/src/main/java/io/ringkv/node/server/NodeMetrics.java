@@ -126,7 +126,7 @@ final class NodeMetrics implements MetricSource {
 
     private static void recent(
             Metrics metrics, Map<String, Long> counts, String item, String metric, String help) {
-        metrics.recent(
+        metrics.summary(
                 metric,
                 help,
                 counts.getOrDefault(item + "s", 0L),

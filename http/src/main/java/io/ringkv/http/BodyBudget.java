@@ -1,16 +1,16 @@
 package io.ringkv.http;
 
 /** The memory budget for the bodies of all in-flight requests. Used only on the HTTP thread. */
-final class BodyRoom {
+final class BodyBudget {
     private final long bytesMax;
     private long bytes;
 
-    BodyRoom(long bytesMax) {
+    BodyBudget(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
     /** Reserves memory for part of a body. Returns false if the budget is exhausted. */
-    boolean take(int more) {
+    boolean tryReserve(int more) {
         if (bytes + more > bytesMax) {
             return false;
         }

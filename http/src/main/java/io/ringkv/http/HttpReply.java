@@ -12,35 +12,35 @@ import java.util.function.Consumer;
 /**
  * The response to one HTTP request. The body must not be modified afterwards.
  *
- * @param rest streams the body for as long as the connection lasts; null for a complete body
+ * @param streamer streams the body for as long as the connection lasts; null for a complete body
  */
-public record Answer(
+public record HttpReply(
         int status,
         String type,
         byte[] body,
         Map<String, String> headers,
-        @Nullable Consumer<Channel> rest) {
+        @Nullable Consumer<Channel> streamer) {
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    public static Answer of(int status, String type, byte[] body) {
-        return new Answer(status, type, body, Map.of(), null);
+    public static HttpReply of(int status, String type, byte[] body) {
+        return new HttpReply(status, type, body, Map.of(), null);
     }
 
     /** Returns a streaming response. */
-    static Answer endless(String type, Consumer<Channel> rest) {
-        return new Answer(200, type, new byte[0], Map.of(), rest);
+    static HttpReply streaming(String type, Consumer<Channel> streamer) {
+        return new HttpReply(200, type, new byte[0], Map.of(), streamer);
     }
 
     /** Returns a one-line plain text response. */
-    public static Answer text(int status, String line) {
+    public static HttpReply text(int status, String line) {
         return of(status, TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    static Answer empty(int status) {
+    static HttpReply empty(int status) {
         return of(status, TEXT, new byte[0]);
     }
 
-    static Answer onlyGet() {
+    static HttpReply onlyGet() {
         return text(405, "only GET and HEAD are known here").with("Allow", "GET, HEAD");
     }
 
@@ -49,9 +49,9 @@ public record Answer(
         return status != 204 && status != 304;
     }
 
-    public Answer with(String header, String value) {
+    public HttpReply with(String header, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
-        return new Answer(status, type, body, more, rest);
+        return new HttpReply(status, type, body, more, streamer);
     }
 }

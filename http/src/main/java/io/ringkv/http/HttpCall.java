@@ -16,7 +16,7 @@ import java.util.Map;
  * @param address the client's IP address
  * @param certifiedUser the user named by the client certificate; empty if there is none
  */
-public record Question(
+public record HttpCall(
         String method,
         String path,
         Map<String, List<String>> parameters,
