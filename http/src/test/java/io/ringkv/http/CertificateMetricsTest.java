@@ -34,7 +34,7 @@ class CertificateMetricsTest {
     }
 
     @Test
-    void the_end_of_the_certificate_is_a_metric_if_there_is_one() throws Exception {
+    void the_certificate_expiry_is_a_metric_if_there_is_a_certificate() throws Exception {
         TestCertificate made = TestCertificate.make();
         Tls options = new Tls(
                 made.writeCertificate(dir.resolve("cert.pem")),

@@ -40,19 +40,19 @@ class FollowEndpointTest {
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failure::set);
-    private final Followed followed = new Followed(loop.network());
+    private final FeedActor feed = new FeedActor(loop.network());
     private int port;
     private ServerTls plain;
     private HttpPort http;
 
     /** An actor that records its requests, and through which the test sends pushes. */
-    private static final class Followed implements Actor {
+    private static final class FeedActor implements Actor {
         final Network network;
-        final BlockingQueue<Request> asked = new LinkedBlockingQueue<>();
-        final BlockingQueue<Long> left = new LinkedBlockingQueue<>();
+        final BlockingQueue<Request> received = new LinkedBlockingQueue<>();
+        final BlockingQueue<Long> closed = new LinkedBlockingQueue<>();
         long connection;
 
-        Followed(Network network) {
+        FeedActor(Network network) {
             this.network = network;
         }
 
@@ -60,12 +60,12 @@ class FollowEndpointTest {
         public void request(long now, long from, long sequence, Request request) {
             connection = from;
             network.answer(from, sequence, Reply.ok());
-            asked.add(request);
+            received.add(request);
         }
 
         @Override
         public void disconnected(long now, long ended) {
-            left.add(ended);
+            closed.add(ended);
         }
 
         @Override
@@ -92,7 +92,7 @@ class FollowEndpointTest {
 
     @BeforeEach
     void start() throws IOException {
-        loop.run(followed);
+        loop.run(feed);
         port = TestPorts.next();
         plain = ServerTls.open(null, "");
         http = HttpPort.open(
@@ -129,7 +129,7 @@ class FollowEndpointTest {
     }
 
     private void push(Push push) {
-        loop.execute(actor -> followed.network.push(followed.connection, push));
+        loop.execute(actor -> feed.network.push(feed.connection, push));
     }
 
     private static String nextData(BufferedReader lines) throws IOException {
@@ -141,30 +141,30 @@ class FollowEndpointTest {
     }
 
     @Test
-    void changes_come_as_events_until_the_client_leaves() throws Exception {
+    void changes_are_sent_as_events_until_the_client_disconnects() throws Exception {
         String cursor = "abc";
         try (Socket socket = send(
                         "POST /v1/follow?prefix=a%20b&database=1 HTTP/1.1\r\nHost: localhost\r\n"
                                 + "Content-Length: 3\r\n\r\n" + cursor);
                 BufferedReader lines = new BufferedReader(
                         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
-            Request asked = followed.asked.take();
-            assertThat(asked.argument(0)).isEqualTo("a b");
-            assertThat(asked.database()).isEqualTo(1);
-            assertThat(asked.value()).asString(StandardCharsets.UTF_8).isEqualTo(cursor);
+            Request received = feed.received.take();
+            assertThat(received.argument(0)).isEqualTo("a b");
+            assertThat(received.database()).isEqualTo(1);
+            assertThat(received.value()).asString(StandardCharsets.UTF_8).isEqualTo(cursor);
             push(Push.of("GAP").with("slots", "1-2"));
             push(Push.of("CURSOR").withBlock(new byte[] {'c'}));
             assertThat(nextData(lines)).isEqualTo("data: {\"slots\":\"1-2\"}");
             assertThat(nextData(lines)).isEqualTo("data: {\"behind\":0}");
         }
-        assertThat(followed.left.take()).isEqualTo(followed.connection);
+        assertThat(feed.closed.take()).isEqualTo(feed.connection);
     }
 
     @Test
     void the_actor_learns_how_much_a_client_leaves_unread() throws Exception {
         try (Socket socket =
                 send("GET /v1/follow HTTP/1.1\r\nHost: localhost\r\nLast-Event-ID: xyz\r\n\r\n")) {
-            assertThat(followed.asked.take().value())
+            assertThat(feed.received.take().value())
                     .asString(StandardCharsets.UTF_8)
                     .isEqualTo("xyz");
             BlockingQueue<Long> unsent = new LinkedBlockingQueue<>();
@@ -172,10 +172,10 @@ class FollowEndpointTest {
             while (most < 10 * VALUE_BYTES) {
                 push(Push.of("END").withText("x".repeat(VALUE_BYTES)));
                 loop.execute(
-                        actor -> unsent.add(followed.network.unsentBytes(followed.connection)));
+                        actor -> unsent.add(feed.network.unsentBytes(feed.connection)));
                 most = unsent.take();
             }
-            loop.execute(actor -> followed.network.close(followed.connection));
+            loop.execute(actor -> feed.network.close(feed.connection));
             BufferedReader lines = new BufferedReader(
                     new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
             assertThat(nextData(lines)).contains("\"why\":\"xxx");

@@ -158,7 +158,7 @@ class HttpPortTest {
     }
 
     @Test
-    void where_tls_is_required_only_probes_go_without(@TempDir Path dir) throws Exception {
+    void when_tls_is_required_only_probes_may_use_plaintext(@TempDir Path dir) throws Exception {
         TestCertificate made = TestCertificate.make();
         Tls required = new Tls(
                 made.writeCertificate(dir.resolve("cert.pem")),
@@ -191,8 +191,8 @@ class HttpPortTest {
     @Test
     void a_certificate_logs_its_client_in(@TempDir Path dir) throws Exception {
         TestCertificate made = TestCertificate.make();
-        Path authority = made.writeCertificate(dir.resolve("cert.pem"));
-        Tls named = new Tls(authority, made.writeKey(dir.resolve("key.pem")), false, authority);
+        Path caFile = made.writeCertificate(dir.resolve("cert.pem"));
+        Tls named = new Tls(caFile, made.writeKey(dir.resolve("key.pem")), false, caFile);
         Users users = Users.NONE
                 .with("app", List.of("on", "~*", "+@all"))
                 .with("default", List.of("-@all"));
@@ -207,15 +207,15 @@ class HttpPortTest {
         }
     }
 
-    private int statusFor(SSLContext who) throws Exception {
-        HttpClient secure = HttpClient.newBuilder().sslContext(who).build();
+    private int statusFor(SSLContext clientContext) throws Exception {
+        HttpClient secure = HttpClient.newBuilder().sslContext(clientContext).build();
         HttpRequest read =
                 HttpRequest.newBuilder(URI.create(url("https", "/v1/keys/no"))).build();
         return secure.send(read, BodyHandlers.discarding()).statusCode();
     }
 
     @Test
-    void a_write_names_the_state_that_it_expects() throws Exception {
+    void requests_can_be_conditional_on_the_etag() throws Exception {
         byte[] value = {1};
         HttpResponse<byte[]> first = send("PUT", "/v1/keys/k", value, "If-None-Match", "*");
         assertThat(first.statusCode()).isEqualTo(201);
@@ -235,7 +235,7 @@ class HttpPortTest {
     }
 
     @Test
-    void a_write_may_name_several_versions() throws Exception {
+    void if_match_may_list_several_etags() throws Exception {
         byte[] value = {1};
         String tags = "\"9.9\", " + tag(send("PUT", "/v1/keys/k", value));
 
@@ -321,7 +321,7 @@ class HttpPortTest {
     }
 
     @Test
-    void a_page_from_a_public_name_gets_nothing() throws Exception {
+    void an_unlisted_public_host_name_is_rejected() throws Exception {
         assertThat(livez("evil.example.com"))
                 .startsWith("HTTP/1.1 421 ")
                 .contains("application/problem+json", "\"applied\":false");
@@ -347,7 +347,7 @@ class HttpPortTest {
     }
 
     @Test
-    void requests_that_come_together_are_answered_in_their_order() throws IOException {
+    void pipelined_requests_get_their_responses_in_order() throws IOException {
         String put = "PUT /v1/keys/p HTTP/1.1\r\nHost: n\r\nContent-Length: 1\r\n\r\n";
         String get = "GET /v1/keys/p HTTP/1.1\r\nHost: n\r\n\r\n";
         String last = "GET /livez HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n";
@@ -355,33 +355,33 @@ class HttpPortTest {
             socket.getOutputStream()
                     .write((put + "1" + get + put + "2" + get + last)
                             .getBytes(StandardCharsets.ISO_8859_1));
-            String answers =
+            String responses =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            assertThat(Pattern.compile("HTTP/1.1 ([0-9]+)").matcher(answers).results())
+            assertThat(Pattern.compile("HTTP/1.1 ([0-9]+)").matcher(responses).results())
                     .extracting(status -> status.group(1))
                     .containsExactly("204", "200", "204", "200", "200");
-            assertThat(answers).containsSubsequence("\r\n\r\n1", "\r\n\r\n2", "\r\n\r\nlive");
+            assertThat(responses).containsSubsequence("\r\n\r\n1", "\r\n\r\n2", "\r\n\r\nlive");
         }
     }
 
     @Test
-    void a_request_that_finds_no_room_is_refused_after_the_answers_before_it() throws IOException {
+    void a_request_over_the_body_budget_is_rejected_after_the_earlier_responses() throws IOException {
         List<Socket> slow = new ArrayList<>();
         byte[] most = new byte[VALUE_BYTES_MAX - 1];
         String head = "PUT /v1/keys/slow HTTP/1.1\r\nHost: n\r\nContent-Length: " + VALUE_BYTES_MAX
                 + "\r\n\r\n";
         try {
             String first = "PUT /v1/keys/first HTTP/1.1\r\nHost: n\r\nContent-Length: 1\r\n\r\n1";
-            String answers = "";
-            while (!answers.contains(" 503 ")) {
+            String responses = "";
+            while (!responses.contains(" 503 ")) {
                 Socket upload = new Socket("127.0.0.1", port);
                 slow.add(upload);
                 upload.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));
                 upload.getOutputStream().write(most);
-                answers = pipelined(first + head.replace("slow", "none"), most);
-                assertThat(answers).startsWith("HTTP/1.1 204 ");
+                responses = pipelined(first + head.replace("slow", "none"), most);
+                assertThat(responses).startsWith("HTTP/1.1 204 ");
             }
-            assertThat(answers).contains("\"applied\":false");
+            assertThat(responses).contains("\"applied\":false");
         } finally {
             for (Socket upload : slow) {
                 upload.close();
@@ -402,7 +402,7 @@ class HttpPortTest {
     }
 
     @Test
-    void idle_connections_make_room_for_those_who_ask() throws Exception {
+    void idle_connections_are_closed_to_admit_new_ones() throws Exception {
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 1_100; i++) {
@@ -418,7 +418,7 @@ class HttpPortTest {
     }
 
     @Test
-    void metrics_count_what_became_of_requests() throws Exception {
+    void metrics_count_requests_by_outcome() throws Exception {
         send("PUT", "/v1/keys/a", new byte[1]);
         get("/v1/keys/a");
         get("/v1/keys/b");
@@ -436,7 +436,7 @@ class HttpPortTest {
     }
 
     @Test
-    void a_process_is_ready_when_it_answers_and_until_it_stops() throws Exception {
+    void readiness_reflects_the_health_check_and_shutdown() throws Exception {
         assertThat(get("/livez").statusCode()).isEqualTo(200);
         HttpResponse<byte[]> notReady = get("/readyz");
         assertThat(notReady.statusCode()).isEqualTo(503);
@@ -447,7 +447,7 @@ class HttpPortTest {
     }
 
     @Test
-    void a_port_that_was_asked_for_must_be_free() {
+    void an_explicit_port_must_be_free() {
         assertThatThrownBy(() -> open(port))
                 .hasRootCauseInstanceOf(IOException.class)
                 .hasMessageContaining("cannot listen for HTTP on 127.0.0.1:" + port)
