@@ -71,7 +71,7 @@ final class OptionSet {
             DATA_ID,
             EPOCH,
             MODE);
-    static final OptionSet PLACE = of(DB);
+    static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet VIEW = of(IF_NEWER);
     static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet WRITE =

@@ -57,8 +57,8 @@ public final class Refusal implements Inbound {
 
     @Override
     public String toString() {
-        String answer =
+        String content =
                 reply == null ? (raw == null ? 0 : raw.length) + " bytes" : reply.toString();
-        return "Refusal[" + answer + (closes ? ", closes]" : "]");
+        return "Refusal[" + content + (closes ? ", closes]" : "]");
     }
 }

@@ -123,8 +123,8 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         byte[] block = block();
         long bytes = block == null ? 0 : block.length;
         for (int i = 0; i < items.size(); i++) {
-            byte[] ofItem = items.get(i).block();
-            bytes += ofItem == null ? 0 : ofItem.length;
+            byte[] itemBlock = items.get(i).block();
+            bytes += itemBlock == null ? 0 : itemBlock.length;
         }
         return bytes;
     }

@@ -278,12 +278,12 @@ public final class Request implements Inbound {
         return switch (verb) {
             case BATCH -> parts.stream().anyMatch(Request::changes);
             case EVAL -> !has(Option.READ_ONLY);
-            default -> writes() || verb.changesCluster() && !onlyShows();
+            default -> writes() || verb.changesCluster() && !isPlanOrStatus();
         };
     }
 
     /** Whether this is an administrative request that changes nothing, and only shows a plan or a status. */
-    private boolean onlyShows() {
+    private boolean isPlanOrStatus() {
         return switch (verb) {
             case DRAIN, REMOVE_NODE, SET_REPLICAS -> has(Option.PLAN);
             case REBALANCE, REPAIR ->

@@ -34,12 +34,12 @@ public enum Verb {
     SLOWLOG(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     LOG_LEVEL(ANY, EVERYONE, OTHER, Shape.words(1, 2), OptionSet.NONE, NOW),
 
-    GET_NODES_FOR_KEY(CLIENT, EVERYONE, OTHER, Shape.KEY, OptionSet.PLACE, NOW),
+    GET_NODES_FOR_KEY(CLIENT, EVERYONE, OTHER, Shape.KEY, OptionSet.KEY_LOCATION, NOW),
     LIST_NODES(CLIENT, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
     GET_VIEW(CLIENT, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.VIEW, NOW),
     SUBSCRIBE_VIEW(CLIENT, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
     STATUS(CLIENT, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
-    EXPLAIN(CLIENT, COORDINATOR, OTHER, Shape.KEY, OptionSet.PLACE, NOW),
+    EXPLAIN(CLIENT, COORDINATOR, OTHER, Shape.KEY, OptionSet.KEY_LOCATION, NOW),
     ACKNOWLEDGE_LOSS(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 1), OptionSet.NONE, NOW),
     ACCEPT_LOSS(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 1), OptionSet.NONE, NOW),
     SET_REPLICAS(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 1), OptionSet.CHANGE, NOW),
@@ -218,11 +218,11 @@ public enum Verb {
     public static @Nullable Verb nearest(String name) {
         String upper = OtherNames.here(name).toUpperCase(Locale.ROOT);
         Verb nearest = null;
-        int least = Math.min(3, (upper.length() + 1) / 2 + 1);
+        int minDistance = Math.min(3, (upper.length() + 1) / 2 + 1);
         for (Verb verb : values()) {
             int distance = EditDistance.between(upper, verb.name());
-            if (verb.supported() && distance < least) {
-                least = distance;
+            if (verb.supported() && distance < minDistance) {
+                minDistance = distance;
                 nearest = verb;
             }
         }

@@ -12,10 +12,10 @@ package io.ringkv.protocol;
  * @param reply a healthy cluster's reply to the example, its lines separated by LF
  */
 public record VerbHelp(String syntax, String summary, String example, String reply) {
-    private static final String DATA =
+    private static final String READ_OPTIONS =
             " [--level=one|quorum|all] [--timeout=2s] [--epoch=n] [--trace=id]";
-    private static final String CHANGE =
-            DATA + " [--if=version|absent|present] [--request-id=id [--settled=n]]";
+    private static final String WRITE_OPTIONS =
+            READ_OPTIONS + " [--if=version|absent|present] [--request-id=id [--settled=n]]";
 
     static VerbHelp of(Verb verb) {
         return switch (verb) {
@@ -238,7 +238,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK epoch=18");
             case PUT ->
                 help(
-                        "PUT" + CHANGE
+                        "PUT" + WRITE_OPTIONS
                                 + " [--ttl=30s|--until=ms|--keep-ttl] [--get] [--length=n]"
                                 + " [--key-length=n] key value",
                         "Stores a value under a key, and replies once enough replicas have it.",
@@ -246,50 +246,50 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK v=17.812 acks=2/3");
             case GET ->
                 help(
-                        "GET" + DATA + " [--key-length=n] key",
+                        "GET" + READ_OPTIONS + " [--key-length=n] key",
                         "Returns the newest value of a key; with --level=one, the value on the node that receives the request, which may be older.",
                         "GET user:alice",
                         "VALUE 5 v=17.812\nhello");
             case DELETE ->
                 help(
-                        "DELETE" + CHANGE + " [--get] [--key-length=n] key",
+                        "DELETE" + WRITE_OPTIONS + " [--get] [--key-length=n] key",
                         "Removes a key; writes nothing if the key is absent.",
                         "DELETE user:alice",
                         "OK v=17.814 existed=1");
             case EXISTS ->
                 help(
-                        "EXISTS" + DATA + " [--key-length=n] key",
+                        "EXISTS" + READ_OPTIONS + " [--key-length=n] key",
                         "Says whether a key has a value, without sending it.",
                         "EXISTS user:alice",
                         "OK v=17.812");
             case EXPIRE ->
                 help(
-                        "EXPIRE" + CHANGE
+                        "EXPIRE" + WRITE_OPTIONS
                                 + " --ttl=1h|--until=ms [--has=none|some|sooner|later] [--get] key",
                         "Sets when a key expires; --has is a condition on its current expiry.",
                         "EXPIRE --ttl=1h user:alice",
                         "OK v=17.813 acks=2/3");
             case PERSIST ->
                 help(
-                        "PERSIST" + CHANGE + " [--get] key",
+                        "PERSIST" + WRITE_OPTIONS + " [--get] key",
                         "Removes the expiry of a key.",
                         "PERSIST user:alice",
                         "OK v=17.814 acks=2/3");
             case TOUCH ->
                 help(
-                        "TOUCH" + CHANGE + " key",
+                        "TOUCH" + WRITE_OPTIONS + " key",
                         "Marks a key as used.",
                         "TOUCH user:alice",
                         "OK v=17.813");
             case COPY ->
                 help(
-                        "COPY" + CHANGE + " key to",
+                        "COPY" + WRITE_OPTIONS + " key to",
                         "Copies the value and the expiry of a key to another key in the same slot.",
                         "COPY {user:1}mail {user:1}old",
                         "OK v=17.815 acks=2/3");
             case RENAME ->
                 help(
-                        "RENAME" + CHANGE + " key to",
+                        "RENAME" + WRITE_OPTIONS + " key to",
                         "Renames a key within its slot, and keeps its expiry.",
                         "RENAME {user:1}new {user:1}mail",
                         "OK v=17.816 acks=2/3");
@@ -327,25 +327,25 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK place=17.816");
             case INCR ->
                 help(
-                        "INCR" + CHANGE + " [--by=n] key",
+                        "INCR" + WRITE_OPTIONS + " [--by=n] key",
                         "Increments an integer or a decimal number; an absent key counts as 0.",
                         "INCR --by=5 visits",
                         "OK v=17.815 value=5 acks=2/3");
             case APPEND ->
                 help(
-                        "APPEND" + CHANGE + " [--at=byte] [--length=n] key text",
+                        "APPEND" + WRITE_OPTIONS + " [--at=byte] [--length=n] key text",
                         "Writes text at the end of a value, or at a byte offset.",
                         "APPEND log hello",
                         "OK v=17.816 bytes=5 acks=2/3");
             case MGET ->
                 help(
-                        "MGET" + DATA + " key...",
+                        "MGET" + READ_OPTIONS + " key...",
                         "Returns the values of several keys.",
                         "MGET a b",
                         "* a v=17.1 len=1\n1\n* b NOT_FOUND\nOK");
             case MDELETE ->
                 help(
-                        "MDELETE" + CHANGE + " key...",
+                        "MDELETE" + WRITE_OPTIONS + " key...",
                         "Removes several keys.",
                         "MDELETE a b",
                         "OK existed=2");
