@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 /** Slightly mutated valid input is either parsed, or rejected with an IllegalArgumentException. */
 class ParserFuzzTest {
     private static final int ROUNDS = 1_500;
-    private static final List<String> PIECES = List.of(
+    private static final List<String> TOKENS = List.of(
             "",
             "-",
             "-1",
@@ -79,7 +79,7 @@ class ParserFuzzTest {
         byte[] key = bytes("key");
         String view = new String(ViewCodec.encode(ViewCodecTest.view()), ISO_8859_1);
         return List.of(
-                new Parser("rules", rules, ParserFuzzTest::rulesComeBack),
+                new Parser("rules", rules, ParserFuzzTest::assertRulesRoundTrip),
                 Parser.ofBytes(
                         "users",
                         Users.NONE.with("a", List.of(rules.split(" "))).encode(),
@@ -114,7 +114,7 @@ class ParserFuzzTest {
     }
 
     /** Nodes get users as text, and a user that they could not parse would block every later change. */
-    private static void rulesComeBack(String rules) {
+    private static void assertRulesRoundTrip(String rules) {
         Users users;
         try {
             users = Users.NONE.with("a", List.of(rules.split(" ")));
@@ -128,15 +128,15 @@ class ParserFuzzTest {
         }
     }
 
-    private static String changed(String sample, SplittableRandom random) {
+    private static String mutate(String sample, SplittableRandom random) {
         StringBuilder text = new StringBuilder(sample);
         for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
             int from = random.nextInt(text.length() + 1);
             int to = random.nextInt(20) == 0 ? text.length() : from + random.nextInt(5);
-            String piece = random.nextBoolean()
-                    ? PIECES.get(random.nextInt(PIECES.size()))
+            String token = random.nextBoolean()
+                    ? TOKENS.get(random.nextInt(TOKENS.size()))
                     : Character.toString(random.nextInt(256));
-            text.replace(from, to, piece);
+            text.replace(from, to, token);
         }
         return text.toString();
     }
@@ -144,11 +144,11 @@ class ParserFuzzTest {
     @ParameterizedTest
     @MethodSource("parsers")
     @Timeout(120)
-    void changed_input_is_parsed_or_refused(Parser parser) {
+    void mutated_input_is_parsed_or_rejected(Parser parser) {
         parser.parse.accept(parser.sample);
         SplittableRandom random = new SplittableRandom(1);
         for (int round = 0; round < ROUNDS; round++) {
-            String input = changed(parser.sample, random);
+            String input = mutate(parser.sample, random);
             try {
                 parser.parse.accept(input);
             } catch (IllegalArgumentException refused) {

@@ -52,7 +52,7 @@ class VerbTableTest {
     }
 
     @Test
-    void aRequestChangesSomethingUnlessItReadsOrOnlyShows() {
+    void aRequestIsAChangeUnlessItIsAReadOrAPlan() {
         assertThat(request(Verb.PUT, "k").value(new byte[0]).build().changes()).isTrue();
         assertThat(request(Verb.GET, "k").build().changes()).isFalse();
         assertThat(request(Verb.DRAIN, "n1").build().changes()).isTrue();
@@ -75,7 +75,7 @@ class VerbTableTest {
     }
 
     @Test
-    void namesThatAreNoneAreNotFound() {
+    void unknownNamesAreNotFound() {
         assertThat(Verb.named("")).isNull();
         assertThat(Verb.named("GETS")).isNull();
         assertThat(Verb.named("a name that is longer than any verb there is")).isNull();
@@ -99,7 +99,7 @@ class VerbTableTest {
     }
 
     @Test
-    void aRequestThatNoDecoderWouldAcceptIsRefusedWhereItIsMade() {
+    void theBuilderRejectsRequestsThatADecoderWouldReject() {
         Request.Builder get = Request.builder(Verb.GET);
 
         assertThatThrownBy(get::build).hasMessageContaining("a key is missing");
@@ -113,7 +113,7 @@ class VerbTableTest {
     }
 
     @Test
-    void aBuilderThatStartsFromARequestChangesOnlyWhatItIsTold() {
+    void toBuilderCopiesEverythingThatIsNotOverridden() {
         Request put = Request.builder(Verb.PUT)
                 .option(Option.TIMEOUT, "2s")
                 .key(new byte[] {1})
@@ -135,7 +135,7 @@ class VerbTableTest {
     }
 
     @Test
-    void secretsDoNotShow() {
+    void secretsAreMasked() {
         Request auth = Request.builder(Verb.AUTH).argument("hunter2").build();
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.TOKEN, "hunter2")
@@ -148,7 +148,7 @@ class VerbTableTest {
     }
 
     @Test
-    void textsAreOneLineAndFieldsReplaceThemselves() {
+    void textsAreOneLineAndARepeatedFieldReplacesTheOldValue() {
         Reply reply = Reply.error(ErrorCode.SYNTAX, "a\r\nb").with("x", "1").with("x", "2");
 
         assertThat(reply.text()).isEqualTo("a  b");
