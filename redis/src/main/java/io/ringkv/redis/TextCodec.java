@@ -108,11 +108,11 @@ public final class TextCodec implements ClientCodec {
 
     /** Returns what the server does for the request; null if the request has to wait, or has gone to the session. */
     private @Nullable Inbound accept(Request request) {
-        if (login.delays(request)) {
+        if (login.mustDelay(request)) {
             delayed = request;
             return null;
         }
-        if (!login.isKnown() && request.verb().isData()) {
+        if (!login.isAuthenticated() && request.verb().isData()) {
             return authorized(request);
         }
         boolean inTransaction = session != null && session.transaction().isOpen();
@@ -132,7 +132,7 @@ public final class TextCodec implements ClientCodec {
 
     private Inbound authorized(Request request) {
         Reply refusal = VerbPermissions.refusal(login, request);
-        return refusal == null ? login.withRights(request).in(client.database()) : refusal(request, refusal);
+        return refusal == null ? login.withPermissions(request).in(client.database()) : refusal(request, refusal);
     }
 
     private static Refusal refusal(Request request, Reply error) {

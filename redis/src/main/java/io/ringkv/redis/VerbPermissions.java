@@ -24,11 +24,11 @@ public final class VerbPermissions {
 
     /** Returns the error for a request that the connection may not send; null if it is allowed. */
     public static @Nullable Reply refusal(Login login, Request request) {
-        if (login.isFree() || Login.needsNoLogin(request.verb())) {
+        if (login.isUnrestricted() || Login.needsNoLogin(request.verb())) {
             return null;
         }
-        if (!login.isKnown()) {
-            return login.refusalWithoutUser(request);
+        if (!login.isAuthenticated()) {
+            return login.unauthenticatedError(request);
         }
         Denial denial = denial(login.user(), request);
         if (denial == null) {

@@ -108,7 +108,7 @@ class RedisCommandsTest {
 
     @Test
     void a_script_needs_the_permission_for_the_command_that_it_calls() throws BadRuleException, RespException {
-        ScriptExecutor script = new ScriptExecutor(RedisCommands.TABLE, executor, keys, Slots.ofDatabase(1), false, User.ofScript("~* +msetnx"));
+        ScriptExecutor script = new ScriptExecutor(RedisCommands.TABLE, executor, keys, Slots.ofDatabase(1), false, User.forScript("~* +msetnx"));
         assertThat(script.call(MapKeyspace.words("MSETNX a 1 a 2"), false)).asString().isEqualTo(":1\r\n");
         assertThat(script.call(MapKeyspace.words("MSET a 3"), false)).asString().contains("can't run this command");
         assertThat(run("get a")).isEqualTo("$1\r\n2\r\n");

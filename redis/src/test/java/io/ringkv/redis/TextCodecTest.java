@@ -138,7 +138,7 @@ class TextCodecTest {
     @ParameterizedTest
     @ValueSource(strings = {"SET b 1", "CALL --resp=2 SET b 1", "MSET a 1 b 1", "BATCH --count=1\nSET b 1", "FLUSHALL"})
     void permissions_apply_however_a_command_is_sent(String line) throws BadRuleException {
-        assertThat(login.adopt(Users.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall")))).isTrue();
+        assertThat(login.updateUsers(Users.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall")))).isTrue();
         assertThat(type(line)).singleElement().asString().startsWith("ERR AUTH NOT_AUTHORIZED");
         assertThat(received).isEmpty();
     }

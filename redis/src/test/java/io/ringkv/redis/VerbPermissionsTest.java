@@ -38,7 +38,7 @@ class VerbPermissionsTest {
         Users users =
                 with(Users.NONE, "app", "on", "~app:*", "~*:log", "~star\\*", "%R~read:*", "+@all");
         Login login = new Login(users);
-        login.as(users.find("app"));
+        login.logInAs(users.find("app"));
         for (Verb verb : List.of(Verb.FOLLOW, Verb.SCAN, Verb.DELETE_ALL)) {
             for (String prefix : List.of("app:", "app:1", "read:")) {
                 boolean isAllowed = verb != Verb.DELETE_ALL || prefix.startsWith("app:");
@@ -67,8 +67,8 @@ class VerbPermissionsTest {
     void whoever_has_not_logged_in_loses_everything_as_soon_as_that_is_needed()
             throws BadRuleException {
         Login login = new Login(Users.NONE);
-        assertThat(login.isFree()).isTrue();
-        assertThat(login.adopt(with(Users.NONE, User.DEFAULT, "off"))).isTrue();
+        assertThat(login.isUnrestricted()).isTrue();
+        assertThat(login.updateUsers(with(Users.NONE, User.DEFAULT, "off"))).isTrue();
         assertThat(refusal(login, get("a")).isError(ErrorCode.NOT_LOGGED_IN)).isTrue();
         assertThat(refusal(login, Request.builder(Verb.HELLO).argument("1"))).isNull();
     }
@@ -77,11 +77,11 @@ class VerbPermissionsTest {
     void a_user_who_is_off_goes_on_and_one_who_is_gone_does_not() throws BadRuleException {
         Users users = with(Users.NONE, "alice", "on", "nopass", "~a", "+get");
         Login login = new Login(users);
-        login.as(java.util.Objects.requireNonNull(users.find("alice")));
-        assertThat(login.adopt(with(users, "alice", "off"))).isTrue();
+        login.logInAs(java.util.Objects.requireNonNull(users.find("alice")));
+        assertThat(login.updateUsers(with(users, "alice", "off"))).isTrue();
         assertThat(refusal(login, get("a"))).isNull();
         assertThat(refusal(login, get("b")).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
-        assertThat(login.adopt(users.without(List.of("alice")))).isFalse();
+        assertThat(login.updateUsers(users.without(List.of("alice")))).isFalse();
     }
 
     @Test
@@ -101,10 +101,10 @@ class VerbPermissionsTest {
         Login login = new Login(with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin"));
         Request script =
                 Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
-        String rights = login.withRights(script).option(Option.RIGHTS);
+        String rights = login.withPermissions(script).option(Option.RIGHTS);
         assertThat(rights).isEqualTo("~a +@all -@admin");
-        assertThat(User.ofScript(String.valueOf(rights)).commandRules()).isEqualTo("+@all -@admin");
-        assertThat(new Login(Users.NONE).withRights(script)).isSameAs(script);
+        assertThat(User.forScript(String.valueOf(rights)).commandRules()).isEqualTo("+@all -@admin");
+        assertThat(new Login(Users.NONE).withPermissions(script)).isSameAs(script);
     }
 
     /** A mutating verb that is missing from the permission table would throw instead of being refused. */
@@ -159,7 +159,7 @@ class VerbPermissionsTest {
             throws BadRuleException, RespException {
         Users users = with(Users.NONE, "app", rules.split(" "));
         Login login = new Login(users);
-        login.as(users.find("app"));
+        login.logInAs(users.find("app"));
         Request call = Request.call(RedisCommands.TABLE.parse(MapKeyspace.words(command)));
         assertThat(VerbPermissions.refusal(login, call) == null).isEqualTo(allowed);
     }

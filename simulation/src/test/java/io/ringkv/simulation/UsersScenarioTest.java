@@ -151,6 +151,6 @@ class UsersScenarioTest {
         assertThat(keepStrangersOut().field("secret")).isEqualTo("none");
         Reply status = script.ask(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
         assertThat(status.items())
-                .anyMatch(item -> item.line().text().equals(Users.NOTICE_OF_NO_SECRET));
+                .anyMatch(item -> item.line().text().equals(Users.NO_SECRET_WARNING));
     }
 }

@@ -440,7 +440,7 @@ final class AcceptedConnection extends Connection {
             protocol.refuse();
         }
         if (event instanceof CertifiedUser user) {
-            admission.login().asCertified(user.name());
+            admission.login().logInByCertificate(user.name());
         }
         super.userEventTriggered(context, event);
     }

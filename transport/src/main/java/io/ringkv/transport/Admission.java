@@ -82,6 +82,6 @@ final class Admission {
 
     /** Applies a changed user list. Returns false if the user was deleted, or may no longer run its FOLLOW. */
     boolean adopt(Users users) {
-        return login.adopt(users) && (followed == null || VerbPermissions.refusal(login, followed) == null);
+        return login.updateUsers(users) && (followed == null || VerbPermissions.refusal(login, followed) == null);
     }
 }

@@ -53,7 +53,7 @@ final class OwnRequests {
     /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
     void judge(Request request, Visitor visitor, Consumer<Login> allowed, Consumer<Reply> refused) {
         Login login = new Login(users);
-        login.asCertified(visitor.certified());
+        login.logInByCertificate(visitor.certified());
         Request auth = visitor.auth();
         if (auth == null) {
             judge(request, login, allowed, refused);

@@ -59,7 +59,7 @@ final class OwnSubscriptions {
     void admit(Users users) {
         for (Map.Entry<Long, Open> one : List.copyOf(byConnection.entrySet())) {
             Open open = one.getValue();
-            if (!open.login.adopt(users) || VerbPermissions.refusal(open.login, open.request) != null) {
+            if (!open.login.updateUsers(users) || VerbPermissions.refusal(open.login, open.request) != null) {
                 open.subscriber.pushed(Push.of("END").withText("this user may no longer follow"));
                 open.subscriber.ended();
                 later.accept(actor -> end(actor, one.getKey()));

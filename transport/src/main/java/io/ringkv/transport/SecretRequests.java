@@ -154,7 +154,7 @@ final class SecretRequests {
     }
 
     private static Reply admitted(Login login, User user) {
-        login.as(user);
+        login.logInAs(user);
         return Reply.ok().with("user", user.name());
     }
 
@@ -181,7 +181,7 @@ final class SecretRequests {
             rules.add(request.argument(i));
         }
         try {
-            List<String> others = PasswordRule.others(rules);
+            List<String> others = PasswordRule.withoutPasswordRules(rules);
             Users unused = users.with(name, others);
             if (others.size() == rules.size()) {
                 then.accept(request);

@@ -228,7 +228,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.versions.becameLeader();
             parts.ringMembership.becameLeader();
             if (parts.accessWarnings.isUnrestricted()) {
-                parts.journal.accept(Users.NOTICE_OF_NONE);
+                parts.journal.accept(Users.NO_USERS_WARNING);
             }
             if (parts.rebuildRequested() && parts.metadata.created()) {
                 parts.journal.accept(

@@ -49,7 +49,7 @@ final class RequestRouter {
                 parts.network.answer(
                         connection,
                         sequence,
-                        UserReplies.whole(
+                        UserReplies.fullTable(
                                 parts.enforced.users(),
                                 parts.handshakes.isNode(connection)
                                         || parts.handshakes.isCoordinator(connection)));

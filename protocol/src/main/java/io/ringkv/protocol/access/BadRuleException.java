@@ -7,12 +7,12 @@ public final class BadRuleException extends Exception {
     static final String SYNTAX = "Syntax error";
 
     private final String rule;
-    private final String why;
+    private final String reason;
 
-    BadRuleException(String rule, String why) {
-        super(PasswordRule.discreet(rule) + ": " + why, null, false, false);
-        this.rule = PasswordRule.discreet(rule);
-        this.why = why;
+    BadRuleException(String rule, String reason) {
+        super(PasswordRule.redact(rule) + ": " + reason, null, false, false);
+        this.rule = PasswordRule.redact(rule);
+        this.reason = reason;
     }
 
     /** Returns the rule, with any password replaced by asterisks. */
@@ -20,7 +20,7 @@ public final class BadRuleException extends Exception {
         return rule;
     }
 
-    public String why() {
-        return why;
+    public String reason() {
+        return reason;
     }
 }

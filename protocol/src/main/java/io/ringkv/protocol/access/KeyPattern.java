@@ -20,7 +20,7 @@ record KeyPattern(String pattern, boolean reads, boolean writes) {
     }
 
     /** Whether the pattern covers every key with this prefix, which requires a trailing wildcard. */
-    boolean coversAllWith(byte[] prefix, boolean read, boolean write) {
+    boolean coversPrefix(byte[] prefix, boolean read, boolean write) {
         return pattern.endsWith("*") && !pattern.endsWith("\\*") && covers(prefix, read, write);
     }
 

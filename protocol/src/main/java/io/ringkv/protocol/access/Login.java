@@ -21,16 +21,16 @@ public final class Login {
 
     private Users users;
     private User user;
-    private boolean known;
+    private boolean authenticated;
     private boolean loggedIn;
-    private boolean patient;
-    private String certified = "";
+    private boolean waitingAllowed;
+    private String certifiedName = "";
     /** Whether permission checks can be skipped. Cached in a field, because every request reads it. */
-    private boolean free;
+    private boolean unrestricted;
 
     public Login(Users users) {
         this.users = users;
-        this.user = users.first();
+        this.user = users.defaultUser();
         reset();
     }
 
@@ -41,28 +41,28 @@ public final class Login {
 
     /** Reverts to the default user, as on a new connection. */
     public void reset() {
-        as(users.first());
+        logInAs(users.defaultUser());
         loggedIn = false;
-        known = user.on() && user.nopass();
-        free &= known;
+        authenticated = user.on() && user.nopass();
+        unrestricted &= authenticated;
     }
 
     /** Logs in as a user whose password has been verified. */
-    public void as(User newUser) {
+    public void logInAs(User newUser) {
         user = newUser;
         loggedIn = true;
-        known = true;
-        free = user.mayDoAll();
+        authenticated = true;
+        unrestricted = user.isUnrestricted();
     }
 
     /**
      * Logs in as the user that a client certificate names. The user stays unchanged if there is no such enabled user.
      */
-    public void asCertified(String name) {
-        certified = name;
+    public void logInByCertificate(String name) {
+        certifiedName = name;
         User named = users.find(name);
         if (named != null && named.on()) {
-            as(named);
+            logInAs(named);
         }
     }
 
@@ -71,22 +71,22 @@ public final class Login {
      * soon as the default user needs a password. Returns false if this connection's user was deleted; the connection
      * must then be closed.
      */
-    public boolean adopt(Users changed) {
-        boolean first = !users.areKnown();
+    public boolean updateUsers(Users changed) {
+        boolean firstLoad = !users.areKnown();
         users = changed;
-        if (first) {
+        if (firstLoad) {
             reset();
-            asCertified(certified);
+            logInByCertificate(certifiedName);
             return true;
         }
-        User same = changed.find(user.name());
-        if (same == null) {
-            known = false;
-            free = false;
+        User current = changed.find(user.name());
+        if (current == null) {
+            authenticated = false;
+            unrestricted = false;
             return false;
         }
         if (loggedIn) {
-            as(same);
+            logInAs(current);
         } else {
             reset();
         }
@@ -95,19 +95,19 @@ public final class Login {
 
     /** Sets whether requests are delayed or rejected while the server has not yet received the user list. */
     public void waitForUsers(boolean waits) {
-        patient = waits;
+        waitingAllowed = waits;
     }
 
     /** Whether requests that need authentication must wait for the user list. */
     public boolean waitsForUsers() {
-        return patient && !users.areKnown();
+        return waitingAllowed && !users.areKnown();
     }
 
     /** Whether this request must wait for the user list. Handshakes between servers and status requests do not wait. */
-    public boolean delays(Request request) {
+    public boolean mustDelay(Request request) {
         return waitsForUsers()
                 && request.verb().role() != Verb.Role.NODE
-                && !isIntroduction(request)
+                && !isIdentityProbe(request)
                 && (request.verb() == Verb.AUTH || !needsNoLogin(request.verb()));
     }
 
@@ -115,7 +115,7 @@ public final class Login {
      * Whether the request is a bare INFO. The leader sends one, unauthenticated, to a coordinator before adding it,
      * because it must not send the cluster secret to an address that a client supplied.
      */
-    private static boolean isIntroduction(Request request) {
+    private static boolean isIdentityProbe(Request request) {
         return request.verb() == Verb.INFO && request.arguments().isEmpty();
     }
 
@@ -128,13 +128,13 @@ public final class Login {
     }
 
     /** Whether the connection has logged in, or needs no password. */
-    public boolean isKnown() {
-        return known;
+    public boolean isAuthenticated() {
+        return authenticated;
     }
 
     /** Whether this user may do everything, so that permission checks can be skipped. */
-    public boolean isFree() {
-        return free;
+    public boolean isUnrestricted() {
+        return unrestricted;
     }
 
     /** Whether a connection may send the verb before it has logged in. */
@@ -146,12 +146,12 @@ public final class Login {
     }
 
     /**
-     * Returns the error for a text protocol request on a connection that is not {@linkplain #isKnown authenticated};
+     * Returns the error for a text protocol request on a connection that is not {@linkplain #isAuthenticated authenticated};
      * null if the request is allowed.
      */
-    public @Nullable Reply refusalWithoutUser(Request request) {
+    public @Nullable Reply unauthenticatedError(Request request) {
         if (!users.areKnown()) {
-            return isIntroduction(request) ? null : Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
+            return isIdentityProbe(request) ? null : Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
         }
         return Reply.error(
                 ErrorCode.NOT_LOGGED_IN,
@@ -159,17 +159,17 @@ public final class Login {
     }
 
     /** Attaches the user's permissions to a script, because the node that runs the script checks its commands. */
-    public Request withRights(Request request) {
-        if (free) {
+    public Request withPermissions(Request request) {
+        if (unrestricted) {
             return request;
         }
         if (request.verb() == Verb.EVAL) {
-            return request.toBuilder().option(Option.RIGHTS, user.rights()).build();
+            return request.toBuilder().option(Option.RIGHTS, user.permissions()).build();
         }
         boolean hasScript = request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL);
         return hasScript
                 ? request.toBuilder()
-                        .parts(request.parts().stream().map(this::withRights).toList())
+                        .parts(request.parts().stream().map(this::withPermissions).toList())
                         .build()
                 : request;
     }

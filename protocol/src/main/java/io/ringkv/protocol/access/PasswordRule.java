@@ -16,18 +16,18 @@ import java.util.List;
 public record PasswordRule(boolean adds, byte[] digest) {
     private static final int HASH_DIGITS = 64;
 
-    private static boolean isAboutPassword(String rule) {
+    private static boolean isPasswordRule(String rule) {
         return !rule.isEmpty() && "><#!".indexOf(rule.charAt(0)) >= 0;
     }
 
     /** Returns the rule with its secret masked, for errors and logs. */
-    static String discreet(String rule) {
-        return isAboutPassword(rule) ? rule.charAt(0) + "***" : rule;
+    static String redact(String rule) {
+        return isPasswordRule(rule) ? rule.charAt(0) + "***" : rule;
     }
 
     /** Parses a password rule. Returns null for any other rule, and for one that already has a stored password. */
     public static @Nullable PasswordRule of(String rule) throws BadRuleException {
-        if (!isAboutPassword(rule)) {
+        if (!isPasswordRule(rule)) {
             return null;
         }
         char kind = rule.charAt(0);
@@ -35,7 +35,7 @@ public record PasswordRule(boolean adds, byte[] digest) {
         if (kind == '>' || kind == '<') {
             return new PasswordRule(kind == '>', Digests.sha256(rest));
         }
-        if (StoredPassword.isForm(rest) || StoredPassword.isLabel(rest)) {
+        if (StoredPassword.isEncoded(rest) || StoredPassword.isLabel(rest)) {
             return null;
         }
         if (rest.length() != HASH_DIGITS || !rest.matches("[0-9a-f]*")) {
@@ -58,10 +58,10 @@ public record PasswordRule(boolean adds, byte[] digest) {
     }
 
     /** Returns the rules other than password rules; they can be validated before any password is hashed. */
-    public static List<String> others(List<String> rules) throws BadRuleException {
+    public static List<String> withoutPasswordRules(List<String> rules) throws BadRuleException {
         for (String rule : rules) {
             PasswordRule unused = of(rule);
         }
-        return rules.stream().filter(rule -> !isAboutPassword(rule)).toList();
+        return rules.stream().filter(rule -> !isPasswordRule(rule)).toList();
     }
 }

@@ -8,24 +8,24 @@ import java.util.regex.Pattern;
  * @param salt in hexadecimal digits, like the hash
  */
 public record StoredPassword(int rounds, String salt, String hash) {
-    private static final String KIND = "pbkdf2:";
-    private static final String LABEL = "stored:";
+    private static final String PREFIX = "pbkdf2:";
+    private static final String LABEL_PREFIX = "stored:";
     private static final int LABEL_DIGITS = 16;
     private static final int ROUNDS_MAX = 10_000_000;
-    private static final Pattern FORM =
-            Pattern.compile(KIND + "([1-9][0-9]{0,7}):([0-9a-f]{32}):([0-9a-f]{64})");
+    private static final Pattern ENCODED =
+            Pattern.compile(PREFIX + "([1-9][0-9]{0,7}):([0-9a-f]{32}):([0-9a-f]{64})");
 
-    static boolean isForm(String text) {
-        return text.startsWith(KIND);
+    static boolean isEncoded(String text) {
+        return text.startsWith(PREFIX);
     }
 
     static boolean isLabel(String text) {
-        return text.startsWith(LABEL);
+        return text.startsWith(LABEL_PREFIX);
     }
 
     /** Throws IllegalArgumentException if the text is not a stored password. */
     static StoredPassword parse(String text) {
-        var parts = FORM.matcher(text);
+        var parts = ENCODED.matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(1)) > ROUNDS_MAX) {
             throw new IllegalArgumentException("not a stored password");
         }
@@ -33,12 +33,12 @@ public record StoredPassword(int rounds, String salt, String hash) {
     }
 
     String text() {
-        return KIND + rounds + ':' + salt + ':' + hash;
+        return PREFIX + rounds + ':' + salt + ':' + hash;
     }
 
     /** Returns an identifier for this password that cannot be used to test guesses. */
     public String label() {
-        return LABEL + Digests.hex(Digests.sha256(text())).substring(0, LABEL_DIGITS);
+        return LABEL_PREFIX + Digests.hex(Digests.sha256(text())).substring(0, LABEL_DIGITS);
     }
 
     @Override

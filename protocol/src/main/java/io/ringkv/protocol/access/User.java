@@ -25,7 +25,7 @@ public record User(
     public static final String DEFAULT = "default";
 
     /** The initial {@link #DEFAULT} user, who needs no password and may do everything. */
-    static final User ANYBODY = new User(
+    static final User UNRESTRICTED_DEFAULT = new User(
             DEFAULT,
             true,
             true,
@@ -40,7 +40,7 @@ public record User(
     }
 
     /** Whether the user may run all commands on all keys. */
-    boolean mayDoAll() {
+    boolean isUnrestricted() {
         return commands.allowAll() && mayUseAllKeys();
     }
 
@@ -73,7 +73,7 @@ public record User(
 
     /** Whether one of the user's key patterns grants this access to every key with the prefix. */
     public boolean mayUsePrefix(byte[] prefix, boolean reads, boolean writes) {
-        return keys.stream().anyMatch(pattern -> pattern.coversAllWith(prefix, reads, writes));
+        return keys.stream().anyMatch(pattern -> pattern.coversPrefix(prefix, reads, writes));
     }
 
     /** Returns "on" or "off", and "nopass" if any password is accepted. */
@@ -96,13 +96,13 @@ public record User(
     }
 
     /** Returns the rules about keys and commands. */
-    String rights() {
+    String permissions() {
         return keyRules() + (keys.isEmpty() ? "" : " ") + commandRules();
     }
 
     /** Returns a temporary user with the permissions that are attached to a script request. */
-    public static User ofScript(String rights) throws BadRuleException {
-        return UserRules.apply(named("script"), List.of(rights.split(" ", -1)));
+    public static User forScript(String permissions) throws BadRuleException {
+        return UserRules.apply(named("script"), List.of(permissions.split(" ", -1)));
     }
 
     /** Returns the ACL rules that define this user, for clients: passwords appear only as labels. */

@@ -23,7 +23,7 @@ public final class UserReplies {
     }
 
     /** Returns the complete user table, including password hashes, which only another server may request. */
-    public static Reply whole(Users users, boolean isForServer) {
+    public static Reply fullTable(Users users, boolean isForServer) {
         return isForServer
                 ? Reply.ok().with("users", users.version()).withBlock(users.encode())
                 : NodesOnly.refusal(Verb.GET_USERS);

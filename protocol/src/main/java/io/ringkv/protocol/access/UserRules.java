@@ -8,7 +8,7 @@ import java.util.Locale;
 public final class UserRules {
     private static final int PASSWORDS_MAX = 16;
     /** The permissions are sent with each of the user's scripts, and must fit on one line. */
-    private static final int RIGHTS_CHARACTERS_MAX = 4_096;
+    private static final int PERMISSIONS_CHARS_MAX = 4_096;
 
     private final String name;
     private boolean on;
@@ -35,10 +35,10 @@ public final class UserRules {
             next.apply(rule);
         }
         User changed = next.user();
-        if (changed.rights().length() + changed.channelRules().length() > RIGHTS_CHARACTERS_MAX) {
+        if (changed.permissions().length() + changed.channelRules().length() > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
-                    "The rules of a user have at most " + RIGHTS_CHARACTERS_MAX + " characters");
+                    "The rules of a user have at most " + PERMISSIONS_CHARS_MAX + " characters");
         }
         return changed;
     }
@@ -75,7 +75,7 @@ public final class UserRules {
             case "reset" -> reset();
             // RingKV has no selectors, and no RESTORE payloads to sanitize.
             case "clearselectors", "sanitize-payload", "skip-sanitize-payload" -> {}
-            default -> applyMarked(rule);
+            default -> applyPrefixedRule(rule);
         }
     }
 
@@ -88,14 +88,14 @@ public final class UserRules {
         commands = CommandRules.NONE;
     }
 
-    private void applyMarked(String rule) throws BadRuleException {
+    private void applyPrefixedRule(String rule) throws BadRuleException {
         if (rule.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
             throw new BadRuleException(rule, BadRuleException.SYNTAX);
         }
         switch (rule.isEmpty() ? ' ' : rule.charAt(0)) {
             case '+', '-' -> commands = commands.with(rule);
             case '~' -> addKeys(rule, new KeyPattern(rule.substring(1), true, true));
-            case '%' -> addKeys(rule, marked(rule));
+            case '%' -> addKeys(rule, parseReadWritePattern(rule));
             case '&' -> addChannel(rule);
             case '#' -> addPassword(rule);
             case '!' -> removePassword(rule);
@@ -106,7 +106,7 @@ public final class UserRules {
         }
     }
 
-    private static KeyPattern marked(String rule) throws BadRuleException {
+    private static KeyPattern parseReadWritePattern(String rule) throws BadRuleException {
         int tilde = rule.indexOf('~');
         String access = tilde < 0 ? "" : rule.substring(1, tilde).toUpperCase(Locale.ROOT);
         if (!access.matches("R|W|RW|WR")) {
@@ -120,7 +120,7 @@ public final class UserRules {
         if (pattern.isAll()) {
             keys = new ArrayList<>(List.of(pattern));
         } else if (keys.contains(KeyPattern.ALL)) {
-            throw afterAll(rule, "allkeys", "resetkeys");
+            throw patternAfterWildcardError(rule, "allkeys", "resetkeys");
         } else if (!keys.contains(pattern)) {
             keys.add(pattern);
         }
@@ -131,13 +131,13 @@ public final class UserRules {
         if (pattern.equals("*")) {
             channels = new ArrayList<>(List.of(pattern));
         } else if (channels.contains("*")) {
-            throw afterAll(rule, "allchannels", "resetchannels");
+            throw patternAfterWildcardError(rule, "allchannels", "resetchannels");
         } else if (!channels.contains(pattern)) {
             channels.add(pattern);
         }
     }
 
-    private static BadRuleException afterAll(String rule, String all, String reset) {
+    private static BadRuleException patternAfterWildcardError(String rule, String all, String reset) {
         return new BadRuleException(
                 rule,
                 "Adding a pattern after the * pattern (or the '" + all + "' flag) is not valid and"
@@ -147,8 +147,8 @@ public final class UserRules {
 
     private void addPassword(String rule) throws BadRuleException {
         String text = rule.substring(1);
-        boolean isHere = passwords.stream().anyMatch(one -> isNamed(one, text));
-        if (!isHere) {
+        boolean exists = passwords.stream().anyMatch(one -> matchesText(one, text));
+        if (!exists) {
             if (passwords.size() >= PASSWORDS_MAX) {
                 throw new BadRuleException(
                         rule, "A user has at most " + PASSWORDS_MAX + " passwords");
@@ -172,13 +172,13 @@ public final class UserRules {
     }
 
     private void removePassword(String rule) throws BadRuleException {
-        if (!passwords.removeIf(one -> isNamed(one, rule.substring(1)))) {
+        if (!passwords.removeIf(one -> matchesText(one, rule.substring(1)))) {
             throw new BadRuleException(
                     rule, "The password you are trying to remove from the user does not exist");
         }
     }
 
-    private static boolean isNamed(StoredPassword password, String text) {
+    private static boolean matchesText(StoredPassword password, String text) {
         return text.equals(password.text()) || text.equals(password.label());
     }
 }

@@ -17,22 +17,22 @@ import java.util.TreeMap;
  */
 public final class Users {
     /** The warning for operators while any client may do everything. */
-    public static final String NOTICE_OF_NONE =
+    public static final String NO_USERS_WARNING =
             "there are no users, so whoever reaches a port of this cluster can read, change and remove"
                     + " everything; kv users --help shows how to make some";
 
     /** The warning for operators while authentication can be bypassed. */
-    public static final String NOTICE_OF_NO_SECRET =
+    public static final String NO_SECRET_WARNING =
             "there is no cluster secret, so any program on a server's machine can pose as a server and"
                     + " bypass the users; restart all servers with the same --secret-file";
 
-    private static final String HEAD = "users ";
+    private static final String HEADER = "users ";
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
 
     /** The initial user list: only the default user, who may do everything. */
     public static final Users NONE =
-            new Users(0, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.ANYBODY)));
+            new Users(0, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.UNRESTRICTED_DEFAULT)));
 
     /** What a server enforces until it has received its cluster's user list: all access is denied. */
     public static final Users UNKNOWN = new Users(
@@ -55,12 +55,12 @@ public final class Users {
     }
 
     /** Whether any client may do everything without a password. */
-    public boolean letAnybodyIn() {
-        return first().mayDoAll() && first().nopass() && first().on();
+    public boolean isUnprotected() {
+        return defaultUser().isUnrestricted() && defaultUser().nopass() && defaultUser().on();
     }
 
     /** Returns the user that each connection starts as. */
-    public User first() {
+    public User defaultUser() {
         return Objects.requireNonNull(byName.get(User.DEFAULT));
     }
 
@@ -69,7 +69,7 @@ public final class Users {
     }
 
     /** Whether at least one user can log in and run ACL SETUSER. */
-    public boolean canBeChanged() {
+    public boolean hasUserAdmin() {
         AclCommand change = new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
         return byName.values().stream().anyMatch(user -> user.canLogIn() && user.may(change));
     }
@@ -117,7 +117,7 @@ public final class Users {
 
     /** Returns the text that servers store and exchange. It includes the password hashes. */
     public byte[] encode() {
-        StringBuilder text = new StringBuilder(HEAD).append(version).append('\n');
+        StringBuilder text = new StringBuilder(HEADER).append(version).append('\n');
         byName.values()
                 .forEach(user -> text.append(user.name())
                         .append(' ')
@@ -129,7 +129,7 @@ public final class Users {
     /** Throws IllegalArgumentException if the bytes are not an encoded user list. */
     public static Users decode(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
-        if (!lines[0].startsWith(HEAD) || !lines[lines.length - 1].isEmpty()) {
+        if (!lines[0].startsWith(HEADER) || !lines[lines.length - 1].isEmpty()) {
             throw new IllegalArgumentException("this is not a list of users");
         }
         Map<String, User> byName = new TreeMap<>();
@@ -146,12 +146,12 @@ public final class Users {
         if (!byName.containsKey(User.DEFAULT)) {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
-        return new Users(Long.parseLong(lines[0].substring(HEAD.length())), byName);
+        return new Users(Long.parseLong(lines[0].substring(HEADER.length())), byName);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Users that && secret().equals(that.secret());
+        return other instanceof Users that && encodedText().equals(that.encodedText());
     }
 
     @Override
@@ -159,7 +159,7 @@ public final class Users {
         return Long.hashCode(version);
     }
 
-    private String secret() {
+    private String encodedText() {
         return new String(encode(), StandardCharsets.UTF_8);
     }
 

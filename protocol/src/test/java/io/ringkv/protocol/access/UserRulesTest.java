@@ -70,7 +70,7 @@ class UserRulesTest {
         assertThatThrownBy(() -> apply(rules))
                 .isInstanceOfSatisfying(BadRuleException.class, wrong -> {
                     assertThat(wrong.rule()).isEqualTo(rule);
-                    assertThat(wrong.why()).isEqualTo(why);
+                    assertThat(wrong.reason()).isEqualTo(why);
                 });
     }
 

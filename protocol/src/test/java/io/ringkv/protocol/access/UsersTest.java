@@ -34,6 +34,6 @@ class UsersTest {
 
     @Test
     void the_default_user_stays() {
-        assertThat(Users.NONE.without(List.of(User.DEFAULT)).first()).isEqualTo(User.ANYBODY);
+        assertThat(Users.NONE.without(List.of(User.DEFAULT)).defaultUser()).isEqualTo(User.UNRESTRICTED_DEFAULT);
     }
 }

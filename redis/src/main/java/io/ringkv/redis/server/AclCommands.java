@@ -126,10 +126,10 @@ public final class AclCommands {
             request.argument(call.bytes(i));
         }
         try {
-            Users unused = call.login().users().with(name, PasswordRule.others(rules));
+            Users unused = call.login().users().with(name, PasswordRule.withoutPasswordRules(rules));
         } catch (BadRuleException e) {
             throw new RespException(
-                    "ERR Error in ACL SETUSER modifier '" + e.rule() + "': " + e.why());
+                    "ERR Error in ACL SETUSER modifier '" + e.rule() + "': " + e.reason());
         }
         call.send(request, ReplyHandlers.OK);
     }

@@ -90,7 +90,7 @@ public final class ConnectionCommands {
                 throw new RespException("ERR Syntax error in HELLO option '" + call.text(i) + "'");
             }
         }
-        if (auth == null && !call.login().isKnown()) {
+        if (auth == null && !call.login().isAuthenticated()) {
             throw new RespException(HELLO_NEEDS_LOGIN);
         }
         String mode = call.client().clusterMode() ? "cluster" : "standalone";
@@ -149,7 +149,7 @@ public final class ConnectionCommands {
         if (call.count() > 3) {
             throw RespException.syntax();
         }
-        if (call.count() == 2 && call.login().users().first().nopass()) {
+        if (call.count() == 2 && call.login().users().defaultUser().nopass()) {
             throw new RespException("ERR AUTH <password> called without any password configured for"
                     + " the default user. Are you sure your configuration is correct?");
         }

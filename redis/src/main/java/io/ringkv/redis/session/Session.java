@@ -149,7 +149,7 @@ public final class Session {
     }
 
     private void dispatch(Args args) {
-        String denied = login.isFree() ? null : denied(args);
+        String denied = login.isUnrestricted() ? null : denied(args);
         if (denied != null) {
             reject(denied);
             return;
@@ -177,7 +177,7 @@ public final class Session {
         if (!login.users().areKnown() && !args.name().equals("quit")) {
             return "LOADING " + Login.USERS_UNKNOWN;
         }
-        if (!login.isKnown()) {
+        if (!login.isAuthenticated()) {
             return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
         }
         Denial denial = args.denial(login.user());
@@ -223,7 +223,7 @@ public final class Session {
 
     /** Sends a request for the newest command. */
     void enqueue(Request request) {
-        outbox.add(KeyRouting.withOptions(login.withRights(request), client));
+        outbox.add(KeyRouting.withOptions(login.withPermissions(request), client));
     }
 
     void reply(ReplyHandler handler, boolean closesConnection) {

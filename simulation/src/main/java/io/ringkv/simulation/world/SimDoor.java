@@ -26,7 +26,7 @@ final class SimDoor {
 
     void admit(Users users) {
         if (!isOfServer) {
-            boolean unused = login.adopt(users);
+            boolean unused = login.updateUsers(users);
         }
     }
 
@@ -40,7 +40,7 @@ final class SimDoor {
         if (request.verb() == Verb.AUTH && !isOfServer) {
             User user = login.users().find(request.argument(0));
             if (user != null && user.on() && user.nopass()) {
-                login.as(user);
+                login.logInAs(user);
                 return Reply.ok();
             }
         }

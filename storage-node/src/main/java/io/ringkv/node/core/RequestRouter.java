@@ -59,7 +59,7 @@ final class RequestRouter {
                 parts.network.answer(
                         connection,
                         sequence,
-                        UserReplies.whole(parts.users.users(), isServer(connection)));
+                        UserReplies.fullTable(parts.users.users(), isServer(connection)));
             case REPAIR ->
                 parts.network.answer(connection, sequence, parts.repair.answer(now, request));
             case GET_VIEW ->

@@ -104,7 +104,7 @@ public final class UsersCommand extends InspectCommand {
 
     private void printWarnings(Reply changed) {
         if ("none".equals(changed.field("secret"))) {
-            warn(Users.NOTICE_OF_NO_SECRET);
+            warn(Users.NO_SECRET_WARNING);
         }
         String missing = changed.field("missing");
         if (missing != null) {

@@ -280,9 +280,9 @@ final class DoctorChecks {
         }
         // The status already has this note if the ports are reachable from other machines.
         boolean alreadyNoted = status.items().stream()
-                .anyMatch(item -> item.line().text().equals(Users.NOTICE_OF_NONE));
+                .anyMatch(item -> item.line().text().equals(Users.NO_USERS_WARNING));
         if ("anybody".equals(status.field("access")) && !alreadyNoted) {
-            findings.add(Finding.note("cluster", Users.NOTICE_OF_NONE));
+            findings.add(Finding.note("cluster", Users.NO_USERS_WARNING));
         }
         for (Item reason : status.items()) {
             @Nullable String node = reason.field("node");

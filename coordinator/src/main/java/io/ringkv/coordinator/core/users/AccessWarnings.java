@@ -24,16 +24,16 @@ public final class AccessWarnings {
 
     /** Whether these users restrict access, but a local program could bypass them because there is no secret. */
     boolean canBeBypassed(Users users) {
-        return !hasSecret && !users.letAnybodyIn();
+        return !hasSecret && !users.isUnprotected();
     }
 
     public boolean isUnrestricted() {
-        return metadata.users().letAnybodyIn();
+        return metadata.users().isUnprotected();
     }
 
     public Reply addedTo(Reply status) {
         if (canBeBypassed(metadata.users())) {
-            return status.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NO_SECRET));
+            return status.withItem(Item.of("NOTE").withText(Users.NO_SECRET_WARNING));
         }
         if (!isUnrestricted()) {
             return status;
@@ -44,7 +44,7 @@ public final class AccessWarnings {
                                 metadata.view().coordinators().stream().map(Coordinator::host))
                         .allMatch(AccessWarnings::isLoopback)
                 ? withAccess
-                : withAccess.withItem(Item.of("NOTE").withText(Users.NOTICE_OF_NONE));
+                : withAccess.withItem(Item.of("NOTE").withText(Users.NO_USERS_WARNING));
     }
 
     private static boolean isLoopback(String host) {

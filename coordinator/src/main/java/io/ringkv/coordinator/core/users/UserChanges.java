@@ -101,7 +101,7 @@ public final class UserChanges {
                 .anyMatch(user -> user.format() > metadata.view().format())) {
             return upgradePending("rules about commands that RingKV lacks");
         }
-        if (metadata.users().canBeChanged() && !users.canBeChanged()) {
+        if (metadata.users().hasUserAdmin() && !users.hasUserAdmin()) {
             return Decision.refused(
                     "nobody could change users any more, so nothing was changed. First make"
                             + " another administrator: SET_USER admin on ~* +@all >PASSWORD");

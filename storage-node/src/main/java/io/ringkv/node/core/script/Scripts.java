@@ -135,7 +135,7 @@ public final class Scripts {
     /** Returns a user with the script's permissions; null if the script is unrestricted. */
     private static @Nullable User userOf(Request request) throws BadRuleException {
         String rights = request.option(Option.RIGHTS);
-        return rights == null ? null : User.ofScript(rights);
+        return rights == null ? null : User.forScript(rights);
     }
 
     private static byte[] error(String words) {
