@@ -14,7 +14,7 @@ class UsersTest {
     }
 
     @Test
-    void the_text_of_users_brings_them_back() throws BadRuleException {
+    void encoding_round_trips() throws BadRuleException {
         Users users = with(Users.NONE, "alice", "on", "#" + STORED, "~a:*", "+@read", "-get");
         Users read = Users.decode(users.encode());
         assertThat(read).isEqualTo(users);
@@ -33,7 +33,7 @@ class UsersTest {
     }
 
     @Test
-    void the_default_user_stays() {
+    void the_default_user_cannot_be_removed() {
         assertThat(Users.NONE.without(List.of(User.DEFAULT)).defaultUser()).isEqualTo(User.UNRESTRICTED_DEFAULT);
     }
 }
