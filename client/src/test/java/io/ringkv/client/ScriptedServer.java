@@ -83,7 +83,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
 
     /** Replaces the ACL users. */
     public ScriptedServer withUsers(Users users) {
-        loop.execute(actor -> loop.network().admit(users));
+        loop.execute(actor -> loop.network().enforceUsers(users));
         return this;
     }
 
@@ -130,7 +130,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
         if (reply == null) {
             loop.network().close(connection);
         } else {
-            loop.network().answer(connection, sequence, reply);
+            loop.network().sendReply(connection, sequence, reply);
         }
     }
 

@@ -59,7 +59,7 @@ class FollowEndpointTest {
         @Override
         public void request(long now, long from, long sequence, Request request) {
             connection = from;
-            network.answer(from, sequence, Reply.ok());
+            network.sendReply(from, sequence, Reply.ok());
             received.add(request);
         }
 

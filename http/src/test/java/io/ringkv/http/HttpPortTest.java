@@ -196,7 +196,7 @@ class HttpPortTest {
         Users users = Users.NONE
                 .with("app", List.of("on", "~*", "+@all"))
                 .with("default", List.of("-@all"));
-        loop.execute(actor -> loop.network().admit(users));
+        loop.execute(actor -> loop.network().enforceUsers(users));
         http.close();
         try (ServerTls tls = ServerTls.open(named, "")) {
             port = TestPorts.next();

@@ -29,7 +29,7 @@ final class MapActor implements Actor {
 
     @Override
     public void request(long now, long connection, long sequence, Request request) {
-        network.answer(connection, sequence, answer(request));
+        network.sendReply(connection, sequence, answer(request));
     }
 
     private Reply answer(Request request) {

@@ -65,7 +65,7 @@ final class Admission {
     }
 
     static boolean introducesServer(Request request) {
-        return request.verb() == Verb.HELLO && ClusterSecret.isOfServer(request);
+        return request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request);
     }
 
     boolean hasNoRoomFor(Request request) {

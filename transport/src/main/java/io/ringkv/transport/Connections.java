@@ -140,7 +140,7 @@ final class Connections implements Network {
     }
 
     @Override
-    public void admit(Users changed) {
+    public void enforceUsers(Users changed) {
         users = changed;
         own.admit(changed);
         subscriptions.admit(changed);
@@ -266,7 +266,7 @@ final class Connections implements Network {
     }
 
     @Override
-    public void answer(long connection, long sequence, Reply reply) {
+    public void sendReply(long connection, long sequence, Reply reply) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.answer(sequence, reply);
         } else {
@@ -276,7 +276,7 @@ final class Connections implements Network {
     }
 
     @Override
-    public void allowOvertaking(long connection) {
+    public void allowOutOfOrderReplies(long connection) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.allowOvertaking();
         }

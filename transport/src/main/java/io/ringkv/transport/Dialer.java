@@ -155,7 +155,7 @@ final class Dialer implements AutoCloseable {
 
     private static String why(@Nullable Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
-            return Network.NO_ANSWER;
+            return Network.TIMEOUT_REASON;
         }
         return cause instanceof NoRouteToHostException
                 ? "there is no route to it"

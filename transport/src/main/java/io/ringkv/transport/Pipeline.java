@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 final class Pipeline {
     private final ReplyOrder order = new ReplyOrder();
-    private final ReplyOrder.Out leaving = this::leave;
+    private final ReplyOrder.OrderedReplySink leaving = this::leave;
     private final OpenRequests open;
     private final Crowd crowd;
     private final Consumer<Reply> out;
@@ -51,7 +51,7 @@ final class Pipeline {
     void answer(long sequence, Reply reply) {
         parkedBytes += reply.blockBytes();
         open.answered(sequence, reply);
-        order.answer(sequence, reply, leaving);
+        order.complete(sequence, reply, leaving);
     }
 
     private void leave(long sequence, Reply reply) {
@@ -67,16 +67,16 @@ final class Pipeline {
     }
 
     void allowOvertaking() {
-        order.allowOvertaking();
+        order.allowOutOfOrder();
     }
 
     boolean isEmpty() {
-        return order.open() == 0;
+        return order.pending() == 0;
     }
 
     /** Whether requests are in flight that the client expects to be executed before its next one. */
     boolean keepsOrder() {
-        return !isEmpty() && !order.allowsOvertaking();
+        return !isEmpty() && !order.allowsOutOfOrder();
     }
 
     /**
@@ -87,13 +87,13 @@ final class Pipeline {
      */
     boolean isFull(boolean wasFull) {
         return (wasFull ? !open.halfEmpty() : open.full())
-                || !order.allowsOvertaking()
-                        && crowd.holdsUp(wasFull ? 2 * order.open() : order.open());
+                || !order.allowsOutOfOrder()
+                        && crowd.holdsUp(wasFull ? 2 * order.pending() : order.pending());
     }
 
     /** Removes this pipeline's requests from the global count, because the connection is closed. */
     void release() {
-        crowd.add(released ? 0 : -order.open());
+        crowd.add(released ? 0 : -order.pending());
         released = true;
     }
 }

@@ -120,7 +120,7 @@ final class Turns {
             all.get(i).flush();
         }
         all.clear();
-        if (current.unfinished() && !resumes) {
+        if (current.hasPendingWork() && !resumes) {
             // Netty keeps running tasks that add tasks for up to a second before it polls its
             // sockets again. A scheduled task runs after that poll.
             resumes = true;

@@ -48,7 +48,7 @@ class LoginTest {
     }
 
     private void admit(Users changed) {
-        loop.execute(actor -> loop.network().admit(changed));
+        loop.execute(actor -> loop.network().enforceUsers(changed));
     }
 
     private Socket send(String text) throws IOException {

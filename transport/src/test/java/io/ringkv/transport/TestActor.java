@@ -71,20 +71,20 @@ final class TestActor implements Actor {
             case GET -> get(connection, sequence, request);
             case HELLO -> {
                 if (request.has(Option.OOO)) {
-                    network.allowOvertaking(connection);
+                    network.allowOutOfOrderReplies(connection);
                 }
-                network.answer(connection, sequence, Reply.ok());
+                network.sendReply(connection, sequence, Reply.ok());
             }
             case CONFIRM -> throw new IllegalArgumentException("a malformed message");
             case DELETE -> throw new IllegalStateException("a bug");
-            default -> network.answer(connection, sequence, Reply.pong());
+            default -> network.sendReply(connection, sequence, Reply.pong());
         }
     }
 
     private void get(long connection, long sequence, Request request) {
         String key = request.argument(0);
         byte[] value = valueBytes == 0 ? request.key() : new byte[valueBytes];
-        Runnable answer = () -> network.answer(connection, sequence, Reply.value(value));
+        Runnable answer = () -> network.sendReply(connection, sequence, Reply.value(value));
         if (key.equals("never")) {
             return;
         }
@@ -126,7 +126,7 @@ final class TestActor implements Actor {
     }
 
     @Override
-    public boolean unfinished() {
+    public boolean hasPendingWork() {
         return isBusy;
     }
 

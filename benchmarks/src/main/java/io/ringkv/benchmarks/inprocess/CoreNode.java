@@ -145,7 +145,7 @@ final class CoreNode implements Network, NodeDisk {
     }
 
     @Override
-    public void answer(long connection, long sequence, Reply reply) {
+    public void sendReply(long connection, long sequence, Reply reply) {
         ByteBuf replies = cluster.replies();
         if (connection == Cores.CLIENT) {
             cluster.replied(reply);
@@ -156,7 +156,7 @@ final class CoreNode implements Network, NodeDisk {
     }
 
     @Override
-    public void allowOvertaking(long connection) {
+    public void allowOutOfOrderReplies(long connection) {
         cluster.link(connection).allowOvertaking();
     }
 

@@ -37,11 +37,11 @@ final class Link {
     }
 
     void sendReply(long sequence, Reply reply) {
-        order.answer(sequence, reply, (number, next) -> ReplyEncoder.encode(next, replies));
+        order.complete(sequence, reply, (number, next) -> ReplyEncoder.encode(next, replies));
     }
 
     void allowOvertaking() {
-        order.allowOvertaking();
+        order.allowOutOfOrder();
     }
 
     boolean hasDataFor(CoreNode node) {

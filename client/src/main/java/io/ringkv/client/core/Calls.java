@@ -303,7 +303,7 @@ final class Calls implements Links.Listener {
         link.forget(call);
         lost(now, call, link.address());
         if (silent && link.state == Link.State.READY && !link.awaitsPasswordHash()) {
-            links.fail(now, link, Network.NO_ANSWER);
+            links.fail(now, link, Network.TIMEOUT_REASON);
         }
     }
 

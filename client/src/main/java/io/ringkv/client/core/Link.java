@@ -52,7 +52,7 @@ final class Link {
 
     /** Whether the server may merely be slow: it has neither refused nor closed the last connection. */
     boolean maybeSlow() {
-        return failures == 0 ? state != State.CLOSED : lastError.equals(Network.NO_ANSWER);
+        return failures == 0 ? state != State.CLOSED : lastError.equals(Network.TIMEOUT_REASON);
     }
 
     /** Whether the server may be hashing a password, during which it reads no other request of this connection. */
@@ -62,7 +62,7 @@ final class Link {
 
     /** Returns why no reply has come from this address. */
     String unreachableReason() {
-        String why = maybeSlow() ? Network.NO_ANSWER : lastError;
+        String why = maybeSlow() ? Network.TIMEOUT_REASON : lastError;
         return failures > 1 ? why + ", " + failures + " tries" : why;
     }
 

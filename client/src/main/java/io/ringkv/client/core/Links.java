@@ -260,7 +260,7 @@ final class Links {
     void tick(long now) {
         for (Link link : new ArrayList<>(links.values())) {
             if (link.connectDeadline <= now) {
-                fail(now, link, Network.NO_ANSWER);
+                fail(now, link, Network.TIMEOUT_REASON);
             }
         }
         if (session.claimRenewal(now)) {

@@ -170,12 +170,12 @@ public final class CallerLoop implements Network, AutoCloseable {
     }
 
     @Override
-    public void answer(long connection, long sequence, Reply reply) {
+    public void sendReply(long connection, long sequence, Reply reply) {
         throw new IllegalStateException("a client receives no requests");
     }
 
     @Override
-    public void allowOvertaking(long connection) {
+    public void allowOutOfOrderReplies(long connection) {
         throw new IllegalStateException("a client receives no requests");
     }
 

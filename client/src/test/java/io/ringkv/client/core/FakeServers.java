@@ -187,12 +187,12 @@ final class FakeServers implements Network {
     }
 
     @Override
-    public void answer(long connection, long sequence, Reply reply) {
+    public void sendReply(long connection, long sequence, Reply reply) {
         throw new AssertionError("a client answers nobody");
     }
 
     @Override
-    public void allowOvertaking(long connection) {
+    public void allowOutOfOrderReplies(long connection) {
         throw new AssertionError("a client answers nobody");
     }
 

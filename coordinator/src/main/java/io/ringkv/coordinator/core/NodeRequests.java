@@ -53,11 +53,11 @@ final class NodeRequests {
 
     void request(long now, long connection, long sequence, Request request) {
         if (!handshakes.isNode(connection)) {
-            network.answer(connection, sequence, NodesOnly.refusal(request.verb()));
+            network.sendReply(connection, sequence, NodesOnly.refusal(request.verb()));
             return;
         }
         if (!proposals.leading()) {
-            network.answer(connection, sequence, group.redirect());
+            network.sendReply(connection, sequence, group.redirect());
             return;
         }
         switch (request.verb()) {
@@ -82,11 +82,11 @@ final class NodeRequests {
         RebuildViewCollector inquiry = rebuilding.get();
         Reply refusal = RegistrationValidator.refusal(request);
         if (refusal != null) {
-            network.answer(connection, sequence, refusal);
+            network.sendReply(connection, sequence, refusal);
         } else if (inquiry != null) {
             inquiry.register(connection, sequence, request);
         } else if (!metadata.created()) {
-            network.answer(connection, sequence, clusterStartingError());
+            network.sendReply(connection, sequence, clusterStartingError());
         } else {
             registration.register(connection, sequence, request);
         }

@@ -66,7 +66,7 @@ final class OperatorRequests {
             }
             boolean isAboutLoss =
                     request.verb() == Verb.ACKNOWLEDGE_LOSS || request.verb() == Verb.ACCEPT_LOSS;
-            network.answer(connection, sequence, isAboutLoss ? reply : withEpoch(reply));
+            network.sendReply(connection, sequence, isAboutLoss ? reply : withEpoch(reply));
         });
     }
 

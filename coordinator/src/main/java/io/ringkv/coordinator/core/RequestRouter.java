@@ -23,7 +23,7 @@ final class RequestRouter {
         } else if (verb.role() == Verb.Role.NODE) {
             parts.nodeRequests.request(parts.now, connection, sequence, request);
         } else if (parts.pauseDetector.wasRecentlyPaused(parts.now) && request.changes()) {
-            parts.network.answer(connection, sequence, PauseDetector.RETRY_ERROR);
+            parts.network.sendReply(connection, sequence, PauseDetector.RETRY_ERROR);
         } else if (parts.proposals.leading()) {
             handleAsLeader(connection, sequence, request);
         } else {
@@ -41,12 +41,12 @@ final class RequestRouter {
                 }
             }
             case PING, INFO ->
-                parts.network.answer(connection, sequence, parts.queries.handle(request));
+                parts.network.sendReply(connection, sequence, parts.queries.handle(request));
             case LIST_USERS ->
-                parts.network.answer(
+                parts.network.sendReply(
                         connection, sequence, UserReplies.list(parts.enforced.users(), request));
             case GET_USERS ->
-                parts.network.answer(
+                parts.network.sendReply(
                         connection,
                         sequence,
                         UserReplies.fullTable(
@@ -55,11 +55,11 @@ final class RequestRouter {
                                         || parts.handshakes.isCoordinator(connection)));
             case SUBSCRIBE_VIEW -> {
                 parts.subscribers.add(connection);
-                parts.network.answer(
+                parts.network.sendReply(
                         connection, sequence, ViewReplies.view(parts.metadata.view(), 0));
             }
             default ->
-                parts.network.answer(
+                parts.network.sendReply(
                         connection,
                         sequence,
                         parts.group.isStarting()
@@ -72,19 +72,19 @@ final class RequestRouter {
     private void handleAsLeader(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case STATUS, EXPLAIN, SAFE_TO_STOP ->
-                parts.network.answer(connection, sequence, query(request));
+                parts.network.sendReply(connection, sequence, query(request));
             case LIST_COORDINATORS ->
-                parts.network.answer(connection, sequence, parts.members.list());
+                parts.network.sendReply(connection, sequence, parts.members.list());
             case ADD_COORDINATOR, REMOVE_COORDINATOR ->
                 parts.members.change(
                         parts.now,
                         request,
-                        reply -> parts.network.answer(connection, sequence, reply));
+                        reply -> parts.network.sendReply(connection, sequence, reply));
             case SET_USER, DELETE_USER ->
                 parts.userChanges.change(
                         parts.now,
                         request,
-                        reply -> parts.network.answer(connection, sequence, reply));
+                        reply -> parts.network.sendReply(connection, sequence, reply));
             default -> parts.operatorRequests.request(connection, sequence, request);
         }
     }
@@ -95,14 +95,14 @@ final class RequestRouter {
      */
     private void forwardToLeader(long connection, long sequence, Request request) {
         if (parts.handshakes.isCoordinator(connection)) {
-            parts.network.answer(connection, sequence, parts.group.redirect());
+            parts.network.sendReply(connection, sequence, parts.group.redirect());
         } else if (request.verb() == Verb.STATUS && parts.group.isLeaderless(parts.now)) {
-            parts.network.answer(connection, sequence, parts.group.statusWithoutLeader());
+            parts.network.sendReply(connection, sequence, parts.group.statusWithoutLeader());
         } else if (request.verb() == Verb.LIST_COORDINATORS
                 && parts.group.isLeaderless(parts.now)) {
-            parts.network.answer(connection, sequence, parts.members.list());
+            parts.network.sendReply(connection, sequence, parts.members.list());
         } else if (request.verb() == Verb.EXPLAIN && !parts.forwarding.knowsLeader()) {
-            parts.network.answer(connection, sequence, parts.queries.placement(request));
+            parts.network.sendReply(connection, sequence, parts.queries.placement(request));
         } else {
             parts.forwarding.forward(parts.now, connection, sequence, request);
         }

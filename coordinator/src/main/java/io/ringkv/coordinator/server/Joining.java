@@ -233,7 +233,7 @@ final class Joining {
     }
 
     private void logOnce(String message) {
-        if (logFilter.noteIfNew(System.nanoTime(), message)) {
+        if (logFilter.shouldLog(System.nanoTime(), message)) {
             LOG.info(message);
         }
     }

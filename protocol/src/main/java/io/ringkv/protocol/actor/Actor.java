@@ -16,7 +16,7 @@ public interface Actor {
     /** Another process opened a connection to this one. */
     void accepted(long now, long connection, boolean fromLoopback);
 
-    /** A request arrived. The actor replies through {@link Network#answer}, with the same connection and sequence. */
+    /** A request arrived. The actor replies through {@link Network#sendReply}, with the same connection and sequence. */
     void request(long now, long connection, long sequence, Request request);
 
     /** An outbound connection is established. */
@@ -52,7 +52,7 @@ public interface Actor {
     void endTurn(long now);
 
     /** Whether work remains, so that another turn should run as soon as the queued events are handled. */
-    default boolean unfinished() {
+    default boolean hasPendingWork() {
         return false;
     }
 

@@ -18,7 +18,7 @@ import java.security.MessageDigest;
  */
 public record ClusterSecret(String text) {
     /** True if this HELLO declares any role other than client. Such a connection must present the secret. */
-    public static boolean isOfServer(Request hello) {
+    public static boolean isFromServer(Request hello) {
         String role = hello.option(Option.ROLE);
         return role != null && !role.equals("client");
     }

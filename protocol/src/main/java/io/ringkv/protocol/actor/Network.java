@@ -12,7 +12,7 @@ import io.ringkv.protocol.access.Users;
  */
 public interface Network {
     /** The reason for a connection that timed out, as opposed to one that was refused. */
-    String NO_ANSWER = "it does not answer";
+    String TIMEOUT_REASON = "it does not answer";
 
     /** Opens a connection; {@link Actor#connected} or {@link Actor#disconnected} reports the result. */
     long connect(String host, int port);
@@ -21,13 +21,13 @@ public interface Network {
     void request(long connection, Request request);
 
     /** Sends the reply to the request of this connection and sequence, exactly once, with the request's tag. */
-    void answer(long connection, long sequence, Reply reply);
+    void sendReply(long connection, long sequence, Reply reply);
 
     /**
      * Allows out-of-order replies on this accepted connection from now on. Each tagged reply is sent as soon as it is
      * ready, without waiting for the replies to earlier requests.
      */
-    void allowOvertaking(long connection);
+    void allowOutOfOrderReplies(long connection);
 
     /** Sends a push on a connection that subscribed to it. */
     void push(long connection, Push push);
@@ -38,7 +38,7 @@ public interface Network {
     }
 
     /** From now on, clients are authenticated and authorized against these users. */
-    default void admit(Users users) {
+    default void enforceUsers(Users users) {
         // A process that accepts no connections does not need the users.
     }
 

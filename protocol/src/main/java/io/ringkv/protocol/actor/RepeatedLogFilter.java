@@ -10,25 +10,25 @@ import java.util.Map;
  */
 public final class RepeatedLogFilter {
     static final int TEXTS_MAX = 16;
-    static final long CEASED_NANOS = 10_000_000_000L;
+    static final long SUPPRESS_NANOS = 10_000_000_000L;
 
     /** When each message last occurred, oldest first. */
-    private final Map<String, Long> last = new LinkedHashMap<>();
+    private final Map<String, Long> lastSeen = new LinkedHashMap<>();
 
     /** Records an occurrence of the message. Returns true if it had not occurred within the last ten seconds. */
-    public boolean noteIfNew(long now, String text) {
-        Long before = last.remove(text);
-        last.put(text, now);
-        if (last.size() > TEXTS_MAX) {
-            Iterator<String> oldest = last.keySet().iterator();
+    public boolean shouldLog(long now, String text) {
+        Long before = lastSeen.remove(text);
+        lastSeen.put(text, now);
+        if (lastSeen.size() > TEXTS_MAX) {
+            Iterator<String> oldest = lastSeen.keySet().iterator();
             oldest.next();
             oldest.remove();
         }
-        return before == null || now - before >= CEASED_NANOS;
+        return before == null || now - before >= SUPPRESS_NANOS;
     }
 
     /** Forgets all messages, so that each is logged again. */
     public void forget() {
-        last.clear();
+        lastSeen.clear();
     }
 }

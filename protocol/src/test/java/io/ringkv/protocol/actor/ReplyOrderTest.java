@@ -16,7 +16,7 @@ class ReplyOrderTest {
     private final List<String> left = new ArrayList<>();
 
     private void answer(long sequence, String what) {
-        order.answer(sequence, Reply.ok().with("is", what), (which, reply) -> {
+        order.complete(sequence, Reply.ok().with("is", what), (which, reply) -> {
             assertThat(which).isIn(List.of(0L, 1L, 2L));
             left.add(reply.tag() + "=" + reply.field("is"));
         });
@@ -30,17 +30,17 @@ class ReplyOrderTest {
         answer(c, "c");
         answer(b, "b");
         assertThat(left).isEmpty();
-        assertThat(order.open()).isEqualTo(3);
+        assertThat(order.pending()).isEqualTo(3);
         answer(a, "a");
         assertThat(left).containsExactly("1=a", "null=b", "3=c");
-        assertThat(order.open()).isZero();
+        assertThat(order.pending()).isZero();
     }
 
     @Test
     void after_an_agreement_replies_overtake() {
         long a = order.arrived("1");
         long b = order.arrived("2");
-        order.allowOvertaking();
+        order.allowOutOfOrder();
         answer(b, "b");
         assertThat(left).containsExactly("2=b");
         answer(a, "a");
@@ -53,7 +53,7 @@ class ReplyOrderTest {
         long b = order.arrived(null);
         long c = order.arrived("3");
         answer(b, "b");
-        order.allowOvertaking();
+        order.allowOutOfOrder();
         answer(c, "c");
         assertThat(left).containsExactly("3=c");
         answer(a, "a");
@@ -66,7 +66,7 @@ class ReplyOrderTest {
         List<Long> unanswered = new ArrayList<>();
         List<Long> untagged = new ArrayList<>();
         List<Long> all = new ArrayList<>();
-        order.allowOvertaking();
+        order.allowOutOfOrder();
         int requests = 5_000;
         for (long next = 0; next < requests || !unanswered.isEmpty(); ) {
             if (next < requests && (unanswered.isEmpty() || random.nextBoolean())) {
@@ -74,7 +74,7 @@ class ReplyOrderTest {
                 next++;
             } else {
                 long one = unanswered.remove(random.nextInt(unanswered.size()));
-                order.answer(one, Reply.ok().with("of", one), (which, reply) -> {
+                order.complete(one, Reply.ok().with("of", one), (which, reply) -> {
                     assertThat(reply.longField("of", -1)).isEqualTo(which);
                     assertThat(reply.tag()).isEqualTo(which % 3 == 0 ? "t" + which : null);
                     all.add(which);
@@ -83,7 +83,7 @@ class ReplyOrderTest {
                     }
                 });
             }
-            assertThat(order.open()).isEqualTo(next - all.size());
+            assertThat(order.pending()).isEqualTo(next - all.size());
         }
         assertThat(all).hasSize(requests).doesNotHaveDuplicates();
         assertThat(untagged).isSorted();

@@ -90,12 +90,12 @@ public final class ScriptedNetwork implements Network {
     }
 
     @Override
-    public void answer(long connection, long sequence, Reply reply) {
+    public void sendReply(long connection, long sequence, Reply reply) {
         answers.add(new Sent<>(connection, sequence, reply));
     }
 
     @Override
-    public void allowOvertaking(long connection) {
+    public void allowOutOfOrderReplies(long connection) {
         // Replies are always recorded in the order in which they are sent.
     }
 

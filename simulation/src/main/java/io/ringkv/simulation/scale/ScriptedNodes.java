@@ -207,14 +207,14 @@ final class ScriptedNodes implements Network {
     }
 
     @Override
-    public void answer(long connection, long sequence, Reply reply) {
+    public void sendReply(long connection, long sequence, Reply reply) {
         if (reply.isError()) {
             throw new IllegalStateException("the coordinator refuses: " + reply);
         }
     }
 
     @Override
-    public void allowOvertaking(long connection) {
+    public void allowOutOfOrderReplies(long connection) {
         // The order of replies does not matter here.
     }
 

@@ -33,7 +33,7 @@ final class SimDoor {
     /** Returns the reply if the request is handled or rejected here; null if it is passed on to the process. */
     @Nullable
     Reply answer(Request request) {
-        if (request.verb() == Verb.HELLO && ClusterSecret.isOfServer(request)) {
+        if (request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request)) {
             isOfServer = true;
             login = Login.ofServer();
         }

@@ -167,7 +167,7 @@ public final class SimHost {
         turnEndedAt = world.now();
         current.endTurn(clock());
         turned.accept(current);
-        if (actor == current && current.unfinished()) {
+        if (actor == current && current.hasPendingWork()) {
             scheduleTurn();
         }
     }

@@ -235,7 +235,7 @@ public final class SimNetwork {
         }
 
         void answer(long sequence, Reply reply) {
-            order.answer(sequence, reply, (which, ready) -> {
+            order.complete(sequence, reply, (which, ready) -> {
                 ByteBuf bytes = Unpooled.buffer();
                 if (resp == null) {
                     ReplyEncoder.encode(ready, bytes);
@@ -370,7 +370,7 @@ public final class SimNetwork {
         }
 
         @Override
-        public void answer(long connection, long sequence, Reply reply) {
+        public void sendReply(long connection, long sequence, Reply reply) {
             End end = ends.get(connection);
             if (end != null) {
                 Invariants.Asked question = end.asked.remove(sequence);
@@ -382,10 +382,10 @@ public final class SimNetwork {
         }
 
         @Override
-        public void allowOvertaking(long connection) {
+        public void allowOutOfOrderReplies(long connection) {
             End end = ends.get(connection);
             if (end != null) {
-                end.order.allowOvertaking();
+                end.order.allowOutOfOrder();
             }
         }
 
@@ -400,7 +400,7 @@ public final class SimNetwork {
         }
 
         @Override
-        public void admit(Users changed) {
+        public void enforceUsers(Users changed) {
             users.put(host.name(), changed);
             for (End end : ends.values()) {
                 if (end.owner == host) {

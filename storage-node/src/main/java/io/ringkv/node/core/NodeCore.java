@@ -254,7 +254,7 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     @Override
-    public boolean unfinished() {
+    public boolean hasPendingWork() {
         return parts.scans.unfinished()
                 || parts.backups.unfinished()
                 || parts.follows.unfinished()

@@ -39,7 +39,7 @@ final class RequestRouter {
                             .scripts()
                             .request(
                                     request,
-                                    reply -> parts.network.answer(connection, sequence, reply));
+                                    reply -> parts.network.sendReply(connection, sequence, reply));
                 }
             }
             case SCAN, COUNT, DELETE_ALL -> parts.scans.request(now, connection, sequence, request);
@@ -49,21 +49,21 @@ final class RequestRouter {
             case PROBE ->
                 parts.probes.request(now, connection, sequence, isServer(connection), request);
             case GOSSIP ->
-                parts.network.answer(
+                parts.network.sendReply(
                         connection,
                         sequence,
                         parts.gossip.answer(
                                 now, parts.handshakes.inboundPeer(connection) != null, request));
             case SET_USER, DELETE_USER -> parts.users.change(now, connection, sequence, request);
             case GET_USERS ->
-                parts.network.answer(
+                parts.network.sendReply(
                         connection,
                         sequence,
                         UserReplies.fullTable(parts.users.users(), isServer(connection)));
             case REPAIR ->
-                parts.network.answer(connection, sequence, parts.repair.answer(now, request));
+                parts.network.sendReply(connection, sequence, parts.repair.answer(now, request));
             case GET_VIEW ->
-                parts.network.answer(
+                parts.network.sendReply(
                         connection,
                         sequence,
                         ViewReplies.view(
@@ -73,13 +73,13 @@ final class RequestRouter {
                                         request.longOption(Option.IF_NEWER, -1))
                                 .with("node", parts.config.id())
                                 .with("cluster-port", parts.config.clusterPort()));
-            default -> parts.network.answer(connection, sequence, simple(request));
+            default -> parts.network.sendReply(connection, sequence, simple(request));
         }
     }
 
     private void forwarded(long now, long connection, long sequence, Request frame) {
         if (parts.handshakes.inboundPeer(connection) == null) {
-            parts.network.answer(connection, sequence, NodesOnly.refusal(frame.verb()));
+            parts.network.sendReply(connection, sequence, NodesOnly.refusal(frame.verb()));
         } else {
             parts.frameReceiver.receive(now, connection, sequence, frame, parts.data::admit);
         }

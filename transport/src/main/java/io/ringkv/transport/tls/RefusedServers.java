@@ -45,7 +45,7 @@ final class RefusedServers {
 
     private synchronized void refused(String host) {
         String what = "refuses a server at " + host + ": " + secret.refusal().text();
-        if (said.noteIfNew(System.nanoTime(), what)) {
+        if (said.shouldLog(System.nanoTime(), what)) {
             LOG.warn(what);
         }
     }

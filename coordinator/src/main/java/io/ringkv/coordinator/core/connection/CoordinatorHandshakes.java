@@ -74,17 +74,17 @@ public final class CoordinatorHandshakes {
     public void hello(long connection, long sequence, Request request) {
         Reply refusal = refusal(connection, request);
         if (refusal != null) {
-            network.answer(connection, sequence, refusal);
+            network.sendReply(connection, sequence, refusal);
             return;
         }
         if ("node".equals(request.option(Option.ROLE))) {
             nodes.add(connection);
-            network.allowOvertaking(connection);
+            network.allowOutOfOrderReplies(connection);
         } else if ("coordinator".equals(request.option(Option.ROLE))) {
             coordinators.add(connection);
-            network.allowOvertaking(connection);
+            network.allowOutOfOrderReplies(connection);
         }
-        network.answer(
+        network.sendReply(
                 connection, sequence, coordinators.contains(connection) ? info() : helloReply());
     }
 
@@ -117,7 +117,7 @@ public final class CoordinatorHandshakes {
                     ErrorCode.WRONG_CLUSTER,
                     "this coordinator serves cluster " + cluster() + "; check the address");
         }
-        if (!ClusterSecret.isOfServer(request)) {
+        if (!ClusterSecret.isFromServer(request)) {
             return null;
         }
         ClusterSecret secret = new ClusterSecret(config.secret());

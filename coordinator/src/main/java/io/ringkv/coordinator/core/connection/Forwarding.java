@@ -67,7 +67,7 @@ public final class Forwarding implements ConnectionOwner {
     public void forward(long now, long connection, long sequence, Request request) {
         Coordinator leader = group.get().remoteLeader();
         if (leader == null || inFlight.size() >= IN_FLIGHT_MAX) {
-            network.answer(connection, sequence, noLeader());
+            network.sendReply(connection, sequence, noLeader());
             return;
         }
         if (!leader.address().equals(leaderAddress)) {
@@ -170,7 +170,7 @@ public final class Forwarding implements ConnectionOwner {
     }
 
     private void respond(ForwardedRequest forwarded, Reply reply) {
-        network.answer(forwarded.connection, forwarded.sequence, reply);
+        network.sendReply(forwarded.connection, forwarded.sequence, reply);
     }
 
     private static Reply noReplyError(ForwardedRequest forwarded, String reason) {

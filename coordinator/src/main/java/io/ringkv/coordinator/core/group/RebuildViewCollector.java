@@ -57,7 +57,7 @@ public final class RebuildViewCollector implements ConnectionOwner {
                     network.connect(request.argument(1), port),
                     new ViewQuery(id, now + TIMEOUT_NANOS));
         }
-        network.answer(
+        network.sendReply(
                 connection,
                 sequence,
                 Reply.error(

@@ -51,7 +51,7 @@ public final class Heartbeats {
         if (member == null
                 || (isPulse ? node.connection < 0 : node.connection != connection)
                 || member.incarnation() != request.longOption(Option.INCARNATION, 0)) {
-            network.answer(
+            network.sendReply(
                     connection,
                     sequence,
                     Reply.error(
@@ -62,12 +62,12 @@ public final class Heartbeats {
         node.lastHeartbeatAt = now;
         if (isPulse) {
             node.turnAge = request.nanosOption(Option.TURN_AGE, 0);
-            network.answer(connection, sequence, Reply.ok());
+            network.sendReply(connection, sequence, Reply.ok());
             return;
         }
         HeartbeatReader.read(request, node);
         Target target = metadata.target();
-        network.answer(
+        network.sendReply(
                 connection,
                 sequence,
                 Reply.ok()

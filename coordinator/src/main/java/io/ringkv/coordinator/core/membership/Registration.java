@@ -73,14 +73,14 @@ public final class Registration {
     public void register(long connection, long sequence, Request request) {
         proposals.submit(() -> membership.register(request, anotherIsAlive(request)), reply -> {
             if (!reply.isOk()) {
-                network.answer(connection, sequence, reply);
+                network.sendReply(connection, sequence, reply);
                 return;
             }
             if (handshakes.isNode(connection)) {
                 // If the connection has broken meanwhile, no later event would report that.
                 registered(connection, request);
             }
-            network.answer(
+            network.sendReply(
                     connection,
                     sequence,
                     reply.with("epoch", metadata.view().epoch())
@@ -121,7 +121,7 @@ public final class Registration {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         proposals.submit(
                 () -> membership.active(terms),
-                reply -> network.answer(connection, sequence, reply));
+                reply -> network.sendReply(connection, sequence, reply));
     }
 
     /**
@@ -132,7 +132,7 @@ public final class Registration {
         HandoffRequest handoff = HandoffRequest.parse(request.requiredValue());
         proposals.submit(
                 () -> membership.handOff(request, handoff),
-                reply -> network.answer(connection, sequence, reply));
+                reply -> network.sendReply(connection, sequence, reply));
     }
 
     /** Handles {@code PROMOTE}: a primary names slots whose pending replica set is in sync with it. */
@@ -141,13 +141,13 @@ public final class Registration {
         proposals.submit(
                 () -> moves.promote(
                         request.argument(0), request.longOption(Option.INCARNATION, 0), terms),
-                reply -> network.answer(connection, sequence, reply));
+                reply -> network.sendReply(connection, sequence, reply));
     }
 
     /** Handles {@code SLOT_SIZES}, which plans use as estimates. */
     public void sizes(long connection, long sequence, Request request) {
         nodeStates.of(request.argument(0)).sizes = SlotSizes.decode(request.requiredValue());
-        network.answer(connection, sequence, Reply.ok());
+        network.sendReply(connection, sequence, Reply.ok());
     }
 
     /** Handles {@code RELEASE}: a node names slots that it still has although no replica set includes it. */
@@ -155,7 +155,7 @@ public final class Registration {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         String dataId = request.option(Option.DATA_ID);
         Disk disk = new Disk(request.argument(0), dataId == null ? "" : dataId);
-        network.answer(connection, sequence, moves.release(disk, terms));
+        network.sendReply(connection, sequence, moves.release(disk, terms));
     }
 
     /** Handles a node that shuts down gracefully, so that the cluster does not wait for its timeout. */
@@ -167,6 +167,6 @@ public final class Registration {
                     boolean same = nodeStates.of(id).incarnation == incarnation;
                     return new Decision(same ? membership.down(id) : List.of(), Reply.ok());
                 },
-                reply -> network.answer(connection, sequence, reply));
+                reply -> network.sendReply(connection, sequence, reply));
     }
 }

@@ -43,7 +43,7 @@ public final class EnforcedUsers implements ConnectionOwner {
     }
 
     public void start() {
-        network.admit(users);
+        network.enforceUsers(users);
     }
 
     /** @param upToDate whether the metadata is known to have every committed change */
@@ -56,7 +56,7 @@ public final class EnforcedUsers implements ConnectionOwner {
     private void enforce(Users next) {
         if (next.version() > users.version()) {
             users = next;
-            network.admit(next);
+            network.enforceUsers(next);
         }
     }
 

@@ -74,16 +74,16 @@ public final class Backups implements Counted {
     public void request(long now, long connection, long sequence, Request request) {
         Reply tooNew = data.refusalOfFormat(request);
         if (tooNew != null) {
-            network.answer(connection, sequence, tooNew);
+            network.sendReply(connection, sequence, tooNew);
         } else if (request.has(Option.FORWARDED)) {
-            own.request(now, request, reply -> network.answer(connection, sequence, reply));
+            own.request(now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
             begin(now, connection, sequence);
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("SAVED")) {
             savedAtMs = clock.millis(now);
-            network.answer(connection, sequence, Reply.ok());
+            network.sendReply(connection, sequence, Reply.ok());
         } else {
-            network.answer(connection, sequence, parts.answer(now, connection, request));
+            network.sendReply(connection, sequence, parts.answer(now, connection, request));
         }
     }
 
@@ -94,7 +94,7 @@ public final class Backups implements Counted {
 
     private void begin(long now, long connection, long sequence) {
         if (open.size() >= OPEN_MAX) {
-            network.answer(
+            network.sendReply(
                     connection,
                     sequence,
                     Reply.error(
@@ -136,7 +136,7 @@ public final class Backups implements Counted {
             Reply answer = asked.cut.answer();
             if (answer != null) {
                 all.remove();
-                network.answer(asked.connection, asked.sequence, withUsers(answer));
+                network.sendReply(asked.connection, asked.sequence, withUsers(answer));
             }
         }
     }

@@ -77,8 +77,8 @@ public final class Handshakes {
     }
 
     public void hello(long now, long connection, long sequence, Request request) {
-        if (!ClusterSecret.isOfServer(request)) {
-            network.answer(connection, sequence, client(now, connection, request));
+        if (!ClusterSecret.isFromServer(request)) {
+            network.sendReply(connection, sequence, client(now, connection, request));
             return;
         }
         Reply refusal = refusal(connection, request);
@@ -86,7 +86,7 @@ public final class Handshakes {
             refusal = coordinatorReferral.sendOn();
         }
         if (refusal != null) {
-            network.answer(connection, sequence, refusal);
+            network.sendReply(connection, sequence, refusal);
             return;
         }
         if ("node".equals(request.option(Option.ROLE))) {
@@ -94,8 +94,8 @@ public final class Handshakes {
         } else {
             coordinators.add(connection);
         }
-        network.allowOvertaking(connection);
-        network.answer(
+        network.allowOutOfOrderReplies(connection);
+        network.sendReply(
                 connection,
                 sequence,
                 Reply.ok()
@@ -114,7 +114,7 @@ public final class Handshakes {
                             + "; check the address");
         }
         if (request.has(Option.OOO)) {
-            network.allowOvertaking(connection);
+            network.allowOutOfOrderReplies(connection);
         }
         Limits limits = config.bounds().limits();
         return Reply.ok()

@@ -175,7 +175,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
         boolean right = reply.isOk() && peer.id().equals(reply.field("node"));
         if (!right) {
             String why = peer.id() + " refuses this node: " + reply.text();
-            if (reply.isError() && said.noteIfNew(now, why)) {
+            if (reply.isError() && said.shouldLog(now, why)) {
                 journal.event(why);
             }
             drop(now, peer);

@@ -32,7 +32,7 @@ public final class Probes {
         if (refusal == null) {
             start(now, connection, sequence, request);
         } else {
-            network.answer(connection, sequence, refusal);
+            network.sendReply(connection, sequence, refusal);
         }
     }
 
@@ -71,7 +71,7 @@ public final class Probes {
         Probe probe = open.remove(connection);
         if (probe != null) {
             network.close(connection);
-            network.answer(
+            network.sendReply(
                     probe.askerConnection,
                     probe.askerSequence,
                     Reply.ok().with("reachable", reachable ? "1" : "0"));

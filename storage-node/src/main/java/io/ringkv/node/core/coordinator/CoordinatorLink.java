@@ -99,7 +99,7 @@ public final class CoordinatorLink {
     /** Logs why this node is not in its cluster. A lasting reason is logged once, even if it alternates with others. */
     private void complain(long now, String why) {
         lastComplaint = why;
-        if (said.noteIfNew(now, why)) {
+        if (said.shouldLog(now, why)) {
             journal.event(why);
         }
     }

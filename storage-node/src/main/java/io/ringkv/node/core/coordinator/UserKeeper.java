@@ -53,7 +53,7 @@ public final class UserKeeper {
 
     private void enforce(Users next) {
         users = next;
-        network.admit(next);
+        network.enforceUsers(next);
     }
 
     /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
@@ -93,7 +93,7 @@ public final class UserKeeper {
     /** Forwards a client's change to the leading coordinator. */
     public void change(long now, long connection, long sequence, Request request) {
         if (!coordinator.registered() || open.size() >= OPEN_MAX) {
-            network.answer(
+            network.sendReply(
                     connection,
                     sequence,
                     Reply.error(
@@ -107,7 +107,7 @@ public final class UserKeeper {
         coordinator.ask(request.toBuilder(), (at, reply) -> {
             Change change = open.remove(number);
             if (change != null) {
-                network.answer(change.connection, change.sequence, reply.withTag(null));
+                network.sendReply(change.connection, change.sequence, reply.withTag(null));
             }
         });
     }
@@ -116,7 +116,7 @@ public final class UserKeeper {
         open.values().removeIf(change -> {
             boolean late = change.deadline <= now;
             if (late) {
-                network.answer(change.connection, change.sequence, unanswered());
+                network.sendReply(change.connection, change.sequence, unanswered());
             }
             return late;
         });

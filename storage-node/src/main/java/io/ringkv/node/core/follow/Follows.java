@@ -89,7 +89,7 @@ public final class Follows {
         Reply refusal = data.refusalOfFormat(request);
         try {
             if (refusal == null && request.has(Option.FORWARDED)) {
-                own.request(now, request, reply -> network.answer(connection, sequence, reply));
+                own.request(now, request, reply -> network.sendReply(connection, sequence, reply));
                 return;
             }
             refusal = refusal == null ? refusal(connection, request) : refusal;
@@ -100,7 +100,7 @@ public final class Follows {
         } catch (IllegalArgumentException e) {
             refusal = Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(e.getMessage()));
         }
-        network.answer(connection, sequence, refusal);
+        network.sendReply(connection, sequence, refusal);
     }
 
     private @Nullable Reply refusal(long connection, Request request) {
@@ -133,7 +133,7 @@ public final class Follows {
         } else {
             follower.feed =
                     feed(follower, CursorText.decode(views.view().clusterId(), scope, cursor));
-            network.answer(connection, sequence, Reply.ok());
+            network.sendReply(connection, sequence, Reply.ok());
         }
         byConnection.put(connection, follower);
     }
@@ -182,7 +182,7 @@ public final class Follows {
     private void refuse(Follower follower) {
         byConnection.remove(follower.connection);
         String why = follower.begins == null ? "" : follower.begins.why();
-        network.answer(
+        network.sendReply(
                 follower.connection,
                 follower.sequence,
                 Reply.error(
@@ -210,7 +210,7 @@ public final class Follows {
                 feed.hasBegunIn(views.view());
                 follower.feed = feed;
                 follower.begins = null;
-                network.answer(follower.connection, follower.sequence, Reply.ok());
+                network.sendReply(follower.connection, follower.sequence, Reply.ok());
                 feed.endTurn(now, views.view().clusterId());
             }
         }

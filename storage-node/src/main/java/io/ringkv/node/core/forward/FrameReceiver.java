@@ -101,7 +101,7 @@ public final class FrameReceiver {
         if (outbox.replies.isReadable()) {
             network.push(connection, Push.of(Push.FORWARDED_REPLIES).withBlock(ByteBufUtil.getBytes(outbox.replies)));
             outbox.replies.clear();
-            outbox.frames.forEach(frame -> network.answer(connection, frame, Reply.ok()));
+            outbox.frames.forEach(frame -> network.sendReply(connection, frame, Reply.ok()));
             outbox.frames.clear();
         }
     }

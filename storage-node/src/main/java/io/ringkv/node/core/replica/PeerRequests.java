@@ -32,7 +32,7 @@ public final class PeerRequests {
     public void request(long now, long connection, long sequence, Request request) {
         InboundPeer from = handshakes.inboundPeer(connection);
         if (from == null) {
-            network.answer(connection, sequence, NodesOnly.refusal(request.verb()));
+            network.sendReply(connection, sequence, NodesOnly.refusal(request.verb()));
             return;
         }
         switch (request.verb()) {

@@ -83,7 +83,7 @@ public final class PieceRequests {
     }
 
     private void refuse(InboundPeer from, long sequence, Slot slot) {
-        network.answer(
+        network.sendReply(
                 from.connection(),
                 sequence,
                 Reply.error(
@@ -107,7 +107,7 @@ public final class PieceRequests {
     private void answer(Question question) {
         try (PieceReading reading = question.reading) {
             if (isValid(question.from, question.slot, question.term)) {
-                network.answer(
+                network.sendReply(
                         question.from.connection(),
                         question.sequence,
                         Reply.ok().withBlock(reading.piece().encode()));

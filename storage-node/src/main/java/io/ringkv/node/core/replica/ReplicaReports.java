@@ -70,7 +70,7 @@ public final class ReplicaReports {
         if (RowDigests.MODE.equals(mode)) {
             rowDigests.ask(from, sequence, request);
         } else if (PeerSyncs.MODE.equals(mode)) {
-            durableEffects.afterSync(() -> network.answer(from.connection(), sequence, Reply.ok()));
+            durableEffects.afterSync(() -> network.sendReply(from.connection(), sequence, Reply.ok()));
         } else {
             report(from, sequence, SlotTerms.decode(request.requiredValue()));
         }
@@ -89,7 +89,7 @@ public final class ReplicaReports {
         }
         Reply reply = Reply.ok().with("epoch", views.epoch());
         Reply report = reply.withBlock(SlotReport.encode(reports));
-        durableEffects.afterTurn(() -> network.answer(from.connection(), sequence, report));
+        durableEffects.afterTurn(() -> network.sendReply(from.connection(), sequence, report));
     }
 
     /**
@@ -158,6 +158,6 @@ public final class ReplicaReports {
                     .with("epoch", views.epoch());
         }
         long round = question.request().longOption(Option.ROUND, 0);
-        network.answer(from.connection(), question.sequence(), reply.with("round", round));
+        network.sendReply(from.connection(), question.sequence(), reply.with("round", round));
     }
 }

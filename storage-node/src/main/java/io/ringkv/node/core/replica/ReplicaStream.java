@@ -97,7 +97,7 @@ public final class ReplicaStream implements Counted {
     /** Handles {@code REPLICATE}. */
     void replicate(InboundPeer from, long sequence, Request request) {
         if (request.has(Option.SLOT)) {
-            network.answer(from.connection(), sequence, TYPED_COMES_LATER);
+            network.sendReply(from.connection(), sequence, TYPED_COMES_LATER);
             return;
         }
         if (refuseIfOutOfOrder(from, sequence, request)) {
@@ -306,7 +306,7 @@ public final class ReplicaStream implements Counted {
         if (!from.superseded() && request.longOption(Option.POS, -1) == from.nextPosition()) {
             return false;
         }
-        network.answer(
+        network.sendReply(
                 from.connection(),
                 sequence,
                 Reply.error(
@@ -320,7 +320,7 @@ public final class ReplicaStream implements Counted {
         long position = from.nextPosition();
         durableEffects.afterTurn(() -> {
             Reply reply = room.tell(Reply.ok().with("pos", position));
-            network.answer(from.connection(), sequence, reply.withItems(refusals));
+            network.sendReply(from.connection(), sequence, reply.withItems(refusals));
         });
     }
 }

@@ -87,7 +87,7 @@ public final class RowDigests {
 
     private void answer(Question question) {
         List<SlotReport> reports = question.scans.stream().map(SlotScan::report).toList();
-        network.answer(
+        network.sendReply(
                 question.from.connection(),
                 question.sequence,
                 Reply.ok().with("epoch", views.epoch()).withBlock(SlotReport.encode(reports)));

@@ -87,7 +87,7 @@ public final class Answers {
         if (FrameReceiver.isFramed(sequence)) {
             frames.reply(connection, sequence, reply);
         } else {
-            network.answer(connection, sequence, reply);
+            network.sendReply(connection, sequence, reply);
         }
     }
 

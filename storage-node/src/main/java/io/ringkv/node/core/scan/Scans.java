@@ -65,14 +65,14 @@ public final class Scans {
     public void request(long now, long connection, long sequence, Request request) {
         Reply tooNew = data.refusalOfFormat(request);
         if (tooNew != null) {
-            network.answer(connection, sequence, tooNew);
+            network.sendReply(connection, sequence, tooNew);
             return;
         }
         try {
             if (request.has(Option.FORWARDED)) {
-                own.request(now, request, part -> network.answer(connection, sequence, part));
+                own.request(now, request, part -> network.sendReply(connection, sequence, part));
             } else if (open.size() >= OPEN_MAX) {
-                network.answer(
+                network.sendReply(
                         connection,
                         sequence,
                         Reply.error(
@@ -84,7 +84,7 @@ public final class Scans {
             }
         } catch (IllegalArgumentException e) {
             String why = String.valueOf(e.getMessage());
-            network.answer(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, why));
+            network.sendReply(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, why));
         }
     }
 
@@ -140,7 +140,7 @@ public final class Scans {
             Reply answer = asked.request.answer();
             if (answer != null) {
                 all.remove();
-                network.answer(asked.connection, asked.sequence, answer);
+                network.sendReply(asked.connection, asked.sequence, answer);
             }
         }
     }

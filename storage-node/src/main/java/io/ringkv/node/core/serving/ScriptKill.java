@@ -64,7 +64,7 @@ public final class ScriptKill {
             left -= heard;
             if (!answered && (ended > 0 || left == 0)) {
                 answered = true;
-                network.answer(connection, sequence, Reply.ok().with(ENDED, ended));
+                network.sendReply(connection, sequence, Reply.ok().with(ENDED, ended));
             }
         }
 
