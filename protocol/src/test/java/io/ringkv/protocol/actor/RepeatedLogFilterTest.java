@@ -7,38 +7,38 @@ import org.junit.jupiter.api.Test;
 class RepeatedLogFilterTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final RepeatedLogFilter said = new RepeatedLogFilter();
+    private final RepeatedLogFilter filter = new RepeatedLogFilter();
 
     @Test
-    void texts_that_take_turns_are_news_once_each_however_long_that_lasts() {
-        assertThat(said.shouldLog(0, "a")).isTrue();
-        assertThat(said.shouldLog(0, "b")).isTrue();
+    void alternating_messages_are_each_logged_once() {
+        assertThat(filter.shouldLog(0, "a")).isTrue();
+        assertThat(filter.shouldLog(0, "b")).isTrue();
         for (long now = SECOND; now < 60 * SECOND; now += SECOND) {
-            assertThat(said.shouldLog(now, "a")).isFalse();
-            assertThat(said.shouldLog(now, "b")).isFalse();
+            assertThat(filter.shouldLog(now, "a")).isFalse();
+            assertThat(filter.shouldLog(now, "b")).isFalse();
         }
     }
 
     @Test
-    void what_had_ceased_for_ten_seconds_is_news_again() {
-        assertThat(said.shouldLog(0, "a")).isTrue();
-        assertThat(said.shouldLog(RepeatedLogFilter.SUPPRESS_NANOS - 1, "a")).isFalse();
-        assertThat(said.shouldLog(2 * RepeatedLogFilter.SUPPRESS_NANOS - 1, "a")).isTrue();
+    void a_message_is_logged_again_after_a_ten_second_gap() {
+        assertThat(filter.shouldLog(0, "a")).isTrue();
+        assertThat(filter.shouldLog(RepeatedLogFilter.SUPPRESS_NANOS - 1, "a")).isFalse();
+        assertThat(filter.shouldLog(2 * RepeatedLogFilter.SUPPRESS_NANOS - 1, "a")).isTrue();
     }
 
     @Test
-    void what_was_said_before_another_story_began_is_news() {
-        assertThat(said.shouldLog(0, "a")).isTrue();
-        said.forget();
-        assertThat(said.shouldLog(1, "a")).isTrue();
+    void a_message_is_logged_again_after_a_reset() {
+        assertThat(filter.shouldLog(0, "a")).isTrue();
+        filter.forget();
+        assertThat(filter.shouldLog(1, "a")).isTrue();
     }
 
     @Test
     void of_many_texts_only_the_last_ones_are_remembered() {
         for (int i = 0; i <= RepeatedLogFilter.TEXTS_MAX; i++) {
-            assertThat(said.shouldLog(i, "text " + i)).isTrue();
+            assertThat(filter.shouldLog(i, "text " + i)).isTrue();
         }
-        assertThat(said.shouldLog(SECOND, "text 1")).as("still remembered").isFalse();
-        assertThat(said.shouldLog(SECOND, "text 0")).as("forgotten").isTrue();
+        assertThat(filter.shouldLog(SECOND, "text 1")).as("still remembered").isFalse();
+        assertThat(filter.shouldLog(SECOND, "text 0")).as("forgotten").isTrue();
     }
 }

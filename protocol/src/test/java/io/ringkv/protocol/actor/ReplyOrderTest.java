@@ -13,73 +13,73 @@ import java.util.Random;
 
 class ReplyOrderTest {
     private final ReplyOrder order = new ReplyOrder();
-    private final List<String> left = new ArrayList<>();
+    private final List<String> sent = new ArrayList<>();
 
-    private void answer(long sequence, String what) {
-        order.complete(sequence, Reply.ok().with("is", what), (which, reply) -> {
-            assertThat(which).isIn(List.of(0L, 1L, 2L));
-            left.add(reply.tag() + "=" + reply.field("is"));
+    private void complete(long sequence, String label) {
+        order.complete(sequence, Reply.ok().with("is", label), (repliedTo, reply) -> {
+            assertThat(repliedTo).isIn(List.of(0L, 1L, 2L));
+            sent.add(reply.tag() + "=" + reply.field("is"));
         });
     }
 
     @Test
-    void replies_leave_in_the_order_of_their_requests_with_their_tags() {
+    void replies_are_sent_in_request_order_with_their_tags() {
         long a = order.arrived("1");
         long b = order.arrived(null);
         long c = order.arrived("3");
-        answer(c, "c");
-        answer(b, "b");
-        assertThat(left).isEmpty();
+        complete(c, "c");
+        complete(b, "b");
+        assertThat(sent).isEmpty();
         assertThat(order.pending()).isEqualTo(3);
-        answer(a, "a");
-        assertThat(left).containsExactly("1=a", "null=b", "3=c");
+        complete(a, "a");
+        assertThat(sent).containsExactly("1=a", "null=b", "3=c");
         assertThat(order.pending()).isZero();
     }
 
     @Test
-    void after_an_agreement_replies_overtake() {
+    void tagged_replies_overtake_once_out_of_order_replies_are_allowed() {
         long a = order.arrived("1");
         long b = order.arrived("2");
         order.allowOutOfOrder();
-        answer(b, "b");
-        assertThat(left).containsExactly("2=b");
-        answer(a, "a");
-        assertThat(left).containsExactly("2=b", "1=a");
+        complete(b, "b");
+        assertThat(sent).containsExactly("2=b");
+        complete(a, "a");
+        assertThat(sent).containsExactly("2=b", "1=a");
     }
 
     @Test
-    void without_a_tag_nobody_could_tell_which_reply_overtook() {
+    void untagged_replies_stay_in_order() {
         long a = order.arrived(null);
         long b = order.arrived(null);
         long c = order.arrived("3");
-        answer(b, "b");
+        complete(b, "b");
         order.allowOutOfOrder();
-        answer(c, "c");
-        assertThat(left).containsExactly("3=c");
-        answer(a, "a");
-        assertThat(left).containsExactly("3=c", "null=a", "null=b");
+        complete(c, "c");
+        assertThat(sent).containsExactly("3=c");
+        complete(a, "a");
+        assertThat(sent).containsExactly("3=c", "null=a", "null=b");
     }
 
     @Test
-    void each_reply_leaves_once_however_many_are_open() {
+    void each_reply_is_sent_once_however_many_are_pending() {
         Random random = new Random(1);
-        List<Long> unanswered = new ArrayList<>();
+        List<Long> pending = new ArrayList<>();
         List<Long> untagged = new ArrayList<>();
         List<Long> all = new ArrayList<>();
         order.allowOutOfOrder();
         int requests = 5_000;
-        for (long next = 0; next < requests || !unanswered.isEmpty(); ) {
-            if (next < requests && (unanswered.isEmpty() || random.nextBoolean())) {
-                unanswered.add(order.arrived(next % 3 == 0 ? "t" + next : null));
+        for (long next = 0; next < requests || !pending.isEmpty(); ) {
+            if (next < requests && (pending.isEmpty() || random.nextBoolean())) {
+                pending.add(order.arrived(next % 3 == 0 ? "t" + next : null));
                 next++;
             } else {
-                long one = unanswered.remove(random.nextInt(unanswered.size()));
-                order.complete(one, Reply.ok().with("of", one), (which, reply) -> {
-                    assertThat(reply.longField("of", -1)).isEqualTo(which);
-                    assertThat(reply.tag()).isEqualTo(which % 3 == 0 ? "t" + which : null);
-                    all.add(which);
+                long one = pending.remove(random.nextInt(pending.size()));
+                order.complete(one, Reply.ok().with("of", one), (repliedTo, reply) -> {
+                    assertThat(reply.longField("of", -1)).isEqualTo(repliedTo);
+                    assertThat(reply.tag()).isEqualTo(repliedTo % 3 == 0 ? "t" + repliedTo : null);
+                    all.add(repliedTo);
                     if (reply.tag() == null) {
-                        untagged.add(which);
+                        untagged.add(repliedTo);
                     }
                 });
             }
@@ -92,7 +92,7 @@ class ReplyOrderTest {
     @Test
     void no_request_is_answered_twice() {
         long a = order.arrived("1");
-        answer(a, "a");
-        assertThatThrownBy(() -> answer(a, "again")).isInstanceOf(IllegalStateException.class);
+        complete(a, "a");
+        assertThatThrownBy(() -> complete(a, "again")).isInstanceOf(IllegalStateException.class);
     }
 }
