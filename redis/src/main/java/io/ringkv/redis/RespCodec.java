@@ -96,7 +96,7 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
-    public boolean waits() {
+    public boolean isPaused() {
         return session.waits();
     }
 
@@ -111,7 +111,7 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
-    public @Nullable Refusal ended(ByteBuf in) {
+    public @Nullable Refusal onEndOfInput(ByteBuf in) {
         // Redis does not reply to a truncated command, and its clients expect nothing.
         return null;
     }
@@ -122,7 +122,7 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
-    public Refusal closeForWantOfRoom() {
+    public Refusal closeOutOfMemory() {
         close();
         return session.closeWith("ERR too many incomplete requests and open transactions on this server; nothing was applied");
     }

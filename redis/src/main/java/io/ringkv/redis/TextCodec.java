@@ -204,7 +204,7 @@ public final class TextCodec implements ClientCodec {
     }
 
     @Override
-    public boolean waits() {
+    public boolean isPaused() {
         return delayed != null && login.waitsForUsers() || session != null && session.waits();
     }
 
@@ -214,7 +214,7 @@ public final class TextCodec implements ClientCodec {
     }
 
     @Override
-    public @Nullable Refusal ended(ByteBuf in) {
+    public @Nullable Refusal onEndOfInput(ByteBuf in) {
         return decoder.ended(in);
     }
 
@@ -228,7 +228,7 @@ public final class TextCodec implements ClientCodec {
     }
 
     @Override
-    public Refusal closeForWantOfRoom() {
+    public Refusal closeOutOfMemory() {
         return decoder.closeForWantOfRoom();
     }
 

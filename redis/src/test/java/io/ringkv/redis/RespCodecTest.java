@@ -237,7 +237,7 @@ class RespCodecTest {
     void whatIsNotAboutSingleKeysIsAskedOnceItsTransactionIsApplied() {
         assertThat(send("MULTI", "SCRIPT LOAD 'return 1'", "SET a 1", "DBSIZE", "EXEC"))
                 .containsExactly("SCRIPT ", "BATCH a");
-        assertThat(codec.waits()).isTrue();
+        assertThat(codec.isPaused()).isTrue();
         Reply written = Reply.ok().withItem(new Item(resp("+OK\r\n").line()));
         assertThat(answers(request ->
                         request.verb() == Verb.BATCH ? written : Reply.ok().with("sha1", "f00")))
@@ -245,7 +245,7 @@ class RespCodecTest {
         assertThat(send()).containsExactly("COUNT ");
         assertThat(answers(request -> Reply.ok().with("keys", 7)))
                 .isEqualTo("*3\r\n$3\r\nf00\r\n+OK\r\n:7\r\n");
-        assertThat(codec.waits()).isFalse();
+        assertThat(codec.isPaused()).isFalse();
     }
 
     @Test
@@ -358,11 +358,11 @@ class RespCodecTest {
     void readingPausesWhileLargeRepliesWaitForAnEarlierOne() {
         String echo = "*2\r\n$4\r\nECHO\r\n$1000000\r\n" + "x".repeat(1_000_000);
         send("GET a", echo, echo);
-        assertThat(codec.waits()).isFalse();
+        assertThat(codec.isPaused()).isFalse();
         send(echo);
-        assertThat(codec.waits()).isTrue();
+        assertThat(codec.isPaused()).isTrue();
         answers(RespCodecTest::itsKey);
-        assertThat(codec.waits()).isFalse();
+        assertThat(codec.isPaused()).isFalse();
     }
 
     @Test

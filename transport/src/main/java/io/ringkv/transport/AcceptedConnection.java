@@ -149,7 +149,7 @@ final class AcceptedConnection extends Connection {
             // never refused.
             unfinished.holds(held);
         } else if (!unfinished.tryHold(held)) {
-            refuse(protocol.codec().closeForWantOfRoom());
+            refuse(protocol.codec().closeOutOfMemory());
             bytes.skipBytes(bytes.readableBytes());
             unfinished.holds(0);
         }
@@ -172,7 +172,7 @@ final class AcceptedConnection extends Connection {
         slice.begin();
         while (!ending && !closing() && !mustPause()) {
             Inbound found = barrier.holdsOne() ? barrier.release() : protocol.next(bytes);
-            if (found == null && protocol.codec().waits()) {
+            if (found == null && protocol.codec().isPaused()) {
                 break;
             }
             if (found == null) {
@@ -202,7 +202,7 @@ final class AcceptedConnection extends Connection {
      */
     private boolean mustPause() {
         boolean waits =
-                barrier.holdsOne() ? !pipeline.isEmpty() : protocol.codec().waits();
+                barrier.holdsOne() ? !pipeline.isEmpty() : protocol.codec().isPaused();
         if (holds > 0 || waits) {
             return true;
         }
@@ -330,7 +330,7 @@ final class AcceptedConnection extends Connection {
 
     /** Handles the end of the input. A truncated request gets an error reply, because its client may be waiting. */
     private void finishInput() {
-        Refusal brokenOff = ending || closing() ? null : protocol.codec().ended(received());
+        Refusal brokenOff = ending || closing() ? null : protocol.codec().onEndOfInput(received());
         if (brokenOff != null) {
             refuse(brokenOff);
         }

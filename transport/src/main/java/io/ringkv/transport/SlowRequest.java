@@ -4,7 +4,7 @@ package io.ringkv.transport;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.codec.Shown;
+import io.ringkv.protocol.codec.PrintableText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ record SlowRequest(
     static SlowRequest of(Request request, long tookNanos, String status, String from) {
         return new SlowRequest(
                 request.name(),
-                request.hasKey() ? Shown.of(request.key()) : null,
+                request.hasKey() ? PrintableText.of(request.key()) : null,
                 System.currentTimeMillis() - tookNanos / 1_000_000,
                 tookNanos / 1_000,
                 status,

@@ -18,7 +18,7 @@ import java.util.List;
 final class BatchReader {
     private static final int REQUEST_BYTES = 256;
     private static final int ARGUMENT_BYTES = 24;
-    private static final List<Option> OF_THE_WHOLE = List.of(
+    private static final List<Option> BATCH_OPTIONS = List.of(
             Option.DB,
             Option.LEVEL,
             Option.TIMEOUT,
@@ -54,9 +54,9 @@ final class BatchReader {
      * Returns the completed batch, or the input itself if it is not part of a batch; null if more requests are needed.
      */
     @Nullable
-    Inbound take(Inbound found) {
-        Request whole = batch;
-        if (whole == null) {
+    Inbound accept(Inbound found) {
+        Request header = batch;
+        if (header == null) {
             return found instanceof Request request && request.verb() == Verb.BATCH
                     ? begin(request)
                     : found;
@@ -70,18 +70,18 @@ final class BatchReader {
         } else if (found instanceof Request part) {
             add(part);
         }
-        return seen < expected ? null : end(whole);
+        return seen < expected ? null : end(header);
     }
 
     private @Nullable Inbound begin(Request request) {
         expected = request.longOption(Option.COUNT, 0);
         if (expected < 1 || expected > Limits.OPERATION_KEYS_MAX) {
             // Close the connection, because the next lines would be executed as separate requests.
-            Reply wrong = Reply.error(
+            Reply invalidCount = Reply.error(
                     expected < 1 ? ErrorCode.SYNTAX : ErrorCode.TOO_LARGE,
                     "BATCH needs --count= with the number of requests that follow, 1 to "
                             + Limits.OPERATION_KEYS_MAX + "; the connection closes and nothing was applied");
-            return Refusal.of(wrong.withTag(request.tag()), true);
+            return Refusal.of(invalidCount.withTag(request.tag()), true);
         }
         batch = request;
         return null;
@@ -94,7 +94,7 @@ final class BatchReader {
         }
         if (!part.verb().isData() || part.verb() == Verb.BATCH) {
             refuse(notInBatch(part.verb().name()));
-        } else if (OF_THE_WHOLE.stream().anyMatch(part::has)) {
+        } else if (BATCH_OPTIONS.stream().anyMatch(part::has)) {
             refuse(Reply.error(
                     ErrorCode.SYNTAX,
                     "a request of a BATCH has an option that applies to the whole batch, such as --level"
@@ -117,21 +117,21 @@ final class BatchReader {
                         + " is not one. Nothing was applied");
     }
 
-    private void refuse(Reply why) {
+    private void refuse(Reply reason) {
         if (error == null) {
-            error = why.with("at", seen);
+            error = reason.with("at", seen);
             parts.clear();
             bytes = 0;
         }
     }
 
-    private Inbound end(Request whole) {
+    private Inbound end(Request header) {
         Reply refused = error;
         List<Request> all = parts;
         clear();
         return refused == null
-                ? whole.toBuilder().parts(all).build()
-                : Refusal.of(refused.withTag(whole.tag()), false);
+                ? header.toBuilder().parts(all).build()
+                : Refusal.of(refused.withTag(header.tag()), false);
     }
 
     void clear() {

@@ -22,12 +22,12 @@ import java.util.Locale;
 final class BlockLengths {
     private static final int NONE = -1;
     private static final int DIGITS_MAX = 18;
-    private static final String CLOSES =
+    private static final String CLOSES_SUFFIX =
             "; the end of the block is not known, so the connection closes";
 
     private final Limits limits;
-    private final List<String> unknown = new ArrayList<>(0);
-    private final List<Integer> others = new ArrayList<>(0);
+    private final List<String> unknownNames = new ArrayList<>(0);
+    private final List<Integer> unknownLengths = new ArrayList<>(0);
     private int key = NONE;
     private int value = NONE;
 
@@ -38,19 +38,19 @@ final class BlockLengths {
     void clear() {
         key = NONE;
         value = NONE;
-        unknown.clear();
-        others.clear();
+        unknownNames.clear();
+        unknownLengths.clear();
     }
 
     /** True if an option of this name announces a block: length, or any name that ends in -length, in any case. */
     static boolean announces(byte[] line, int from, int to) {
         byte[] suffix = {'-', 'l', 'e', 'n', 'g', 't', 'h'};
         int start = to - suffix.length;
-        boolean whole = start == from - 1;
-        if (start < from && !whole) {
+        boolean isPlainLength = start == from - 1;
+        if (start < from && !isPlainLength) {
             return false;
         }
-        for (int i = whole ? 1 : 0; i < suffix.length; i++) {
+        for (int i = isPlainLength ? 1 : 0; i < suffix.length; i++) {
             byte b = line[start + i];
             if ((b >= 'A' && b <= 'Z' ? b + ('a' - 'A') : b) != suffix[i]) {
                 return false;
@@ -69,34 +69,34 @@ final class BlockLengths {
     Reply add(@Nullable Option known, byte[] line, int from, int to, long bytes) {
         boolean isKey = known == Option.KEY_LENGTH;
         int max = isKey ? limits.keyBytesMax() : limits.blockBytesMax();
-        boolean stands = isKey ? hasKey() : known == Option.LENGTH && hasValue();
+        boolean isDuplicate = isKey ? hasKey() : known == Option.LENGTH && hasValue();
         String unknownName = known == null ? lowerCase(line, from, to) : "";
-        if (stands || known == null && unknown.contains(unknownName)) {
+        if (isDuplicate || known == null && unknownNames.contains(unknownName)) {
             return Reply.error(
                     SYNTAX,
-                    written(line, from, to) + " is given twice" + CLOSES + ". Send it once");
+                    optionText(line, from, to) + " is given twice" + CLOSES_SUFFIX + ". Send it once");
         }
         if (bytes < 0) {
             return Reply.error(
                     SYNTAX,
-                    written(line, from, to) + " needs a number of bytes in plain digits" + CLOSES);
+                    optionText(line, from, to) + " needs a number of bytes in plain digits" + CLOSES_SUFFIX);
         }
         if (bytes > max) {
-            return tooLarge(written(line, from, to), bytes, isKey ? max : limits.valueBytesMax());
+            return tooLarge(optionText(line, from, to), bytes, isKey ? max : limits.valueBytesMax());
         }
         if (isKey) {
             key = (int) bytes;
         } else if (known == Option.LENGTH) {
             value = (int) bytes;
         } else {
-            unknown.add(unknownName);
-            others.add((int) bytes);
+            unknownNames.add(unknownName);
+            unknownLengths.add((int) bytes);
         }
         return null;
     }
 
-    private static String written(byte[] line, int from, int to) {
-        return "--" + Shown.of(line, from, to);
+    private static String optionText(byte[] line, int from, int to) {
+        return "--" + PrintableText.of(line, from, to);
     }
 
     private static String lowerCase(byte[] line, int from, int to) {
@@ -121,14 +121,14 @@ final class BlockLengths {
     }
 
     int count() {
-        return (hasKey() ? 1 : 0) + (hasValue() ? 1 : 0) + others.size();
+        return (hasKey() ? 1 : 0) + (hasValue() ? 1 : 0) + unknownLengths.size();
     }
 
     /** Returns the length of block i of {@link #count}. */
     int at(int i) {
         int known = (hasKey() ? 1 : 0) + (hasValue() ? 1 : 0);
         if (i >= known) {
-            return others.get(i - known);
+            return unknownLengths.get(i - known);
         }
         return i == 0 && hasKey() ? key : value;
     }

@@ -22,15 +22,15 @@ public final class BlockReader {
         BROKEN
     }
 
-    private static final byte[] NOTHING = new byte[0];
-    private static final int FIRST_PIECE_BYTES = 4096;
+    private static final byte[] EMPTY = new byte[0];
+    private static final int INITIAL_CAPACITY = 4096;
 
     private final LongPredicate mayHold;
     private final boolean anyEnd;
     private int length;
     private int read;
     private boolean keep;
-    private byte[] block = NOTHING;
+    private byte[] block = EMPTY;
 
     /** @param mayHold whether a fragmented block may use this many bytes; called before they are allocated */
     public BlockReader(LongPredicate mayHold) {
@@ -47,12 +47,12 @@ public final class BlockReader {
         length = blockLength;
         keep = keepIt;
         read = 0;
-        block = NOTHING;
+        block = EMPTY;
     }
 
     public Progress read(ByteBuf in) {
-        int piece = Math.min(length - read, in.readableBytes());
-        if (piece > 0 && !take(in, piece)) {
+        int chunkBytes = Math.min(length - read, in.readableBytes());
+        if (chunkBytes > 0 && !readChunk(in, chunkBytes)) {
             return Progress.NO_ROOM;
         }
         return read < length ? Progress.MORE : lineEnd(in);
@@ -61,7 +61,7 @@ public final class BlockReader {
     /** Returns the complete block, or null if it was skipped. */
     public byte @Nullable [] block() {
         byte[] done = block;
-        block = NOTHING;
+        block = EMPTY;
         return keep ? done : null;
     }
 
@@ -72,33 +72,33 @@ public final class BlockReader {
 
     /** Frees the memory of the block. */
     public void drop() {
-        block = NOTHING;
+        block = EMPTY;
     }
 
-    private boolean take(ByteBuf in, int piece) {
+    private boolean readChunk(ByteBuf in, int chunkBytes) {
         if (keep) {
-            if (!makeRoom(read + piece)) {
+            if (!ensureCapacity(read + chunkBytes)) {
                 return false;
             }
-            in.readBytes(block, read, piece);
+            in.readBytes(block, read, chunkBytes);
         } else {
-            in.skipBytes(piece);
+            in.skipBytes(chunkBytes);
         }
-        read += piece;
+        read += chunkBytes;
         return true;
     }
 
-    private boolean makeRoom(int needed) {
+    private boolean ensureCapacity(int needed) {
         if (needed <= block.length) {
             return true;
         }
         int grown = Math.max(
-                needed, Math.max(FIRST_PIECE_BYTES, (int) Math.min(length, 2L * block.length)));
+                needed, Math.max(INITIAL_CAPACITY, (int) Math.min(length, 2L * block.length)));
         int size = needed == length ? length : Math.min(length, grown);
         // A block that has arrived completely is handed on at once, so it is not charged to the
         // budget.
-        boolean atOnce = read == 0 && needed == length;
-        if (!atOnce && !mayHold.test(size)) {
+        boolean arrivedComplete = read == 0 && needed == length;
+        if (!arrivedComplete && !mayHold.test(size)) {
             return false;
         }
         block = Arrays.copyOf(block, size);
@@ -108,9 +108,9 @@ public final class BlockReader {
     /** Consumes a line end only when it is complete: a CR alone waits for its LF. */
     private Progress lineEnd(ByteBuf in) {
         if (anyEnd) {
-            boolean whole = in.readableBytes() >= 2;
-            in.skipBytes(whole ? 2 : 0);
-            return whole ? Progress.DONE : Progress.MORE;
+            boolean complete = in.readableBytes() >= 2;
+            in.skipBytes(complete ? 2 : 0);
+            return complete ? Progress.DONE : Progress.MORE;
         }
         if (!in.isReadable()) {
             return Progress.MORE;

@@ -20,7 +20,7 @@ public interface ClientCodec {
      * Whether decoding is paused: the next request depends on replies that are not written yet, on the memory that
      * those replies free, or on users that are not loaded yet.
      */
-    default boolean waits() {
+    default boolean isPaused() {
         return false;
     }
 
@@ -34,7 +34,7 @@ public interface ClientCodec {
 
     /** Returns the reply to a request that was truncated by the end of input, or null if there is none. */
     @Nullable
-    Refusal ended(ByteBuf in);
+    Refusal onEndOfInput(ByteBuf in);
 
     /**
      * Returns the memory used by an incomplete request, an open transaction and large pending commands, excluding the
@@ -43,7 +43,7 @@ public interface ClientCodec {
     long heldBytes();
 
     /** Stops reading, because the process has no memory left for this request. */
-    Refusal closeForWantOfRoom();
+    Refusal closeOutOfMemory();
 
     /** Stops reading, and frees everything held. */
     void close();

@@ -11,7 +11,7 @@ public final class LineFinder {
     public static final int TOO_LONG = -2;
 
     private final int bytesMax;
-    private int looked;
+    private int scanned;
     private int lengthWithEnd;
 
     public LineFinder(int bytesMax) {
@@ -26,14 +26,14 @@ public final class LineFinder {
         int start = in.readerIndex();
         int available = in.readableBytes();
         int end = Math.min(available, bytesMax + 2);
-        int found = looked < end ? in.indexOf(start + looked, start + end, (byte) '\n') : -1;
+        int found = scanned < end ? in.indexOf(start + scanned, start + end, (byte) '\n') : -1;
         if (found < 0) {
-            looked = Math.max(looked, end);
-            boolean fits = looked <= bytesMax
-                    || looked == bytesMax + 1 && in.getByte(start + bytesMax) == '\r';
+            scanned = Math.max(scanned, end);
+            boolean fits = scanned <= bytesMax
+                    || scanned == bytesMax + 1 && in.getByte(start + bytesMax) == '\r';
             return fits ? INCOMPLETE : TOO_LONG;
         }
-        looked = 0;
+        scanned = 0;
         int length = found - start;
         lengthWithEnd = length + 1;
         if (length > 0 && in.getByte(found - 1) == '\r') {
@@ -44,7 +44,7 @@ public final class LineFinder {
 
     /** Whether the last search stopped in the middle of a line, where the next search resumes. */
     public boolean isWithinLine() {
-        return looked > 0;
+        return scanned > 0;
     }
 
     int bytesMax() {

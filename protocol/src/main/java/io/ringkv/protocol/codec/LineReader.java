@@ -19,7 +19,7 @@ final class LineReader {
     private static final int NO_BLOCK = -1;
 
     private final Words words = new Words();
-    private final List<String> plain = new ArrayList<>();
+    private final List<String> plainWords = new ArrayList<>();
     private String[] pairs = new String[8];
     private int pairsLength;
     private String text = "";
@@ -30,12 +30,12 @@ final class LineReader {
     void read(byte[] bytes, int from, int to, boolean isStatus) throws ProtocolException {
         words.start(bytes, from, to);
         status = isStatus;
-        plain.clear();
+        plainWords.clear();
         pairsLength = 0;
         text = "";
         blockLength = NO_BLOCK;
         while (words.more()) {
-            if (isTextMark()) {
+            if (isTextSeparator()) {
                 int start = Math.min(words.at() + 2, to);
                 text = new String(bytes, start, to - start, StandardCharsets.UTF_8);
                 return;
@@ -46,7 +46,7 @@ final class LineReader {
 
     /** Returns the number of words, where a field counts as two. */
     int wordCount() {
-        return plain.size() + pairsLength;
+        return plainWords.size() + pairsLength;
     }
 
     boolean hasBlock() {
@@ -60,10 +60,10 @@ final class LineReader {
     /** Returns the line, with its block if it has one. */
     Line line(byte @Nullable [] block) {
         Fields fields = Fields.taking(Arrays.copyOf(pairs, pairsLength));
-        return new Line(plain, fields, text, block == null ? null : new Line.Block(block));
+        return new Line(plainWords, fields, text, block == null ? null : new Line.Block(block));
     }
 
-    private boolean isTextMark() {
+    private boolean isTextSeparator() {
         int next = words.at() + 1;
         return words.startsWith(':') && (next == words.end() || words.bytes()[next] == ' ');
     }
@@ -78,10 +78,10 @@ final class LineReader {
             return;
         }
         String word = next();
-        if (status && plain.size() == 1 && plain.get(0).equals("VALUE") && !words.wasQuoted()) {
-            announce(word);
+        if (status && plainWords.size() == 1 && plainWords.get(0).equals("VALUE") && !words.wasQuoted()) {
+            setBlockLength(word);
         } else {
-            plain.add(word);
+            plainWords.add(word);
         }
     }
 
@@ -105,7 +105,7 @@ final class LineReader {
     private void readField(String name) throws ProtocolException {
         String value = next();
         if (name.equals(Fields.LENGTH)) {
-            announce(value);
+            setBlockLength(value);
             return;
         }
         for (int i = 0; i < pairsLength; i += 2) {
@@ -122,12 +122,12 @@ final class LineReader {
     }
 
     /** Uses the last word read as the length of the block. */
-    private void announce(String length) throws ProtocolException {
+    private void setBlockLength(String length) throws ProtocolException {
         long bytes = words.wasQuoted()
                 ? -1
                 : BlockLengths.parse(words.bytes(), words.wordFrom(), words.wordTo());
         if (bytes < 0 || hasBlock()) {
-            throw new ProtocolException("a reply announces a block of '" + Shown.of(length)
+            throw new ProtocolException("a reply announces a block of '" + PrintableText.of(length)
                     + "' bytes" + (hasBlock() ? ", its second" : ""));
         }
         blockLength = bytes;

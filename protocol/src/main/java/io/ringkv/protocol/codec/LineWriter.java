@@ -43,9 +43,9 @@ final class LineWriter {
         }
     }
 
-    private static void fields(Fields fields, ByteBuf out, int before) {
+    private static void fields(Fields fields, ByteBuf out, int wordsBefore) {
         for (int i = 0; i < fields.size(); i++) {
-            separate(out, before + i);
+            separate(out, wordsBefore + i);
             WordWriter.ascii(out, fields.name(i));
             out.writeByte('=');
             Version version = fields.version(i);
@@ -59,8 +59,8 @@ final class LineWriter {
         }
     }
 
-    private static void separate(ByteBuf out, int before) {
-        if (before > 0) {
+    private static void separate(ByteBuf out, int wordsBefore) {
+        if (wordsBefore > 0) {
             out.writeByte(' ');
         }
     }

@@ -78,7 +78,7 @@ public final class ReplyDecoder {
         read(lineBytes.bytes(), lineBytes.from(), lineBytes.from() + length);
         lineBytes.release();
         in.skipBytes(finder.lengthWithEnd());
-        count(length + OBJECT_BYTES * (1L + line.wordCount()) + Math.max(0, line.blockLength()));
+        addReplyBytes(length + OBJECT_BYTES * (1L + line.wordCount()) + Math.max(0, line.blockLength()));
         if (!line.hasBlock()) {
             return finish(null);
         }
@@ -102,7 +102,7 @@ public final class ReplyDecoder {
             start = from + 1;
             if (start < to && bytes[start] != ' ') {
                 throw new ProtocolException(
-                        "a line starts with " + Shown.of(bytes, from, to) + ", which is not a reply");
+                        "a line starts with " + PrintableText.of(bytes, from, to) + ", which is not a reply");
             }
         } else if (kind == '@') {
             start = readTag(bytes, from + 1, to);
@@ -118,7 +118,7 @@ public final class ReplyDecoder {
         String text = new String(bytes, from, end - from, StandardCharsets.ISO_8859_1);
         if (!Tags.isTag(text)) {
             throw new ProtocolException(
-                    "a reply has the tag " + Shown.of(bytes, from, end) + ", which is not valid");
+                    "a reply has the tag " + PrintableText.of(bytes, from, end) + ", which is not valid");
         }
         tag = text;
         return end;
@@ -149,13 +149,13 @@ public final class ReplyDecoder {
     private Push push(Line complete) throws ProtocolException {
         if (!items.isEmpty()) {
             throw new ProtocolException(
-                    "a push arrived inside a reply: " + Shown.of(complete.toString()));
+                    "a push arrived inside a reply: " + PrintableText.of(complete.toString()));
         }
         replyBytes = 0;
         try {
             return new Push(complete);
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("not a valid push: " + Shown.of(complete.toString()));
+            throw new ProtocolException("not a valid push: " + PrintableText.of(complete.toString()));
         }
     }
 
@@ -163,19 +163,19 @@ public final class ReplyDecoder {
         boolean error = !complete.words().isEmpty() && complete.words().get(0).equals("ERR");
         if (error && complete.words().size() < 3) {
             throw new ProtocolException(
-                    "an error reply lacks its class or code: " + Shown.of(complete.toString()));
+                    "an error reply lacks its class or code: " + PrintableText.of(complete.toString()));
         }
-        List<Item> own = items;
+        List<Item> replyItems = items;
         items = new ArrayList<>(0);
         replyBytes = 0;
         try {
-            return new Reply(tag, own, complete);
+            return new Reply(tag, replyItems, complete);
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("not a valid reply: " + Shown.of(complete.toString()));
+            throw new ProtocolException("not a valid reply: " + PrintableText.of(complete.toString()));
         }
     }
 
-    private void count(long bytes) throws ProtocolException {
+    private void addReplyBytes(long bytes) throws ProtocolException {
         replyBytes += bytes;
         if (replyBytes > limits.replyBytesMax()) {
             throw new ProtocolException(

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class RequestChecks {
     private RequestChecks() {}
 
-    /** @param typed the number of arguments on the line, not counting a key in a block */
+    /** @param inlineArguments the number of arguments on the line, not counting a key in a block */
     static @Nullable Reply check(
-            Verb verb, BlockLengths blocks, Limits limits, int typed, boolean hasRest) {
+            Verb verb, BlockLengths blocks, Limits limits, int inlineArguments, boolean hasInlineValue) {
         Shape shape = verb.shape();
         if (blocks.hasKey() && !shape.keyed()) {
             return syntax(verb, "--key-length announces a key, but the verb takes none");
@@ -31,27 +31,27 @@ final class RequestChecks {
                     "--length announces a value, but the verb takes none; the block was"
                             + " skipped and nothing was applied");
         }
-        if (blocks.hasKey() && shape.rest() && typed > 0) {
+        if (blocks.hasKey() && shape.rest() && inlineArguments > 0) {
             return syntax(
                     verb,
                     "--key-length announces the key, but another word is typed; with a key in a"
                             + " block, send the value in a block as well");
         }
-        if (blocks.hasValue() && hasRest) {
+        if (blocks.hasValue() && hasInlineValue) {
             return syntax(
                     verb,
                     "--length announces the value, but more is typed after the key; the block"
                             + " was skipped and nothing was applied");
         }
-        int arguments = typed + (blocks.hasKey() ? 1 : 0);
-        if (arguments > shape.max() && blocks.hasKey() && typed <= shape.max()) {
+        int arguments = inlineArguments + (blocks.hasKey() ? 1 : 0);
+        if (arguments > shape.max() && blocks.hasKey() && inlineArguments <= shape.max()) {
             return syntax(verb, "--key-length announces the key, but it is typed as well");
         }
-        String problem = shape.problem(arguments, blocks.hasValue() || hasRest);
+        String problem = shape.problem(arguments, blocks.hasValue() || hasInlineValue);
         if (problem != null) {
             return syntax(verb, problem);
         }
-        if (verb != Verb.CALL || typed > 0) {
+        if (verb != Verb.CALL || inlineArguments > 0) {
             return checkSizes(blocks, limits);
         }
         // The block is a whole command in RESP, which may contain several values.
@@ -92,11 +92,11 @@ final class RequestChecks {
     }
 
     static String unknownVerb(String word, int from, int to, byte[] line) {
-        Verb meant = word.length() > 32 ? null : Verb.nearest(word);
-        return "there is no verb '" + Shown.of(line, from, to) + "'"
-                + (meant == null
+        Verb suggestion = word.length() > 32 ? null : Verb.nearest(word);
+        return "there is no verb '" + PrintableText.of(line, from, to) + "'"
+                + (suggestion == null
                         ? ". HELP lists the verbs"
-                        : "; did you mean " + meant + "? HELP lists the verbs");
+                        : "; did you mean " + suggestion + "? HELP lists the verbs");
     }
 
     private static Reply syntax(Verb verb, String problem) {

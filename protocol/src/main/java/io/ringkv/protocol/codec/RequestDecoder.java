@@ -35,9 +35,9 @@ public final class RequestDecoder {
     private final BlockReader blocks;
     private final BatchReader batch;
     private State state = State.LINE;
-    private boolean anyByte;
-    private boolean anyLine;
-    private int block;
+    private boolean firstByteSeen;
+    private boolean firstLineSeen;
+    private int blockIndex;
     private byte @Nullable [] key;
     private byte @Nullable [] value;
 
@@ -54,7 +54,7 @@ public final class RequestDecoder {
      *     CALL} of that command
      */
     public RequestDecoder(Limits limits, LongPredicate mayHold, Predicate<String> isRedisCommand) {
-        blocks = new BlockReader(size -> mayHold.test(heldBesideBlock() + size));
+        blocks = new BlockReader(size -> mayHold.test(heldBytesOutsideBlock() + size));
         finder = new LineFinder(limits.lineBytesMax());
         line = new RequestLine(limits, isRedisCommand);
         batch = new BatchReader(limits);
@@ -65,20 +65,20 @@ public final class RequestDecoder {
      * The next call must get the bytes left in the buffer, followed by those that arrived since.
      */
     public @Nullable Inbound next(ByteBuf in) {
-        Inbound found = one(in);
+        Inbound found = decodeOne(in);
         while (found != null) {
-            Inbound whole = batch.take(found);
+            Inbound whole = batch.accept(found);
             if (whole != null) {
                 return whole instanceof Refusal refusal && refusal.closes()
                         ? close(refusal)
                         : whole;
             }
-            found = one(in);
+            found = decodeOne(in);
         }
         return null;
     }
 
-    private @Nullable Inbound one(ByteBuf in) {
+    private @Nullable Inbound decodeOne(ByteBuf in) {
         Inbound found = null;
         while (found == null && in.isReadable()) {
             State before = state;
@@ -101,16 +101,16 @@ public final class RequestDecoder {
      */
     public @Nullable Refusal ended(ByteBuf in) {
         if (state == State.BLOCKS) {
-            return close(Refusal.of(brokenOff("within the block that it announced"), true));
+            return close(Refusal.of(truncatedError("within the block that it announced"), true));
         }
         return state == State.LINE && (batch.isOpen() || in.forEachByte(NOT_BLANK) >= 0)
                 ? close(Refusal.of(
-                        brokenOff(batch.isOpen() ? "within a BATCH" : "before the end of its line"),
+                        truncatedError(batch.isOpen() ? "within a BATCH" : "before the end of its line"),
                         true))
                 : null;
     }
 
-    private Reply brokenOff(String where) {
+    private Reply truncatedError(String where) {
         Reply earlier = state == State.BLOCKS ? line.error() : null;
         return earlier != null
                 ? earlier
@@ -126,10 +126,10 @@ public final class RequestDecoder {
      * is not counted.
      */
     public long heldBytes() {
-        return state == State.BLOCKS ? heldBesideBlock() + blocks.heldBytes() : batch.heldBytes();
+        return state == State.BLOCKS ? heldBytesOutsideBlock() + blocks.heldBytes() : batch.heldBytes();
     }
 
-    private long heldBesideBlock() {
+    private long heldBytesOutsideBlock() {
         byte[] keyBlock = key;
         return batch.heldBytes() + line.heldBytes() + (keyBlock == null ? 0 : keyBlock.length);
     }
@@ -145,10 +145,10 @@ public final class RequestDecoder {
 
     /** Stops reading, because the process has no memory left for this request. */
     public Refusal closeForWantOfRoom() {
-        return close(Refusal.of(noRoom(), true));
+        return close(Refusal.of(outOfMemoryError(), true));
     }
 
-    private Reply noRoom() {
+    private Reply outOfMemoryError() {
         return Reply.error(
                         ErrorCode.OVERLOADED,
                         "clients of this process have sent too many incomplete requests, so the"
@@ -159,7 +159,7 @@ public final class RequestDecoder {
     }
 
     /** Whether a BATCH still needs more requests. */
-    public boolean gathersBatch() {
+    public boolean isInBatch() {
         return batch.isOpen();
     }
 
@@ -174,8 +174,8 @@ public final class RequestDecoder {
     }
 
     private @Nullable Inbound readLine(ByteBuf in) {
-        Refusal foreign = Greetings.firstByte(in.getByte(in.readerIndex()), anyByte);
-        anyByte = true;
+        Refusal foreign = ForeignProtocols.firstByte(in.getByte(in.readerIndex()), firstByteSeen);
+        firstByteSeen = true;
         if (foreign != null) {
             return close(foreign);
         }
@@ -197,16 +197,16 @@ public final class RequestDecoder {
         if (isBlank(bytes, from, to)) {
             return null;
         }
-        Refusal foreign = anyLine ? null : Greetings.firstLine(bytes, from, to);
+        Refusal foreign = firstLineSeen ? null : ForeignProtocols.firstLine(bytes, from, to);
         // A rejected line does not count as the first line, because redis-benchmark repeats the
         // same inline command.
-        anyLine = foreign == null || foreign.closes();
+        firstLineSeen = foreign == null || foreign.closes();
         if (foreign != null) {
             return foreign.closes() ? close(foreign) : foreign;
         }
         line.read(bytes, from, to);
         Reply error = line.error();
-        if (error != null && (line.closes() || line.refusesBatch())) {
+        if (error != null && (line.closes() || line.isRejectedBatch())) {
             return close(Refusal.of(error, true));
         }
         if (line.blocks().count() == 0) {
@@ -218,7 +218,7 @@ public final class RequestDecoder {
     }
 
     private void startBlock(int i) {
-        block = i;
+        blockIndex = i;
         // The blocks of a rejected request are only skipped, and use no memory.
         blocks.start(line.blocks().at(i), line.error() == null);
     }
@@ -232,20 +232,20 @@ public final class RequestDecoder {
                 return closeForWantOfRoom();
             }
             case BROKEN -> {
-                return close(brokenBlock());
+                return close(unterminatedBlockError());
             }
-            case DONE -> keepBlock();
+            case DONE -> storeBlock();
         }
-        if (block + 1 < line.blocks().count()) {
-            startBlock(block + 1);
+        if (blockIndex + 1 < line.blocks().count()) {
+            startBlock(blockIndex + 1);
             return null;
         }
         state = State.LINE;
         return finish();
     }
 
-    private void keepBlock() {
-        if (block == 0 && line.blocks().hasKey()) {
+    private void storeBlock() {
+        if (blockIndex == 0 && line.blocks().hasKey()) {
             key = blocks.block();
         } else {
             value = blocks.block();
@@ -282,10 +282,10 @@ public final class RequestDecoder {
         return Refusal.of(error.with("max", finder.bytesMax()), true);
     }
 
-    private Refusal brokenBlock() {
+    private Refusal unterminatedBlockError() {
         Reply error = Reply.error(
                 ErrorCode.SYNTAX,
-                "a block of " + line.blocks().at(block) + " bytes was announced, and no"
+                "a block of " + line.blocks().at(blockIndex) + " bytes was announced, and no"
                         + " line end follows it, so the connection closes and nothing was applied. Count bytes, not"
                         + " characters, and end the block with a line end that is not counted");
         return Refusal.of(error.withTag(line.tag()), true);

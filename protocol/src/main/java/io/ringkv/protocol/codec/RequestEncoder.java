@@ -14,7 +14,7 @@ import java.util.List;
  * cheaper to parse and has no special cases.
  */
 public final class RequestEncoder {
-    private static final int TYPED_VALUE_BYTES_MAX = 64;
+    private static final int INLINE_VALUE_BYTES_MAX = 64;
 
     private RequestEncoder() {}
 
@@ -62,27 +62,27 @@ public final class RequestEncoder {
 
     private static void arguments(Request request, ByteBuf out) {
         byte[] value = request.value();
-        boolean keyTyped = !request.hasKey() || WordWriter.isBare(request.key());
-        boolean valueTyped = value != null && keyTyped && isTypable(request, value);
-        if (!keyTyped) {
+        boolean keyInline = !request.hasKey() || WordWriter.isBare(request.key());
+        boolean valueInline = value != null && keyInline && canInline(request, value);
+        if (!keyInline) {
             length(out, " --key-length=", request.key());
         }
-        if (value != null && !valueTyped) {
+        if (value != null && !valueInline) {
             length(out, " --length=", value);
         }
         List<byte[]> arguments = request.arguments();
-        for (int i = keyTyped ? 0 : 1; i < arguments.size(); i++) {
+        for (int i = keyInline ? 0 : 1; i < arguments.size(); i++) {
             out.writeByte(' ');
             WordWriter.argument(out, arguments.get(i));
         }
-        if (value != null && valueTyped) {
+        if (value != null && valueInline) {
             out.writeByte(' ').writeBytes(value);
         }
         WordWriter.lineEnd(out);
-        if (!keyTyped) {
+        if (!keyInline) {
             WordWriter.block(out, request.key());
         }
-        if (value != null && !valueTyped) {
+        if (value != null && !valueInline) {
             WordWriter.block(out, value);
         }
     }
@@ -91,17 +91,17 @@ public final class RequestEncoder {
      * True for short, plain ASCII that does not look like an option. A slash is excluded, so that the line cannot be
      * mistaken for an HTTP request line.
      */
-    private static boolean isTypable(Request request, byte[] value) {
-        boolean typable = request.hasKey()
+    private static boolean canInline(Request request, byte[] value) {
+        boolean inline = request.hasKey()
                 && request.verb().shape().rest()
                 && value.length > 0
-                && value.length <= TYPED_VALUE_BYTES_MAX
+                && value.length <= INLINE_VALUE_BYTES_MAX
                 && value[0] != ' '
                 && value[0] != '-';
-        for (int i = 0; typable && i < value.length; i++) {
-            typable = value[i] >= ' ' && value[i] < 0x7F && value[i] != '/';
+        for (int i = 0; inline && i < value.length; i++) {
+            inline = value[i] >= ' ' && value[i] < 0x7F && value[i] != '/';
         }
-        return typable;
+        return inline;
     }
 
     private static void length(ByteBuf out, String option, byte[] block) {

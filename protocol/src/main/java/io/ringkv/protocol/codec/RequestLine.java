@@ -40,7 +40,7 @@ final class RequestLine {
     private boolean closes;
     private int arguments;
     private int length;
-    private boolean hasRest;
+    private boolean hasInlineValue;
 
     RequestLine(Limits limits, Predicate<String> isRedisCommand) {
         this.isRedisCommand = isRedisCommand;
@@ -59,7 +59,7 @@ final class RequestLine {
         closes = false;
         arguments = 0;
         length = to - from;
-        hasRest = false;
+        hasInlineValue = false;
         checkControlBytes(bytes, from, to);
         readTag();
         readVerb();
@@ -67,10 +67,10 @@ final class RequestLine {
         if (!closes && verb != null) {
             readArguments(verb);
         } else if (!closes) {
-            leaveRest();
+            skipRest();
         }
         if (error == null && verb != null) {
-            note(RequestChecks.check(verb, blocks, limits, arguments, hasRest));
+            recordError(RequestChecks.check(verb, blocks, limits, arguments, hasInlineValue));
         }
     }
 
@@ -95,7 +95,7 @@ final class RequestLine {
     }
 
     /** Whether the line is a rejected BATCH. The requests that follow it must not be executed one by one. */
-    boolean refusesBatch() {
+    boolean isRejectedBatch() {
         return error != null && verb == Verb.BATCH;
     }
 
@@ -106,21 +106,21 @@ final class RequestLine {
 
     /** Returns the request without its blocks. Call this once, and only after a line without error. */
     Request.Builder takeRequest() {
-        Request.Builder good = request;
+        Request.Builder builder = request;
         // Drop the references, so that no value stays in memory between two lines.
         request = null;
         options.forgetRequest();
-        if (good == null) {
+        if (builder == null) {
             throw new IllegalStateException("the line had an error");
         }
-        return good;
+        return builder;
     }
 
     private void fail(ErrorCode code, String text) {
-        note(Reply.error(code, text));
+        recordError(Reply.error(code, text));
     }
 
-    private void note(@Nullable Reply newError) {
+    private void recordError(@Nullable Reply newError) {
         error = error == null ? newError : error;
     }
 
@@ -135,7 +135,7 @@ final class RequestLine {
             if (b >= 0 && b < ' ' && b != '\t' || b == 0x7F) {
                 fail(
                         SYNTAX,
-                        "byte " + (i - from + 1) + " of the line is " + Shown.control(b)
+                        "byte " + (i - from + 1) + " of the line is " + PrintableText.control(b)
                                 + ", which a line cannot hold. Send a key or value that has it in a block"
                                 + " (--key-length=n, --length=n), or write it as \\xHH inside quotes");
                 return;
@@ -201,43 +201,43 @@ final class RequestLine {
                 close(problem);
                 return;
             }
-            note(problem);
+            recordError(problem);
         }
     }
 
-    private void readArguments(Verb known) {
+    private void readArguments(Verb knownVerb) {
         while (words.more() && !closes) {
             if (arguments == limits.argumentsMax()) {
-                note(Reply.error(
+                recordError(Reply.error(
                                 TOO_LARGE,
                                 "more than " + arguments + " arguments. Send several requests")
                         .with("max", limits.argumentsMax()));
-                leaveRest();
+                skipRest();
                 return;
             }
-            if (refuseStrayOption() || !readArgument(known)) {
+            if (refuseStrayOption() || !readArgument(knownVerb)) {
                 return;
             }
-            if (known.shape().rest()) {
-                readRest();
+            if (knownVerb.shape().rest()) {
+                readInlineValue();
                 return;
             }
         }
     }
 
-    private boolean readArgument(Verb known) {
+    private boolean readArgument(Verb knownVerb) {
         if (!words.next()) {
             fail(
                     SYNTAX,
                     "a quoted word needs its closing quote and then a space or the end of the line, and supports only the escapes \\n \\r \\t \\0 \\\" \\\\ \\xHH. A value is taken as typed, without quotes");
-            leaveRest();
+            skipRest();
             return false;
         }
         arguments++;
         if (error == null && request != null) {
             byte[] argument = words.copy();
-            boolean isKey = arguments == 1 && known.shape().keyed() && !blocks.hasKey();
-            note(isKey ? RequestChecks.checkKey(argument.length, limits) : null);
+            boolean isKey = arguments == 1 && knownVerb.shape().keyed() && !blocks.hasKey();
+            recordError(isKey ? RequestChecks.checkKey(argument.length, limits) : null);
             request.argument(argument);
         }
         return true;
@@ -247,34 +247,34 @@ final class RequestLine {
      * Skips the rest of a rejected line. An option there may announce a block, whose bytes must not be parsed as
      * requests.
      */
-    private void leaveRest() {
+    private void skipRest() {
         while (words.more() && !options.ended()) {
             int from = words.at() + 2;
-            if (words.startsWithDashes() && announces(from)) {
-                Reply why = Objects.requireNonNull(error);
+            if (words.startsWithDashes() && announcesBlock(from)) {
+                Reply cause = Objects.requireNonNull(error);
                 close(Reply.error(
-                        SYNTAX, why.text() + ". A block may follow, so the connection closes"));
+                        SYNTAX, cause.text() + ". A block may follow, so the connection closes"));
                 return;
             }
             words.bare();
         }
     }
 
-    private boolean announces(int from) {
+    private boolean announcesBlock(int from) {
         int to = RequestOptions.endOfName(words.bytes(), from, words.end());
         return BlockLengths.announces(words.bytes(), from, to);
     }
 
     /** Reads the value of a one-line PUT: everything after the one space that ends the key. */
-    private void readRest() {
+    private void readInlineValue() {
         int from = words.at() + 1;
         int to = words.end();
         if (from >= to || words.more() && refuseStrayOption()) {
             return;
         }
-        hasRest = true;
+        hasInlineValue = true;
         if (error == null && request != null && !blocks.hasValue()) {
-            note(RequestChecks.checkValue(to - from, limits));
+            recordError(RequestChecks.checkValue(to - from, limits));
             request.value(Arrays.copyOfRange(words.bytes(), from, to));
         }
     }
@@ -289,11 +289,11 @@ final class RequestLine {
         }
         int from = words.at() + 2;
         int to = RequestOptions.endOfName(words.bytes(), from, words.end());
-        String option = "--" + Shown.of(words.bytes(), from, to);
+        String option = "--" + PrintableText.of(words.bytes(), from, to);
         String text = option
                 + " stands after the key or an argument. Options stand between the verb and the first"
                 + " argument; write -- there to send a word that starts with --";
-        if (announces(from)) {
+        if (announcesBlock(from)) {
             close(Reply.error(SYNTAX, text + ". A block may follow, so the connection closes"));
         } else {
             fail(SYNTAX, text);

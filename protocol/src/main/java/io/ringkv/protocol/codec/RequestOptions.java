@@ -77,18 +77,18 @@ final class RequestOptions {
                 closes = true;
                 return Reply.error(
                         SYNTAX,
-                        "the quotes of --" + Shown.of(line, from, to)
+                        "the quotes of --" + PrintableText.of(line, from, to)
                                 + " are wrong, so it is not known whether a"
                                 + " block follows, and the connection closes."
                                 + " Write \\\" for a quote inside");
             }
         }
         return BlockLengths.announces(line, from, to)
-                ? announce(line, from, to, hasValue)
+                ? readBlockLength(line, from, to, hasValue)
                 : check(line, from, to, hasValue ? words.text() : null);
     }
 
-    private @Nullable Reply announce(byte[] line, int from, int to, boolean hasValue) {
+    private @Nullable Reply readBlockLength(byte[] line, int from, int to, boolean hasValue) {
         boolean bare = hasValue && !words.wasQuoted();
         long bytes = bare ? BlockLengths.parse(line, words.wordFrom(), words.wordTo()) : -1;
         Option known = Option.find(line, from, to);
@@ -117,7 +117,7 @@ final class RequestOptions {
         seen |= bit(option);
         if (!option.kind().accepts(value)) {
             return Reply.error(
-                    SYNTAX, option + " " + option.kind().expectation() + given(option, value));
+                    SYNTAX, option + " " + option.kind().expectation() + correctionHint(option, value));
         }
         put(request, option, value);
         return null;
@@ -131,20 +131,20 @@ final class RequestOptions {
         }
     }
 
-    private static String given(Option option, @Nullable String value) {
+    private static String correctionHint(Option option, @Nullable String value) {
         if (value == null) {
             return "; write " + option + "=...";
         }
         return option.kind() == OptionKind.FLAG
                 ? "; write " + option + " alone"
-                : ", not '" + Shown.of(value) + "'";
+                : ", not '" + PrintableText.of(value) + "'";
     }
 
     private Reply unknown(byte[] line, int from, int to) {
         String help = verb == null ? "" : ". Write: " + verb.help().syntax();
         return Reply.error(
                 SYNTAX,
-                "there is no option --" + Shown.of(line, from, to) + help
+                "there is no option --" + PrintableText.of(line, from, to) + help
                         + (verb == null ? "" : "; put -- before a word that starts with --"));
     }
 

@@ -14,7 +14,7 @@ public final class TypedWords {
      */
     public record TypedWord(String text, int from, boolean quoted) {
         /** True for an option, and for the {@code --} that ends the options. */
-        public boolean dashed() {
+        public boolean startsWithDashes() {
             return text.startsWith("--");
         }
     }
@@ -76,8 +76,8 @@ public final class TypedWords {
     private String optionName() {
         int from = words.at();
         int to = RequestOptions.endOfName(words.bytes(), from, words.end());
-        boolean valued = to < words.end() && words.bytes()[to] == '=';
-        words.moveTo(valued ? to + 1 : to);
+        boolean hasValue = to < words.end() && words.bytes()[to] == '=';
+        words.moveTo(hasValue ? to + 1 : to);
         return new String(words.bytes(), from, words.at() - from, StandardCharsets.UTF_8);
     }
 

@@ -78,14 +78,14 @@ final class Words {
 
     /** Returns the word in a separate array. */
     byte[] copy() {
-        byte[] own = unquoted;
-        return own != null ? own : Arrays.copyOfRange(bytes, wordFrom, wordTo);
+        byte[] decoded = unquoted;
+        return decoded != null ? decoded : Arrays.copyOfRange(bytes, wordFrom, wordTo);
     }
 
     String text() {
-        byte[] own = unquoted;
-        return own != null
-                ? new String(own, StandardCharsets.UTF_8)
+        byte[] decoded = unquoted;
+        return decoded != null
+                ? new String(decoded, StandardCharsets.UTF_8)
                 : new String(bytes, wordFrom, wordTo - wordFrom, StandardCharsets.UTF_8);
     }
 

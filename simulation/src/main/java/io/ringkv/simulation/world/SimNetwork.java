@@ -260,7 +260,7 @@ public final class SimNetwork {
         }
 
         private void decodeResp(RespCodec codec, Actor actor) {
-            while (open && !codec.waits()) {
+            while (open && !codec.isPaused()) {
                 Inbound in = codec.next(received);
                 if (in == null) {
                     return;

@@ -87,7 +87,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
                 inFlight.finish();
                 handleLocalReply(command, number, local);
             }
-            if (codec.waits()) {
+            if (codec.isPaused()) {
                 inFlight.finish();
             }
         }

@@ -122,7 +122,7 @@ final class KvLine {
 
     private boolean isOption() {
         int at = words.position();
-        boolean option = !optionsEnded && words.next().dashed();
+        boolean option = !optionsEnded && words.next().startsWithDashes();
         words.moveTo(at);
         return option;
     }
@@ -130,7 +130,7 @@ final class KvLine {
     /** Peeks at the next word without checking its quotes, because it may be part of an unquoted value. */
     private boolean nextStartsWithDashes() {
         int at = words.position();
-        boolean dashed = words.nextBare().dashed();
+        boolean dashed = words.nextBare().startsWithDashes();
         words.moveTo(at);
         return dashed;
     }
@@ -146,7 +146,7 @@ final class KvLine {
         }
         while (words.hasNext()) {
             TypedWord word = words.nextBare();
-            if (word.dashed() && !optionsEnded) {
+            if (word.startsWithDashes() && !optionsEnded) {
                 throw usageError("'" + word.text() + "' is part of a value of several words, and "
                         + "could be an option; nothing was written. Put options before the key, "
                         + "and -- before a value that contains such a word" + UPPER_CASE_HINT);

@@ -88,11 +88,11 @@ final class LineCommands {
             boolean keySeen = false;
             while (words.more()) {
                 TypedWord word = words.nextBare();
-                if (word.text().equals("--") || !word.dashed() && keySeen) {
+                if (word.text().equals("--") || !word.startsWithDashes() && keySeen) {
                     return false;
                 }
-                keySeen |= !word.dashed();
-                if (word.dashed() && LENGTH_OPTIONS.contains(optionName(word.text()))) {
+                keySeen |= !word.startsWithDashes();
+                if (word.startsWithDashes() && LENGTH_OPTIONS.contains(optionName(word.text()))) {
                     return true;
                 }
             }

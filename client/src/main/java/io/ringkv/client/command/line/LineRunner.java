@@ -102,7 +102,7 @@ final class LineRunner {
 
     /** Whether a BATCH still needs more requests. */
     boolean waitsForBatch() {
-        return decoder.gathersBatch() && !ended;
+        return decoder.isInBatch() && !ended;
     }
 
     /**
@@ -175,7 +175,7 @@ final class LineRunner {
 
     /** Handles the next line, or more of its blocks. Returns false if more bytes are needed. */
     private boolean advance() {
-        if (pendingBlocks != null || decoder.gathersBatch()) {
+        if (pendingBlocks != null || decoder.isInBatch()) {
             return advanceProtocol(null);
         }
         byte[] line = bytes.line();
@@ -243,7 +243,7 @@ final class LineRunner {
         int before = unread.readableBytes();
         Inbound found = decoder.next(unread);
         if (found == null) {
-            if (blocks == null && line != null && !decoder.gathersBatch()) {
+            if (blocks == null && line != null && !decoder.isInBatch()) {
                 blocks = AnnouncedBlocks.of(line);
                 blocks.received(-line.length);
                 pendingBlocks = blocks;

@@ -16,19 +16,19 @@ import java.nio.charset.StandardCharsets;
  * that its user can read, and none of its bytes is treated as a request. The HTTP check keeps a web page from sending
  * commands to a node, because GET, PUT and DELETE are HTTP methods as well as verbs.
  */
-final class Greetings {
+final class ForeignProtocols {
     private static final int TLS_HANDSHAKE = 0x16;
     private static final int TELNET_COMMAND = 0xFF;
 
     private static final String HTTP_TEXT =
             "This port speaks RingKV's own protocol, not HTTP. Use the kv command, or telnet.\n";
-    private static final byte[] HTTP_ANSWER =
+    private static final byte[] HTTP_REPLY =
             ascii("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\n" + "Content-Length: "
                     + HTTP_TEXT.length() + "\r\nConnection: close\r\n\r\n" + HTTP_TEXT);
-    private static final byte[] PONG_ANSWER = ascii("+PONG\r\n");
+    private static final byte[] PONG_REPLY = ascii("+PONG\r\n");
     private static final byte[] HTTP_VERSION = ascii(" HTTP/1.");
 
-    private Greetings() {}
+    private ForeignProtocols() {}
 
     /**
      * Checks a line's first byte before the line is complete. Returns the refusal, or null if a request may start with
@@ -58,7 +58,7 @@ final class Greetings {
     static @Nullable Refusal firstLine(byte[] bytes, int from, int to) {
         int version = to - 1 - HTTP_VERSION.length;
         if (version >= from && startsWith(HTTP_VERSION, bytes, version) && isDigit(bytes[to - 1])) {
-            return Refusal.raw(HTTP_ANSWER, true);
+            return Refusal.raw(HTTP_REPLY, true);
         }
         // redis-benchmark tries this inline form first. A RingKV client sends PING with a tag, or
         // HELLO before it.
@@ -67,7 +67,7 @@ final class Greetings {
                 && (bytes[from + 1] | 0x20) == 'i'
                 && (bytes[from + 2] | 0x20) == 'n'
                 && (bytes[from + 3] | 0x20) == 'g';
-        return ping ? Refusal.raw(PONG_ANSWER, false) : null;
+        return ping ? Refusal.raw(PONG_REPLY, false) : null;
     }
 
     private static boolean startsWith(byte[] wanted, byte[] bytes, int at) {

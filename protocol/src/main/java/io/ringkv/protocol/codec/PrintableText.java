@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** Formats the bytes of a line for quoting in an error or a listing: short, printable, and without line ends. */
-public final class Shown {
+public final class PrintableText {
     private static final int BYTES_MAX = 40;
 
-    private Shown() {}
+    private PrintableText() {}
 
     public static String of(byte[] bytes) {
         return of(bytes, 0, bytes.length);
