@@ -51,13 +51,13 @@ class AllocationTest {
     }
 
     @Test
-    void aBlockThatIsOnlyReadOverTakesNoMemory() throws ProtocolException {
-        byte[] piece = new byte[32 << 10];
+    void aSkippedBlockTakesNoMemory() throws ProtocolException {
+        byte[] chunk = new byte[32 << 10];
         ByteBuf in = Unpooled.buffer(64 << 10);
-        readOver(new RequestDecoder(Limits.DEFAULT), in, piece);
+        skipOversizedBlock(new RequestDecoder(Limits.DEFAULT), in, chunk);
         RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);
 
-        long bytes = allocated(() -> readOver(decoder, in, piece));
+        long bytes = allocated(() -> skipOversizedBlock(decoder, in, chunk));
 
         in.writeBytes(Wire.bytes("\n"));
         assertThat(Wire.head(decoder.next(in))).isEqualTo("ERR FATAL TOO_LARGE max=1048576");
@@ -114,10 +114,10 @@ class AllocationTest {
         assertThat(perPair).isLessThan(VALUE_BYTES + 2000);
     }
 
-    private static void readOver(RequestDecoder decoder, ByteBuf in, byte[] piece) {
+    private static void skipOversizedBlock(RequestDecoder decoder, ByteBuf in, byte[] chunk) {
         in.writeBytes(Wire.bytes("PUT --length=" + TOO_MANY_BYTES + " k\n"));
-        for (int sent = 0; sent < TOO_MANY_BYTES; sent += piece.length) {
-            in.writeBytes(piece);
+        for (int sent = 0; sent < TOO_MANY_BYTES; sent += chunk.length) {
+            in.writeBytes(chunk);
             check(decoder.next(in) == null);
             in.clear();
         }
@@ -129,8 +129,8 @@ class AllocationTest {
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
-    private static void check(boolean holds) {
-        if (!holds) {
+    private static void check(boolean condition) {
+        if (!condition) {
             throw new AssertionError("nothing was decoded");
         }
     }

@@ -38,7 +38,7 @@ class BatchReaderTest {
     }
 
     @Test
-    void its_requests_are_one_once_the_last_has_come() {
+    void a_batch_is_decoded_as_one_request_once_its_last_line_arrives() {
         assertThat(read("@7 BATCH --count=2\nPUT a 1\n")).isEmpty();
         assertThat(read("GET a\nGET b\n"))
                 .hasToString("[@7 BATCH --count=2 (PUT a [1 bytes]) (GET a), GET b]");
@@ -66,7 +66,7 @@ class BatchReaderTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"PUTT a 1", "PUT a", "PING", "SCAN", "GET --level=one a", "PUT --db=1 a 1"})
-    void a_wrong_request_refuses_all_and_the_next_line_is_read(String wrong) {
+    void an_invalid_request_refuses_the_whole_batch_and_the_next_line_is_read(String wrong) {
         List<Inbound> found = read("BATCH --count=3\nPUT a 1\n" + wrong + "\nPUT b 2\nGET b\n");
         assertThat(found).hasSize(2);
         assertThat(refusal(found.get(0)).field("at")).isEqualTo("2");
@@ -74,14 +74,14 @@ class BatchReaderTest {
     }
 
     @Test
-    void a_connection_that_ends_within_it_is_told_so() {
+    void a_connection_that_ends_inside_a_batch_gets_an_error() {
         read("BATCH --count=2\nPUT a 1\n");
         Refusal refusal = Objects.requireNonNull(decoder.ended(Unpooled.EMPTY_BUFFER));
         assertThat(refusal(refusal).text()).contains("ended within a BATCH");
     }
 
     @Test
-    void its_values_have_a_limit_together() {
+    void the_total_size_of_its_values_is_limited() {
         String put = "PUT --length=1000000 a\n" + "x".repeat(1_000_000) + "\n";
         assertThat(refusal(read("BATCH --count=20\n" + put.repeat(20)).get(0))
                         .isError(ErrorCode.TOO_LARGE))

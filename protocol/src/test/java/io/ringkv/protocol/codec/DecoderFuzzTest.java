@@ -28,7 +28,7 @@ import java.util.function.IntSupplier;
  */
 class DecoderFuzzTest {
     private static final Limits SMALL = new Limits(64, 8, 32, 4, 8, 4096);
-    private static final String[] PIECES = {
+    private static final String[] TOKENS = {
         "GET ",
         "PUT ",
         "PING",
@@ -104,7 +104,7 @@ class DecoderFuzzTest {
     void randomBytesNeverHurtADecoder(long seed) throws ProtocolException {
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 1500; round++) {
-            byte[] bytes = round % 4 == 0 ? noise(random) : pieces(random);
+            byte[] bytes = round % 4 == 0 ? noise(random) : randomTokens(random);
             anyBytesAreRequestsOrRefusals(bytes);
             anyBytesAreRepliesOrRefused(bytes);
         }
@@ -135,24 +135,24 @@ class DecoderFuzzTest {
         return bytes;
     }
 
-    private static byte[] pieces(SplittableRandom random) {
+    private static byte[] randomTokens(SplittableRandom random) {
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(25); i > 0; i--) {
-            text.append(PIECES[random.nextInt(PIECES.length)]);
+            text.append(TOKENS[random.nextInt(TOKENS.length)]);
         }
         return Wire.bytes(text.toString());
     }
 
-    private static List<Inbound> requests(byte[] bytes, IntSupplier piece) {
+    private static List<Inbound> requests(byte[] bytes, IntSupplier chunkSize) {
         RequestDecoder decoder = new RequestDecoder(SMALL);
         ByteBuf in = Unpooled.buffer();
         List<Inbound> found = new ArrayList<>();
         for (int at = 0; at < bytes.length; ) {
-            int length = Math.min(piece.getAsInt(), bytes.length - at);
+            int length = Math.min(chunkSize.getAsInt(), bytes.length - at);
             in.writeBytes(bytes, at, length);
             at += length;
             for (Inbound next = decoder.next(in); next != null; next = decoder.next(in)) {
-                found.add(within(next));
+                found.add(assertWithinLimits(next));
             }
             assertThat(in.readableBytes()).isLessThanOrEqualTo(SMALL.lineBytesMax() + 1);
         }
@@ -161,7 +161,7 @@ class DecoderFuzzTest {
     }
 
     /** Asserts that a decoded request is within the limits, and that a refusal has an explanation. */
-    private static Inbound within(Inbound found) {
+    private static Inbound assertWithinLimits(Inbound found) {
         if (found instanceof Request request) {
             byte[] value = request.value();
             assertThat(value == null ? 0 : value.length).isLessThanOrEqualTo(SMALL.valueBytesMax());
@@ -175,13 +175,13 @@ class DecoderFuzzTest {
     }
 
     /** Returns the replies that are decoded before the first malformed one. */
-    private static List<Incoming> replies(byte[] bytes, IntSupplier piece) {
+    private static List<Incoming> replies(byte[] bytes, IntSupplier chunkSize) {
         ReplyDecoder decoder = new ReplyDecoder(SMALL);
         ByteBuf in = Unpooled.buffer();
         List<Incoming> found = new ArrayList<>();
         try {
             for (int at = 0; at < bytes.length; ) {
-                int length = Math.min(piece.getAsInt(), bytes.length - at);
+                int length = Math.min(chunkSize.getAsInt(), bytes.length - at);
                 in.writeBytes(Arrays.copyOfRange(bytes, at, at + length));
                 at += length;
                 for (Incoming next = decoder.next(in); next != null; next = decoder.next(in)) {

@@ -55,7 +55,7 @@ class FramingTest {
                 "PUT k  --length=5",
                 "HELP x --length"
             })
-    void aLengthBehindTheKeyClosesBecauseItsBlockMayFollow(String line) {
+    void aLengthAfterTheKeyClosesBecauseItsBlockMayFollow(String line) {
         assertThat(Wire.heads(line + "\nDELETE a\n")).containsExactly("ERR FATAL SYNTAX (closes)");
     }
 
@@ -71,7 +71,7 @@ class FramingTest {
     }
 
     @Test
-    void aLengthInsideAnotherOptionsQuotesIsNone() {
+    void aLengthInsideAnotherOptionsQuotesIsIgnored() {
         Request hello = Wire.request("HELLO --client=\"a --length=5 b\" 1\n");
 
         assertThat(hello.option(Option.CLIENT)).isEqualTo("a --length=5 b");
@@ -179,24 +179,24 @@ class FramingTest {
 
     @ParameterizedTest
     @CsvSource({"8192, 1", "8193, 0"})
-    void aLineOfExactlyTheLimitIsReadAndOneByteMoreCloses(int length, int served) {
+    void aLineOfExactlyTheLimitIsReadAndOneByteMoreCloses(int length, int decodedCount) {
         for (String end : List.of("\n", "\r\n")) {
             String line = "PUT k " + "v".repeat(length - 6);
             List<String> heads = Wire.heads(line + end + "GET a\n");
 
             assertThat(heads)
-                    .hasSize(1 + served)
+                    .hasSize(1 + decodedCount)
                     .first()
                     .asString()
                     .isEqualTo(
-                            served == 1
+                            decodedCount == 1
                                     ? "PUT k [8186 bytes]"
                                     : "ERR FATAL TOO_LARGE max=8192 (closes)");
         }
     }
 
     @Test
-    void aLineThatCannotEndInTimeIsRefusedBeforeItEnds() {
+    void anOverlongLineIsRefusedBeforeItsEndArrives() {
         assertThat(Wire.requests("x".repeat(8193))).hasSize(1);
         assertThat(Wire.requests("x".repeat(8192) + "\r")).isEmpty();
         assertThat(Wire.requests("x".repeat(8192) + "\rx")).hasSize(1);
@@ -223,7 +223,7 @@ class FramingTest {
     }
 
     @Test
-    void aValueAboveItsLimitIsReadOverAndAnsweredAndTheConnectionStaysInStep() {
+    void anOversizedValueIsSkippedAndRefusedAndTheConnectionStaysUsable() {
         int max = Limits.DEFAULT.valueBytesMax();
         String fits = "PUT --length=" + max + " k\n" + "v".repeat(max) + "\nGET a\n";
         String above = "@1 PUT --length=" + (max + 1) + " k\n" + "v".repeat(max + 1) + "\nGET a\n";
@@ -243,7 +243,7 @@ class FramingTest {
     }
 
     @Test
-    void aValueOfTheCeilingIsReadOverAndOneByteMoreCloses() {
+    void aValueAtTheCeilingIsSkippedAndOneByteMoreCloses() {
         int ceiling = Limits.VALUE_BYTES_CEILING;
 
         assertThat(Wire.requests("PUT --length=" + ceiling + " k\n")).isEmpty();

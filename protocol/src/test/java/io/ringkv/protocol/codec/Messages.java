@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 final class Messages {
     private static final List<Verb> SUPPORTED =
             Arrays.stream(Verb.values()).filter(Verb::supported).toList();
-    private static final String[] HARD = {
+    private static final String[] TRICKY_WORDS = {
         "",
         " ",
         "\"",
@@ -177,7 +177,7 @@ final class Messages {
     String text() {
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(4); i > 0; i--) {
-            text.append(random.nextBoolean() ? HARD[random.nextInt(HARD.length)] : "word");
+            text.append(random.nextBoolean() ? TRICKY_WORDS[random.nextInt(TRICKY_WORDS.length)] : "word");
         }
         return text.toString();
     }
@@ -193,7 +193,7 @@ final class Messages {
         return bytes;
     }
 
-    int piece(int max) {
+    int chunkSize(int max) {
         return 1 + random.nextInt(max);
     }
 

@@ -25,7 +25,7 @@ import java.util.List;
 class ReplyDecoderTest {
 
     @Test
-    void theExamplesOfThePageAreReadAsTheyStand() throws ProtocolException {
+    void theDocumentedExamplesAreDecoded() throws ProtocolException {
         assertThat(Wire.reply("OK v=17.812 acks=2/3\r\n"))
                 .isEqualTo(Reply.ok().with("v", "17.812").with("acks", "2/3"));
         assertThat(Wire.reply("VALUE 11 v=17.812\n{\"age\": 30}\n"))
@@ -80,7 +80,7 @@ class ReplyDecoderTest {
     }
 
     @Test
-    void pushesStandBetweenReplies() throws ProtocolException {
+    void pushesAreDecodedBetweenReplies() throws ProtocolException {
         List<Incoming> found = Wire.replies("! view epoch=18 len=1\nx\nOK\n! view epoch=19\n");
 
         assertThat(found)
@@ -126,7 +126,7 @@ class ReplyDecoderTest {
                 ": text\n",
                 "v=1\n",
             })
-    void whatIsNoReplyIsRefusedForGood(String bytes) {
+    void malformedInputIsRejectedPermanently(String bytes) {
         ReplyDecoder decoder = new ReplyDecoder(Limits.DEFAULT);
         ByteBuf in = Unpooled.copiedBuffer(Wire.bytes(bytes + "OK\n"));
 

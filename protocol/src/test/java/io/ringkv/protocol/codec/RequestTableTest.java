@@ -49,7 +49,7 @@ class RequestTableTest {
                 "GET k --level=one",
                 "HELP GET --x"
             })
-    void anOptionBehindTheKeyIsRefused(String line) {
+    void anOptionAfterTheKeyIsRefused(String line) {
         assertThat(Wire.heads(line + "\nGET a\n")).containsExactly("ERR FATAL SYNTAX", "GET a");
     }
 
@@ -236,7 +236,7 @@ class RequestTableTest {
     }
 
     @Test
-    void anUnknownVerbIsAnsweredWithTheOneThatWasMeant() {
+    void anUnknownVerbGetsASuggestion() {
         assertThat(Wire.refusal("@7 GTE k\n")).isEqualTo("@7 ERR FATAL UNKNOWN_COMMAND");
         assertThat(Wire.requests("GTE k\n").get(0).toString())
                 .contains("'GTE'", "did you mean GET?", "HELP");
@@ -287,7 +287,7 @@ class RequestTableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PUT --trace=a.B_1:- k v", "GET --trace=t k", "DELETE --trace=7 k"})
-    void aTraceIsAWordOfTheTagsAlphabet(String line) {
+    void aTraceIdHasTheSyntaxOfATag(String line) {
         assertThat(Wire.request(line + "\n").option(Option.TRACE)).isNotEmpty();
     }
 
@@ -314,7 +314,7 @@ class RequestTableTest {
 
     /** Thousands of connections wait for their next line. */
     @Test
-    void nothingIsKeptOfAValueBetweenTwoLines() {
+    void noValueIsRetainedBetweenTwoLines() {
         RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);
         ByteBuf bytes = Unpooled.directBuffer();
         bytes.writeBytes("PUT --length=1000 k\n".getBytes(StandardCharsets.US_ASCII));

@@ -25,7 +25,7 @@ class RoundTripTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void randomRequestsComeBackTheSame(long seed) {
+    void randomRequestsSurviveARoundTrip(long seed) {
         Messages messages = new Messages(seed);
         for (int round = 0; round < 300; round++) {
             List<Inbound> sent = new ArrayList<>();
@@ -38,7 +38,7 @@ class RoundTripTest {
             ByteBuf in = round % 2 == 0 ? Unpooled.buffer() : Unpooled.directBuffer();
 
             assertThat(Wire.requests(
-                            bytes.toByteArray(), Limits.DEFAULT, in, () -> messages.piece(50)))
+                            bytes.toByteArray(), Limits.DEFAULT, in, () -> messages.chunkSize(50)))
                     .as("seed %d round %d: %s", seed, round, Wire.text(bytes.toByteArray()))
                     .isEqualTo(sent);
         }
@@ -46,7 +46,7 @@ class RoundTripTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void randomRepliesAndPushesComeBackTheSame(long seed) throws ProtocolException {
+    void randomRepliesAndPushesSurviveARoundTrip(long seed) throws ProtocolException {
         Messages messages = new Messages(seed);
         for (int round = 0; round < 300; round++) {
             List<Incoming> sent = new ArrayList<>();
@@ -59,7 +59,7 @@ class RoundTripTest {
             ByteBuf in = round % 2 == 0 ? Unpooled.buffer() : Unpooled.directBuffer();
 
             assertThat(Wire.replies(
-                            bytes.toByteArray(), Limits.DEFAULT, in, () -> messages.piece(50)))
+                            bytes.toByteArray(), Limits.DEFAULT, in, () -> messages.chunkSize(50)))
                     .as("seed %d round %d: %s", seed, round, Wire.text(bytes.toByteArray()))
                     .isEqualTo(sent);
         }
@@ -107,13 +107,13 @@ class RoundTripTest {
     }
 
     @Test
-    void anUntaggedPingIsNotTakenForTheGreetingOfAnotherProtocol() {
+    void anUntaggedPingIsNotMistakenForAnotherProtocol() {
         assertThat(Wire.request(Wire.text(Wire.encode(Request.of(Verb.PING)))))
                 .isEqualTo(Request.of(Verb.PING));
     }
 
     @Test
-    void theLargestValueComesBackInOnePiece() {
+    void theLargestValueSurvivesARoundTrip() {
         byte[] value = new byte[Limits.DEFAULT.valueBytesMax()];
         value[0] = '\n';
         Request put = Request.builder(Verb.PUT).argument("k").value(value).build();

@@ -42,11 +42,11 @@ final class Wire {
         return whole;
     }
 
-    static List<Inbound> requests(byte[] bytes, Limits limits, ByteBuf in, IntSupplier piece) {
+    static List<Inbound> requests(byte[] bytes, Limits limits, ByteBuf in, IntSupplier chunkSize) {
         RequestDecoder decoder = new RequestDecoder(limits);
         List<Inbound> found = new ArrayList<>();
         for (int at = 0; at < bytes.length; ) {
-            int length = Math.min(piece.getAsInt(), bytes.length - at);
+            int length = Math.min(chunkSize.getAsInt(), bytes.length - at);
             in.writeBytes(bytes, at, length);
             at += length;
             for (Inbound next = decoder.next(in); next != null; next = decoder.next(in)) {
@@ -87,13 +87,13 @@ final class Wire {
         return requests(bytes).stream().map(Wire::head).toList();
     }
 
-    static List<Incoming> replies(byte[] bytes, Limits limits, ByteBuf in, IntSupplier piece)
+    static List<Incoming> replies(byte[] bytes, Limits limits, ByteBuf in, IntSupplier chunkSize)
             throws ProtocolException {
         ReplyDecoder decoder = new ReplyDecoder(limits);
         List<Incoming> found = new ArrayList<>();
         try {
             for (int at = 0; at < bytes.length; ) {
-                int length = Math.min(piece.getAsInt(), bytes.length - at);
+                int length = Math.min(chunkSize.getAsInt(), bytes.length - at);
                 in.writeBytes(bytes, at, length);
                 at += length;
                 for (Incoming next = decoder.next(in); next != null; next = decoder.next(in)) {
