@@ -8,7 +8,7 @@ import java.util.Arrays;
  */
 public final class Glob {
     private final byte[] pattern;
-    /** The index in the pattern after the element that {@link #takes} has read. */
+    /** The index in the pattern after the element that {@link #matchesElement} has read. */
     private int next;
 
     private long steps;
@@ -27,7 +27,7 @@ public final class Glob {
                 steps++;
                 star = ++p;
                 starText = t;
-            } else if (p < pattern.length && takes(p, text[t] & 0xff)) {
+            } else if (p < pattern.length && matchesElement(p, text[t] & 0xff)) {
                 steps += next - p;
                 p = next;
                 t++;
@@ -50,37 +50,37 @@ public final class Glob {
         return steps;
     }
 
-    private boolean takes(int p, int letter) {
+    private boolean matchesElement(int p, int character) {
         if (pattern[p] == '[') {
-            return takesOneOf(p + 1, letter);
+            return matchesClass(p + 1, character);
         }
         int at = pattern[p] == '\\' && p + 1 < pattern.length ? p + 1 : p;
         next = at + 1;
-        return at == p && pattern[p] == '?' || (pattern[at] & 0xff) == letter;
+        return at == p && pattern[p] == '?' || (pattern[at] & 0xff) == character;
     }
 
     /** Matches a character class. The end of the pattern also closes the brackets. */
-    private boolean takesOneOf(int from, int letter) {
+    private boolean matchesClass(int from, int character) {
         int p = from;
-        boolean others = p < pattern.length && pattern[p] == '^';
-        p += others ? 1 : 0;
+        boolean negated = p < pattern.length && pattern[p] == '^';
+        p += negated ? 1 : 0;
         boolean found = false;
         while (p < pattern.length && pattern[p] != ']') {
             if (pattern[p] == '\\' && p + 1 < pattern.length) {
-                found |= (pattern[p + 1] & 0xff) == letter;
+                found |= (pattern[p + 1] & 0xff) == character;
                 p += 2;
             } else if (p + 2 < pattern.length && pattern[p + 1] == '-') {
-                int one = pattern[p] & 0xff;
-                int other = pattern[p + 2] & 0xff;
-                found |= Math.min(one, other) <= letter && letter <= Math.max(one, other);
+                int rangeStart = pattern[p] & 0xff;
+                int rangeEnd = pattern[p + 2] & 0xff;
+                found |= Math.min(rangeStart, rangeEnd) <= character && character <= Math.max(rangeStart, rangeEnd);
                 p += 3;
             } else {
-                found |= (pattern[p] & 0xff) == letter;
+                found |= (pattern[p] & 0xff) == character;
                 p++;
             }
         }
         next = Math.min(p + 1, pattern.length);
-        return found != others;
+        return found != negated;
     }
 
     /** Returns the literal prefix of every matching key. */

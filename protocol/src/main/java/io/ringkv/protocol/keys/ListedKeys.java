@@ -17,28 +17,28 @@ import java.util.List;
  * </pre>
  */
 public final class ListedKeys {
-    private static final byte KEY_ALONE = 0;
+    private static final byte KEY_ONLY = 0;
     private static final byte WITH_VALUE = 1;
-    private static final int HEAD = 2 + 1;
-    private static final int BESIDE_VALUE = 3 * Long.BYTES + Integer.BYTES;
+    private static final int HEADER_BYTES = 2 + 1;
+    private static final int VALUE_HEADER_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
     private ListedKeys() {}
 
     public static byte[] encode(List<ListedKey> keys) {
         int length = 0;
-        for (ListedKey one : keys) {
-            length += HEAD + one.bytes() + (one.value() == null ? 0 : BESIDE_VALUE);
+        for (ListedKey listed : keys) {
+            length += HEADER_BYTES + listed.bytes() + (listed.value() == null ? 0 : VALUE_HEADER_BYTES);
         }
         ByteBuffer to = ByteBuffer.allocate(length);
-        for (ListedKey one : keys) {
-            byte[] value = one.value();
-            to.putShort((short) one.key().length).put(one.key());
+        for (ListedKey listed : keys) {
+            byte[] value = listed.value();
+            to.putShort((short) listed.key().length).put(listed.key());
             if (value == null) {
-                to.put(KEY_ALONE);
+                to.put(KEY_ONLY);
             } else {
                 to.put(WITH_VALUE);
-                to.putLong(one.version().term()).putLong(one.version().sequence());
-                to.putLong(one.expiryMs()).putInt(value.length).put(value);
+                to.putLong(listed.version().term()).putLong(listed.version().sequence());
+                to.putLong(listed.expiryMs()).putInt(value.length).put(value);
             }
         }
         return to.array();
@@ -52,7 +52,7 @@ public final class ListedKeys {
             while (from.hasRemaining()) {
                 byte[] key = take(from, Short.toUnsignedInt(from.getShort()));
                 keys.add(
-                        from.get() == KEY_ALONE
+                        from.get() == KEY_ONLY
                                 ? new ListedKey(key, Version.NONE, Row.NEVER, null)
                                 : new ListedKey(
                                         key,
