@@ -47,13 +47,13 @@ class GlobTest {
 
     @ParameterizedTest
     @CsvSource({"user:*, user:", "a\\*b?, a*b", "[ab], ''", "abc, abc", "a\\, a"})
-    void all_matching_keys_begin_alike(String pattern, String prefix) {
+    void the_prefix_is_shared_by_all_matching_keys(String pattern, String prefix) {
         assertThat(new Glob(bytes(pattern)).prefix()).isEqualTo(bytes(prefix));
     }
 
     /** A naive backtracking matcher would need exponential time. */
     @Test
-    void many_stars_end_soon() {
+    void many_wildcards_match_in_bounded_time() {
         Glob glob = new Glob(bytes("a*".repeat(500) + "b"));
         assertThat(glob.matches(bytes("a".repeat(1_000)))).isFalse();
     }

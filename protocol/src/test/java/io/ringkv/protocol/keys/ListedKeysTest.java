@@ -19,9 +19,9 @@ class ListedKeysTest {
 
     @Test
     void a_block_keeps_keys_and_values() {
-        ListedKey alone = ListedKey.of(KEY);
-        ListedKey valued = new ListedKey(KEY, new Version(7, 9), 12, VALUE);
-        List<ListedKey> read = ListedKeys.decode(ListedKeys.encode(List.of(alone, valued, alone)));
+        ListedKey keyOnly = ListedKey.of(KEY);
+        ListedKey withValue = new ListedKey(KEY, new Version(7, 9), 12, VALUE);
+        List<ListedKey> read = ListedKeys.decode(ListedKeys.encode(List.of(keyOnly, withValue, keyOnly)));
         assertThat(read).hasSize(3);
         assertThat(read.get(0).key()).isEqualTo(KEY);
         assertThat(read.get(0).value()).isNull();
@@ -33,13 +33,13 @@ class ListedKeysTest {
     }
 
     @Test
-    void a_block_that_was_cut_is_refused_wherever_that_was() {
+    void a_block_truncated_at_any_position_is_rejected() {
         byte[] block = ListedKeys.encode(
                 List.of(ListedKey.of(KEY), new ListedKey(KEY, new Version(7, 9), 12, VALUE)));
-        int whole = ListedKeys.encode(List.of(ListedKey.of(KEY))).length;
+        int firstEntryLength = ListedKeys.encode(List.of(ListedKey.of(KEY))).length;
         for (int length = 1; length < block.length; length++) {
             byte[] cut = Arrays.copyOf(block, length);
-            if (length != whole) {
+            if (length != firstEntryLength) {
                 assertThatThrownBy(() -> ListedKeys.decode(cut))
                         .as("cut to " + cut.length)
                         .isInstanceOf(IllegalArgumentException.class);
@@ -49,7 +49,7 @@ class ListedKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"user:5", "a b%20", "#1", "ä\n\u0000", "%"})
-    void a_key_is_the_same_after_it_was_text(String key) {
+    void a_key_survives_a_round_trip_through_text(String key) {
         byte[] bytes = key.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         String text = KeyText.of(bytes);
         assertThat(text).matches("[!-~]+").doesNotStartWith("#");
