@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 public record RememberedId(
         RequestId id, Version version, RequestResult result, byte @Nullable [] reply) {
     /** The size of a row without a reply: id, version, kind. */
-    private static final int FIXED = RequestId.BYTES + 17;
+    private static final int FIXED_BYTES = RequestId.BYTES + 17;
 
     private static final int LENGTH_BYTES = 4;
     private static final int CHECKSUM_BYTES = 4;
@@ -26,7 +26,7 @@ public record RememberedId(
         this(id, version, result, null);
     }
 
-    private static final int END_BYTES = 2;
+    private static final int TERMINATOR_BYTES = 2;
 
     /**
      * Returns the key of the row within its slot: the user's key, escaped, and then the id. So the rows sort in the
@@ -41,18 +41,18 @@ public record RememberedId(
 
     /** Returns a key that sorts after the rows of all ids of this key, and before those of the next key. */
     public static byte[] behindRowsOf(byte[] key) {
-        byte[] behind = withEscaped(key, 1);
+        byte[] upperBound = withEscaped(key, 1);
         // No id starts with this byte, because no session was created before 1970.
-        behind[behind.length - 1] = (byte) 0xff;
-        return behind;
+        upperBound[upperBound.length - 1] = (byte) 0xff;
+        return upperBound;
     }
 
-    private static byte[] withEscaped(byte[] key, int more) {
+    private static byte[] withEscaped(byte[] key, int extraBytes) {
         int zeros = 0;
         for (byte b : key) {
             zeros += b == 0 ? 1 : 0;
         }
-        byte[] escaped = new byte[key.length + zeros + END_BYTES + more];
+        byte[] escaped = new byte[key.length + zeros + TERMINATOR_BYTES + extraBytes];
         int at = 0;
         for (byte b : key) {
             escaped[at++] = b;
@@ -65,7 +65,7 @@ public record RememberedId(
 
     /** Returns the user's key within a row key. */
     public static byte[] userKey(byte[] rowKey) {
-        int end = rowKey.length - RequestId.BYTES - END_BYTES;
+        int end = rowKey.length - RequestId.BYTES - TERMINATOR_BYTES;
         int length = 0;
         for (int at = 0; at < end; at++) {
             at += rowKey[at] == 0 ? 1 : 0;
@@ -82,26 +82,26 @@ public record RememberedId(
 
     /** Whether these bytes are a valid request-id row for this row key. An undamaged row always is. */
     public static boolean isRow(byte[] rowKey, byte[] row) {
-        return row.length >= FIXED
-                && RequestResult.isKnown(row[FIXED - 1])
+        return row.length >= FIXED_BYTES
+                && RequestResult.isKnown(row[FIXED_BYTES - 1])
                 && row.length == length(row, 0)
-                && (row.length == FIXED || Bytes.getInt(row, row.length - 4) == checksum(row))
-                && rowKey.length >= END_BYTES + RequestId.BYTES
+                && (row.length == FIXED_BYTES || Bytes.getInt(row, row.length - 4) == checksum(row))
+                && rowKey.length >= TERMINATOR_BYTES + RequestId.BYTES
                 && Arrays.equals(rowKey, rowKey(userKey(rowKey), decode(row).id));
     }
 
     /** Returns the length of the row that starts at this offset, as given by its header. */
     public static int length(byte[] from, int at) {
-        if (at > from.length - FIXED) {
+        if (at > from.length - FIXED_BYTES) {
             throw new IllegalArgumentException("a request-id row is cut short");
         }
-        boolean replied = from[at + FIXED - 1] == RequestResult.REPLIED.code();
-        if (replied && at > from.length - FIXED - LENGTH_BYTES) {
+        boolean hasReply = from[at + FIXED_BYTES - 1] == RequestResult.REPLIED.code();
+        if (hasReply && at > from.length - FIXED_BYTES - LENGTH_BYTES) {
             throw new IllegalArgumentException("a request-id row is cut short");
         }
-        return replied
-                ? FIXED + LENGTH_BYTES + Bytes.getInt(from, at + FIXED) + CHECKSUM_BYTES
-                : FIXED;
+        return hasReply
+                ? FIXED_BYTES + LENGTH_BYTES + Bytes.getInt(from, at + FIXED_BYTES) + CHECKSUM_BYTES
+                : FIXED_BYTES;
     }
 
     private static int checksum(byte[] row) {
@@ -112,7 +112,7 @@ public record RememberedId(
 
     /** Returns the length of the row. */
     public int bytes() {
-        return reply == null ? FIXED : FIXED + LENGTH_BYTES + reply.length + CHECKSUM_BYTES;
+        return reply == null ? FIXED_BYTES : FIXED_BYTES + LENGTH_BYTES + reply.length + CHECKSUM_BYTES;
     }
 
     public byte[] encode() {
@@ -120,10 +120,10 @@ public record RememberedId(
         Row.putRequestId(row, 0, id);
         Bytes.putLong(row, RequestId.BYTES, version.term());
         Bytes.putLong(row, RequestId.BYTES + 8, version.sequence());
-        row[FIXED - 1] = (byte) result.code();
+        row[FIXED_BYTES - 1] = (byte) result.code();
         if (reply != null) {
-            Bytes.putInt(row, FIXED, reply.length);
-            System.arraycopy(reply, 0, row, FIXED + LENGTH_BYTES, reply.length);
+            Bytes.putInt(row, FIXED_BYTES, reply.length);
+            System.arraycopy(reply, 0, row, FIXED_BYTES + LENGTH_BYTES, reply.length);
             Bytes.putInt(row, row.length - CHECKSUM_BYTES, checksum(row));
         }
         return row;
@@ -138,11 +138,11 @@ public record RememberedId(
         return new RememberedId(
                 Row.getRequestId(row, 0),
                 version,
-                RequestResult.of(row[FIXED - 1]),
-                row.length == FIXED
+                RequestResult.of(row[FIXED_BYTES - 1]),
+                row.length == FIXED_BYTES
                         ? null
                         : Arrays.copyOfRange(
-                                row, FIXED + LENGTH_BYTES, row.length - CHECKSUM_BYTES));
+                                row, FIXED_BYTES + LENGTH_BYTES, row.length - CHECKSUM_BYTES));
     }
 
     @Override

@@ -38,12 +38,12 @@ public record ReplicatedRecord(
     /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
     public static final int UNTOLD = -1;
 
-    private static final int FIXED = 2 + 8 + 16 + 2 + 1 + 4;
-    private static final int REMEMBERS = 1;
+    private static final int FIXED_BYTES = 2 + 8 + 16 + 2 + 1 + 4;
+    private static final int HAS_REMEMBERED_ID = 1;
     private static final int REPLACES_LIVE = 2;
-    private static final int TELLS_BYTES = 4;
+    private static final int HAS_REPLACED_BYTES = 4;
     private static final int JOINED = 8;
-    private static final int FORGETS = 16;
+    private static final int HAS_FORGOTTEN_IDS = 16;
 
     /** The most request ids that a record can drop. */
     public static final int FORGOTTEN_MAX = 8;
@@ -115,7 +115,7 @@ public record ReplicatedRecord(
 
     /** Returns the number of bytes on the wire. */
     public int wireBytes() {
-        return FIXED
+        return FIXED_BYTES
                 + key.length
                 + row.bytes().length
                 + (remembered == null ? 0 : remembered.bytes())
@@ -142,11 +142,11 @@ public record ReplicatedRecord(
         p += 24;
         to[p++] = (byte) (key.length >>> 8);
         to[p++] = (byte) key.length;
-        to[p++] = (byte) ((remembered == null ? 0 : REMEMBERS)
+        to[p++] = (byte) ((remembered == null ? 0 : HAS_REMEMBERED_ID)
                 | (replacesLive ? REPLACES_LIVE : 0)
-                | (replacedBytes == UNTOLD ? 0 : TELLS_BYTES)
+                | (replacedBytes == UNTOLD ? 0 : HAS_REPLACED_BYTES)
                 | (joined ? JOINED : 0)
-                | (forgotten.isEmpty() ? 0 : FORGETS));
+                | (forgotten.isEmpty() ? 0 : HAS_FORGOTTEN_IDS));
         Bytes.putInt(to, p, row.bytes().length);
         p += 4;
         System.arraycopy(key, 0, to, p, key.length);
@@ -197,7 +197,7 @@ public record ReplicatedRecord(
         }
 
         public ReplicatedRecord next() {
-            need(FIXED);
+            requireBytes(FIXED_BYTES);
             int slot = (block[at] & 0xff) << 8 | block[at + 1] & 0xff;
             long term = Bytes.getLong(block, at + 2);
             long previousTerm = Bytes.getLong(block, at + 10);
@@ -205,15 +205,15 @@ public record ReplicatedRecord(
             int keyLength = (block[at + 26] & 0xff) << 8 | block[at + 27] & 0xff;
             int flags = block[at + 28];
             int rowLength = Bytes.getInt(block, at + 29);
-            at += FIXED;
+            at += FIXED_BYTES;
             byte[] key = take(keyLength);
             Row row = Row.of(take(rowLength));
-            RememberedId remembered = (flags & REMEMBERS) == 0
+            RememberedId remembered = (flags & HAS_REMEMBERED_ID) == 0
                     ? null
                     : RememberedId.decode(take(RememberedId.length(block, at)));
-            int replacedBytes = (flags & TELLS_BYTES) != 0 ? takeInt() : UNTOLD;
+            int replacedBytes = (flags & HAS_REPLACED_BYTES) != 0 ? takeInt() : UNTOLD;
             List<RememberedId> forgotten = List.of();
-            if ((flags & FORGETS) != 0) {
+            if ((flags & HAS_FORGOTTEN_IDS) != 0) {
                 int count = take(1)[0];
                 forgotten = new ArrayList<>(FORGOTTEN_MAX);
                 for (int i = 0; i < count; i++) {
@@ -241,19 +241,19 @@ public record ReplicatedRecord(
         }
 
         private int takeInt() {
-            need(Integer.BYTES);
+            requireBytes(Integer.BYTES);
             at += Integer.BYTES;
             return Bytes.getInt(block, at - Integer.BYTES);
         }
 
         private byte[] take(int length) {
-            need(length);
+            requireBytes(length);
             byte[] part = Arrays.copyOfRange(block, at, at + length);
             at += length;
             return part;
         }
 
-        private void need(int length) {
+        private void requireBytes(int length) {
             if (length < 0 || length > block.length - at) {
                 throw new IllegalArgumentException("a block of records is truncated");
             }

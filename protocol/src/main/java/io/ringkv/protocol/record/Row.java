@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
  * The primary of the slot decides when a key with an expiry has expired, and then deletes the key.
  */
 public final class Row {
-    private static final int FIXED = 18;
-    private static final int CHECKSUM = 4;
+    private static final int FIXED_BYTES = 18;
+    private static final int CHECKSUM_BYTES = 4;
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_REQUEST = 2;
     private static final byte PUT = 1;
@@ -105,21 +105,21 @@ public final class Row {
             @Nullable RequestId id,
             long expiryMs,
             byte[] value) {
-        int idAt = FIXED + (expiryMs == NEVER ? 0 : Long.BYTES);
-        int head = idAt + (id == null ? 0 : RequestId.BYTES);
-        byte[] row = new byte[head + value.length + CHECKSUM];
+        int idAt = FIXED_BYTES + (expiryMs == NEVER ? 0 : Long.BYTES);
+        int headerBytes = idAt + (id == null ? 0 : RequestId.BYTES);
+        byte[] row = new byte[headerBytes + value.length + CHECKSUM_BYTES];
         Bytes.putLong(row, 0, version.term());
         Bytes.putLong(row, 8, version.sequence());
         row[16] = kind;
         row[17] = (byte) ((id == null ? 0 : HAS_REQUEST) | (expiryMs == NEVER ? 0 : HAS_EXPIRY));
         if (expiryMs != NEVER) {
-            Bytes.putLong(row, FIXED, expiryMs);
+            Bytes.putLong(row, FIXED_BYTES, expiryMs);
         }
         if (id != null) {
             putRequestId(row, idAt, id);
         }
-        System.arraycopy(value, 0, row, head, value.length);
-        Bytes.putInt(row, row.length - CHECKSUM, checksum(slot, key, row));
+        System.arraycopy(value, 0, row, headerBytes, value.length);
+        Bytes.putInt(row, row.length - CHECKSUM_BYTES, checksum(slot, key, row));
         return new Row(row);
     }
 
@@ -141,17 +141,17 @@ public final class Row {
         crc.update(slot >>> 8);
         crc.update(slot);
         crc.update(key, 0, key.length);
-        crc.update(row, 0, row.length - CHECKSUM);
+        crc.update(row, 0, row.length - CHECKSUM_BYTES);
         return (int) crc.getValue();
     }
 
     /** Whether these bytes are a complete, undamaged row that was written for this slot and key. */
     public boolean intactFor(int slot, byte[] key) {
-        return bytes.length >= FIXED + CHECKSUM
+        return bytes.length >= FIXED_BYTES + CHECKSUM_BYTES
                 && bytes[16] >= PUT
                 && bytes[16] <= PURGE
-                && bytes.length >= valueOffset() + CHECKSUM
-                && Bytes.getInt(bytes, bytes.length - CHECKSUM) == checksum(slot, key, bytes);
+                && bytes.length >= valueOffset() + CHECKSUM_BYTES
+                && Bytes.getInt(bytes, bytes.length - CHECKSUM_BYTES) == checksum(slot, key, bytes);
     }
 
     public Version version() {
@@ -202,12 +202,12 @@ public final class Row {
         if ((bytes[17] & HAS_REQUEST) == 0) {
             return null;
         }
-        return getRequestId(bytes, FIXED + ((bytes[17] & HAS_EXPIRY) == 0 ? 0 : 8));
+        return getRequestId(bytes, FIXED_BYTES + ((bytes[17] & HAS_EXPIRY) == 0 ? 0 : 8));
     }
 
     /** Returns when the key expires, in milliseconds since 1970, or {@link #NEVER}. */
     public long expiryMs() {
-        return (bytes[17] & HAS_EXPIRY) == 0 ? NEVER : Bytes.getLong(bytes, FIXED);
+        return (bytes[17] & HAS_EXPIRY) == 0 ? NEVER : Bytes.getLong(bytes, FIXED_BYTES);
     }
 
     public boolean hasExpiredAt(long nowMs) {
@@ -227,15 +227,15 @@ public final class Row {
 
     /** Returns the length of {@link #value}. */
     public int valueBytes() {
-        return bytes.length - CHECKSUM - valueOffset();
+        return bytes.length - CHECKSUM_BYTES - valueOffset();
     }
 
     public byte[] value() {
-        return Arrays.copyOfRange(bytes, valueOffset(), bytes.length - CHECKSUM);
+        return Arrays.copyOfRange(bytes, valueOffset(), bytes.length - CHECKSUM_BYTES);
     }
 
     private int valueOffset() {
-        int at = FIXED;
+        int at = FIXED_BYTES;
         if ((bytes[17] & HAS_EXPIRY) != 0) {
             at += 8;
         }
