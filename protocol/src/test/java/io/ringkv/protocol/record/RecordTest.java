@@ -27,7 +27,7 @@ class RecordTest {
     }
 
     @Test
-    void request_ids_come_back_from_their_text() {
+    void request_ids_survive_a_round_trip_through_text() {
         assertThat(RequestId.parse(ID.toString())).isEqualTo(ID);
         for (String wrong : new String[] {"", "a", "1-2", "1-x-3", "-1-2-3", "1-2-3-4"}) {
             assertThat(RequestId.parse(wrong)).as(wrong).isNull();
@@ -61,7 +61,7 @@ class RecordTest {
     }
 
     @Test
-    void replicated_records_come_back_one_after_the_other() {
+    void replicated_records_are_decoded_in_sequence() {
         RememberedId displaced = new RememberedId(ID, new Version(3, 1), RequestResult.DELETED);
         ReplicatedRecord one = new ReplicatedRecord(
                 9,
@@ -97,7 +97,7 @@ class RecordTest {
     }
 
     @Test
-    void a_block_of_records_that_is_cut_or_changed_is_refused() {
+    void a_truncated_or_corrupted_block_of_records_is_rejected() {
         ReplicatedRecord record = new ReplicatedRecord(
                 9,
                 3,
@@ -135,7 +135,7 @@ class RecordTest {
     }
 
     @Test
-    void ids_stand_in_the_order_of_the_users_keys() {
+    void id_rows_sort_in_the_order_of_the_users_keys() {
         List<byte[]> keys = List.of(
                 new byte[0],
                 new byte[] {0},
@@ -149,13 +149,13 @@ class RecordTest {
                 new byte[] {(byte) 0xff},
                 new byte[] {(byte) 0xff, 0});
         RequestId last = new RequestId(Long.MAX_VALUE, -1, Long.MAX_VALUE);
-        byte[] behind = new byte[0];
+        byte[] upperBound = new byte[0];
         for (byte[] key : keys) {
             byte[] first = RememberedId.rowKey(key, new RequestId(0, 0, 0));
-            assertThat(Arrays.compareUnsigned(behind, first)).isNegative();
+            assertThat(Arrays.compareUnsigned(upperBound, first)).isNegative();
             assertThat(RememberedId.userKey(first)).isEqualTo(key);
-            behind = RememberedId.behindRowsOf(key);
-            assertThat(Arrays.compareUnsigned(RememberedId.rowKey(key, last), behind))
+            upperBound = RememberedId.behindRowsOf(key);
+            assertThat(Arrays.compareUnsigned(RememberedId.rowKey(key, last), upperBound))
                     .isNegative();
         }
     }
