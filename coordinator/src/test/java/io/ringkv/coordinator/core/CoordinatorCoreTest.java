@@ -290,7 +290,7 @@ class CoordinatorCoreTest {
         View view = coordinator.view();
         assertThat(coordinator.network.pushes()).hasSize(1);
         assertThat(coordinator.network.pushes().get(0).connection()).isEqualTo(9);
-        Push push = coordinator.network.pushes().get(0).what();
+        Push push = coordinator.network.pushes().get(0).message();
         assertThat(push.longField("base", 0)).isEqualTo(before.epoch());
         assertThat(ViewCodec.encode(ViewCodec.decodeChange(before, push.block())))
                 .isEqualTo(ViewCodec.encode(view));

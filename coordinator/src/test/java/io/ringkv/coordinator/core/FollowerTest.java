@@ -48,7 +48,7 @@ class FollowerTest {
     }
 
     private List<Reply> replies() {
-        return coordinator.network.answersOn(CLIENT);
+        return coordinator.network.repliesOn(CLIENT);
     }
 
     private Request lastForwarded() {

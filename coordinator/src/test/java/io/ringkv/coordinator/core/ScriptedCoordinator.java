@@ -173,7 +173,7 @@ public final class ScriptedCoordinator {
     public Reply send(long connection, Request request) {
         core.request(now, connection, 0, request);
         settle();
-        return network.answerOn(connection);
+        return network.lastReplyOn(connection);
     }
 
     public void leading(boolean leading) {

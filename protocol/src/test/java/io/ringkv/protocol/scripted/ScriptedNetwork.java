@@ -13,11 +13,11 @@ import java.util.Map;
 /** A fake network for tests of one actor, which records all calls. Outbound connections are numbered from 1000. */
 public final class ScriptedNetwork implements Network {
     /** A request, a reply or a push, and its connection; the sequence is 0 if there is none. */
-    public record Sent<T>(long connection, long sequence, T what) {}
+    public record Sent<T>(long connection, long sequence, T message) {}
 
     private final Map<Long, String> connects = new LinkedHashMap<>();
     private final List<Sent<Request>> requests = new ArrayList<>();
-    private final List<Sent<Reply>> answers = new ArrayList<>();
+    private final List<Sent<Reply>> replies = new ArrayList<>();
     private final List<Sent<Push>> pushes = new ArrayList<>();
     private final List<Long> closed = new ArrayList<>();
     private long next = 1000;
@@ -67,20 +67,20 @@ public final class ScriptedNetwork implements Network {
     }
 
     /** The replies sent on one connection, in the order in which they were sent. */
-    public List<Reply> answersOn(long connection) {
-        return on(connection, answers);
+    public List<Reply> repliesOn(long connection) {
+        return on(connection, replies);
     }
 
     /** The newest reply on a connection. */
-    public Reply answerOn(long connection) {
-        List<Reply> all = answersOn(connection);
+    public Reply lastReplyOn(long connection) {
+        List<Reply> all = repliesOn(connection);
         return all.get(all.size() - 1);
     }
 
     private static <T> List<T> on(long connection, List<Sent<T>> all) {
         return all.stream()
                 .filter(sent -> sent.connection == connection)
-                .map(Sent::what)
+                .map(Sent::message)
                 .toList();
     }
 
@@ -91,7 +91,7 @@ public final class ScriptedNetwork implements Network {
 
     @Override
     public void sendReply(long connection, long sequence, Reply reply) {
-        answers.add(new Sent<>(connection, sequence, reply));
+        replies.add(new Sent<>(connection, sequence, reply));
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class ScriptedNetwork implements Network {
     }
 
     /** From now on, every connection reports this many unsent bytes, as with a slow client. */
-    public void leaveUnread(long bytes) {
+    public void setUnsentBytes(long bytes) {
         unsent = bytes;
     }
 

@@ -191,7 +191,7 @@ class ReplicaTest {
         assertThatThrownBy(() -> node.asks("n3", askedFor(Verb.TAKE_OVER, 6)))
                 .hasMessageContaining("no answer");
         node.push(view(6, 6, "n3", "n2"));
-        Reply promise = node.network.answerOn(ScriptedNode.from("n3"));
+        Reply promise = node.network.lastReplyOn(ScriptedNode.from("n3"));
         assertThat(SlotReport.decode(promise.block())).hasSize(1);
     }
 
@@ -230,7 +230,7 @@ class ReplicaTest {
     void an_epoch_that_this_node_does_not_hold_is_confirmed_once_it_does() {
         assertThatThrownBy(() -> confirmation("n2", 6)).hasMessageContaining("no answer");
         node.push(view(6, 6, "n2", "n2"));
-        assertThat(node.network.answerOn(ScriptedNode.from("n2")).isOk()).isTrue();
+        assertThat(node.network.lastReplyOn(ScriptedNode.from("n2")).isOk()).isTrue();
     }
 
     @Test
@@ -238,7 +238,7 @@ class ReplicaTest {
         assertThatThrownBy(() -> confirmation("n2", 6)).hasMessageContaining("no answer");
         assertThat(confirmation("n2", 7).isError()).as("the one before").isTrue();
         node.push(view(7, 6, "n2", "n2"));
-        assertThat(node.network.answerOn(ScriptedNode.from("n2")).isOk()).isTrue();
+        assertThat(node.network.lastReplyOn(ScriptedNode.from("n2")).isOk()).isTrue();
     }
 
     @Test

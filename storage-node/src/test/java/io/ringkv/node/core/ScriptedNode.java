@@ -284,9 +284,9 @@ public final class ScriptedNode implements NodeDisk {
 
     /** Sends a request, and returns the reply, which must come in the same turn. */
     public Reply ask(long connection, Request request) {
-        int before = network.answersOn(connection).size();
+        int before = network.repliesOn(connection).size();
         turn(() -> core.request(now, connection, ++sequences, request));
-        List<Reply> answers = network.answersOn(connection);
+        List<Reply> answers = network.repliesOn(connection);
         if (answers.size() == before) {
             throw new AssertionError("no answer to " + request);
         }
@@ -363,11 +363,11 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     public List<Reply> clientAnswers() {
-        return network.answersOn(CLIENT);
+        return network.repliesOn(CLIENT);
     }
 
     public Reply clientAnswer() {
-        return network.answerOn(CLIENT);
+        return network.lastReplyOn(CLIENT);
     }
 
     /** From now on, new views are never reported as saved to disk. */

@@ -26,7 +26,7 @@ class SyncedReportTest {
             new ScriptedNode(StoreHealth.EMPTY, Durability.FSYNC).joined(view(5, 5, "n2", "n2"));
 
     private List<Reply> answers() {
-        return node.network.answersOn(ScriptedNode.from("n2"));
+        return node.network.repliesOn(ScriptedNode.from("n2"));
     }
 
     /** The primary counts a reported position like an acknowledgement. */

@@ -34,7 +34,7 @@ class CoordinatorMembersTest {
     }
 
     private List<Reply> replies() {
-        return coordinator.network.answersOn(CLIENT);
+        return coordinator.network.repliesOn(CLIENT);
     }
 
     private static Request add(String id, String host) {

@@ -60,7 +60,7 @@ class HeartbeatsTest {
 
     private Reply sendHeartbeat(long now, Request.Builder heartbeat) {
         heartbeats.heartbeat(now, 9, 0, heartbeat.build());
-        return network.answerOn(9);
+        return network.lastReplyOn(9);
     }
 
     private void completePing(long connection, boolean succeeds) {
@@ -109,7 +109,7 @@ class HeartbeatsTest {
         sendHeartbeat(77, heartbeat(9).option(Option.SICK, "disk-full"));
         heartbeats.heartbeat(
                 99, 10, 0, heartbeat(9).option(Option.TURN_AGE, "1500ms").build());
-        Reply reply = network.answerOn(10);
+        Reply reply = network.lastReplyOn(10);
         assertThat(reply.isOk()).isTrue();
         NodeStates.Node node = cluster.nodeStates.of("n9");
         assertThat(node.lastHeartbeatAt).isEqualTo(99);

@@ -62,7 +62,7 @@ class FollowsTest {
 
     private List<Push> pushes() {
         return primary.node.network.pushes().stream()
-                .map(ScriptedNetwork.Sent::what)
+                .map(ScriptedNetwork.Sent::message)
                 .toList();
     }
 
@@ -206,7 +206,7 @@ class FollowsTest {
     void a_client_that_does_not_read_gets_nothing_more_and_is_cut_off_after_a_minute() {
         follow();
         put("a", "1");
-        primary.node.network.leaveUnread(1 << 20);
+        primary.node.network.setUnsentBytes(1 << 20);
         primary.node.seconds(0.1);
         put("a", "2");
         primary.node.seconds(0.1);
@@ -214,10 +214,10 @@ class FollowsTest {
         put("a", "3");
         primary.livesFor(58);
         assertThat(events()).isEmpty();
-        primary.node.network.leaveUnread(0);
+        primary.node.network.setUnsentBytes(0);
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=3");
-        primary.node.network.leaveUnread(1 << 20);
+        primary.node.network.setUnsentBytes(1 << 20);
         primary.livesFor(61);
         assertThat(events()).containsExactly("END");
         assertThat(primary.node.network.closed()).contains(1L);

@@ -187,9 +187,9 @@ class LongOperationsTest {
         Request kill = Request.builder(Verb.SCRIPT).argument("KILL").build();
         node.turn(() -> node.core.request(node.now(), 77, 1, kill));
         node.answers("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok().with("ended", 0));
-        assertThat(node.network.answersOn(77)).isEmpty();
+        assertThat(node.network.repliesOn(77)).isEmpty();
         node.answers("n3", node.newestTo("n3", Verb.SCRIPT), Reply.ok().with("ended", 1));
-        assertThat(node.network.answerOn(77).field("ended")).isEqualTo("1");
+        assertThat(node.network.lastReplyOn(77).field("ended")).isEqualTo("1");
     }
 
     @Test

@@ -150,9 +150,9 @@ public class SweepTest {
         fillWithMoreThanATickReads(node);
         assertThatThrownBy(() -> ofRows(node, "n2", 5)).hasMessageContaining("no answer");
         node.asks("n2", replicate(1, record(5, 1, "a")));
-        int before = node.network.answersOn(ScriptedNode.from("n2")).size();
+        int before = node.network.repliesOn(ScriptedNode.from("n2")).size();
         node.seconds(0.02);
-        List<Reply> answers = node.network.answersOn(ScriptedNode.from("n2"));
+        List<Reply> answers = node.network.repliesOn(ScriptedNode.from("n2"));
         assertThat(answers).hasSize(before + 1);
         assertThat(SlotReport.decode(answers.get(before).block())).containsExactly(holds(5, 0, 0));
     }
@@ -162,10 +162,10 @@ public class SweepTest {
         ScriptedNode node = replica();
         fillWithMoreThanATickReads(node);
         assertThatThrownBy(() -> ofRows(node, "n2", 5)).hasMessageContaining("no answer");
-        int before = node.network.answersOn(ScriptedNode.from("n2")).size();
+        int before = node.network.repliesOn(ScriptedNode.from("n2")).size();
         node.breaks(ScriptedNode.from("n2"));
         node.seconds(0.1);
-        assertThat(node.network.answersOn(ScriptedNode.from("n2"))).hasSize(before);
+        assertThat(node.network.repliesOn(ScriptedNode.from("n2"))).hasSize(before);
     }
 
     @Test
