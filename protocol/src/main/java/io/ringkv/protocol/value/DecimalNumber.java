@@ -18,12 +18,12 @@ public final class DecimalNumber {
     private static final Pattern INFINITE = Pattern.compile("[+-]?(?i:inf|infinity)");
 
     private static final int TEXT_MAX = 5_000;
-    private static final int DIGITS = 64;
+    private static final int SIGNIFICAND_BITS = 64;
     private static final int DECIMALS = 17;
     /** The range of decimal exponents of 80-bit floating-point numbers. */
-    private static final int LARGEST = 4_932;
+    private static final int EXPONENT_MAX = 4_932;
 
-    private static final int SMALLEST = -4_951;
+    private static final int EXPONENT_MIN = -4_951;
     /** The maximum number of binary digits before the point. */
     private static final int BITS_MAX = 1 << 14;
 
@@ -39,8 +39,8 @@ public final class DecimalNumber {
             return INFINITE.matcher(number).matches();
         }
         BigDecimal exact = new BigDecimal(number);
-        BigDecimal kept = rounded(exact);
-        return kept != null && kept.signum() == exact.signum();
+        BigDecimal stored = rounded(exact);
+        return stored != null && stored.signum() == exact.signum();
     }
 
     /** Returns the sum of two valid numbers, or null if it is infinite. */
@@ -69,10 +69,10 @@ public final class DecimalNumber {
     /** Returns the nearest number with a 64-bit significand, or null on overflow. */
     private static @Nullable BigDecimal rounded(BigDecimal exact) {
         long exponent = (long) exact.precision() - exact.scale();
-        if (exact.signum() == 0 || exponent < SMALLEST) {
+        if (exact.signum() == 0 || exponent < EXPONENT_MIN) {
             return BigDecimal.ZERO;
         }
-        if (exponent > LARGEST + 1) {
+        if (exponent > EXPONENT_MAX + 1) {
             return null;
         }
         BigInteger numerator = exact.unscaledValue().abs();
@@ -82,18 +82,18 @@ public final class DecimalNumber {
         } else {
             numerator = numerator.multiply(BigInteger.TEN.pow(-exact.scale()));
         }
-        int shift = DIGITS - (numerator.bitLength() - denominator.bitLength());
-        BigInteger digits = divided(numerator, denominator, shift);
-        if (digits.bitLength() > DIGITS) {
+        int shift = SIGNIFICAND_BITS - (numerator.bitLength() - denominator.bitLength());
+        BigInteger significand = divided(numerator, denominator, shift);
+        if (significand.bitLength() > SIGNIFICAND_BITS) {
             shift--;
-            digits = divided(numerator, denominator, shift);
+            significand = divided(numerator, denominator, shift);
         }
-        if (digits.bitLength() - shift > BITS_MAX) {
+        if (significand.bitLength() - shift > BITS_MAX) {
             return null;
         }
         BigDecimal number = shift > 0
-                ? new BigDecimal(digits).divide(new BigDecimal(BigInteger.ONE.shiftLeft(shift)))
-                : new BigDecimal(digits.shiftLeft(-shift));
+                ? new BigDecimal(significand).divide(new BigDecimal(BigInteger.ONE.shiftLeft(shift)))
+                : new BigDecimal(significand.shiftLeft(-shift));
         return exact.signum() < 0 ? number.negate() : number;
     }
 
