@@ -73,7 +73,7 @@ class DecimalNumberTest {
                     -655.444, -61e-17, -655.44400000000000062
                     -410374147.5760578, 844006687.3922935, 433632539.81623570001102053
                     """)
-    void addsToTheDigitsOfRedis(String one, String other, String sum) {
+    void sumsHaveTheSameDigitsAsInRedis(String one, String other, String sum) {
         assertThat(sum(one, other)).isEqualTo(sum);
     }
 
@@ -100,7 +100,7 @@ class DecimalNumberTest {
                 "1e999999999",
                 "1e9999999999"
             })
-    void refusesWhatIsNoNumberOrFitsNone(String text) {
+    void rejectsNonNumbersAndNumbersOutOfRange(String text) {
         assertThat(DecimalNumber.isNumber(bytes(text))).isFalse();
     }
 
@@ -110,7 +110,7 @@ class DecimalNumberTest {
     }
 
     @Test
-    void infinityIsANumberWhoseSumsAreNone() {
+    void infinityIsANumberButNotAValidSum() {
         assertThat(sum("inf", "1")).isEqualTo("infinite");
         assertThat(sum("1", "-Infinity")).isEqualTo("infinite");
         assertThat(sum("-inf", "inf")).isEqualTo("infinite");
