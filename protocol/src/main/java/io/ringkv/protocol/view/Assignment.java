@@ -91,8 +91,8 @@ public record Assignment(
     }
 
     /** Whether this disk is a voter or a learner. */
-    public boolean holds(Disk place) {
-        return voters.contains(place) || next.contains(place);
+    public boolean holds(Disk disk) {
+        return voters.contains(disk) || next.contains(disk);
     }
 
     private static @Nullable Disk find(List<Disk> list, String node) {

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class Assignments {
     /** The number of a slot without an assignment. */
-    private static final short NOBODY = -1;
+    private static final short UNASSIGNED = -1;
 
     /** Differs from every valid number and from the number of an unassigned slot. */
     private static final short UNKNOWN = -2;
@@ -49,9 +49,9 @@ final class Assignments {
     }
 
     private static Assignments none() {
-        short[] nobody = new short[SlotSet.SLOTS];
-        Arrays.fill(nobody, NOBODY);
-        return new Assignments(List.of(), nobody, numberOf(List.of()));
+        short[] unassignedNumbers = new short[SlotSet.SLOTS];
+        Arrays.fill(unassignedNumbers, UNASSIGNED);
+        return new Assignments(List.of(), unassignedNumbers, numberOf(List.of()));
     }
 
     /**
@@ -59,56 +59,56 @@ final class Assignments {
      * a slot is in two shares.
      */
     Assignments after(List<View.Share> changed, SlotSet unassigned) {
-        BitSet others = gathered(changed);
-        unassigned.addTo(others);
-        if (others.isEmpty()) {
+        BitSet affected = union(changed);
+        unassigned.addTo(affected);
+        if (affected.isEmpty()) {
             return this;
         }
-        List<View.Share> after = sharesAfter(SlotSet.of(others), changed);
+        List<View.Share> after = sharesAfter(SlotSet.of(affected), changed);
         Map<Assignment, Short> numberAfter = numberOf(after);
-        short[] all = translated(numbers, numbersIn(numberAfter, NOBODY));
-        unassigned.forEach(slot -> all[slot] = NOBODY);
+        short[] all = translated(numbers, numbersIn(numberAfter, UNASSIGNED));
+        unassigned.forEach(slot -> all[slot] = UNASSIGNED);
         for (View.Share share : changed) {
-            short number = numberAfter.getOrDefault(share.assignment(), NOBODY);
+            short number = numberAfter.getOrDefault(share.assignment(), UNASSIGNED);
             share.slots().forEach(slot -> all[slot] = number);
         }
         return new Assignments(after, all, numberAfter);
     }
 
-    private static BitSet gathered(List<View.Share> shares) {
-        BitSet gathered = new BitSet(SlotSet.SLOTS);
+    private static BitSet union(List<View.Share> shares) {
+        BitSet union = new BitSet(SlotSet.SLOTS);
         int size = 0;
         for (View.Share share : shares) {
             size += share.slots().size();
-            share.slots().addTo(gathered);
+            share.slots().addTo(union);
         }
-        if (gathered.cardinality() != size) {
-            throw new IllegalArgumentException("slot " + firstTwice(shares) + " is assigned twice");
+        if (union.cardinality() != size) {
+            throw new IllegalArgumentException("slot " + firstDuplicate(shares) + " is assigned twice");
         }
-        return gathered;
+        return union;
     }
 
-    private static int firstTwice(List<View.Share> shares) {
+    private static int firstDuplicate(List<View.Share> shares) {
         BitSet before = new BitSet(SlotSet.SLOTS);
-        int twice = -1;
-        for (int i = 0; twice < 0 && i < shares.size(); i++) {
-            twice = shares.get(i).slots().firstThat(before::get);
+        int duplicate = -1;
+        for (int i = 0; duplicate < 0 && i < shares.size(); i++) {
+            duplicate = shares.get(i).slots().firstThat(before::get);
             shares.get(i).slots().addTo(before);
         }
-        return twice;
+        return duplicate;
     }
 
-    private List<View.Share> sharesAfter(SlotSet others, List<View.Share> changed) {
-        boolean[] loses = new boolean[shares.size()];
-        others.forEach(slot -> {
-            if (numbers[slot] != NOBODY) {
-                loses[numbers[slot]] = true;
+    private List<View.Share> sharesAfter(SlotSet affected, List<View.Share> changed) {
+        boolean[] losesSlots = new boolean[shares.size()];
+        affected.forEach(slot -> {
+            if (numbers[slot] != UNASSIGNED) {
+                losesSlots[numbers[slot]] = true;
             }
         });
         Map<Assignment, View.Share> after = new LinkedHashMap<>();
-        for (int i = 0; i < loses.length; i++) {
+        for (int i = 0; i < losesSlots.length; i++) {
             View.Share share = shares.get(i);
-            after.put(share.assignment(), loses[i] ? without(share, others) : share);
+            after.put(share.assignment(), losesSlots[i] ? without(share, affected) : share);
         }
         changed.forEach(share -> after.merge(share.assignment(), share, Assignments::joined));
         List<View.Share> sorted = new ArrayList<>(after.values());
@@ -117,8 +117,8 @@ final class Assignments {
         return List.copyOf(sorted);
     }
 
-    private static View.Share without(View.Share share, SlotSet others) {
-        return new View.Share(share.assignment(), share.slots().without(others));
+    private static View.Share without(View.Share share, SlotSet affected) {
+        return new View.Share(share.assignment(), share.slots().without(affected));
     }
 
     private static View.Share joined(View.Share one, View.Share other) {
@@ -136,7 +136,7 @@ final class Assignments {
     @Nullable
     Assignment get(int slot) {
         short number = numbers[slot];
-        return number == NOBODY ? null : shares.get(number).assignment();
+        return number == UNASSIGNED ? null : shares.get(number).assignment();
     }
 
     /** Returns each assignment once, with its non-empty set of slots, ordered by first slot. */
@@ -149,29 +149,29 @@ final class Assignments {
         if (this == before) {
             return SlotSet.NONE;
         }
-        short[] asNumberedThere = translated(numbers, numbersIn(before.numberOf, UNKNOWN));
-        return SlotSet.of(unequal(asNumberedThere, before.numbers));
+        short[] renumbered = translated(numbers, numbersIn(before.numberOf, UNKNOWN));
+        return SlotSet.of(differingSlots(renumbered, before.numbers));
     }
 
     /** Maps each assignment number of this object to the number of the same assignment in another numbering. */
-    private short[] numbersIn(Map<Assignment, Short> numbersThere, short otherwise) {
-        short[] there = new short[shares.size()];
-        for (int i = 0; i < there.length; i++) {
-            there[i] = numbersThere.getOrDefault(shares.get(i).assignment(), otherwise);
+    private short[] numbersIn(Map<Assignment, Short> otherNumbering, short otherwise) {
+        short[] mapping = new short[shares.size()];
+        for (int i = 0; i < mapping.length; i++) {
+            mapping[i] = otherNumbering.getOrDefault(shares.get(i).assignment(), otherwise);
         }
-        return there;
+        return mapping;
     }
 
     private static short[] translated(short[] numbers, short[] table) {
         short[] translated = new short[numbers.length];
         for (int slot = 0; slot < numbers.length; slot++) {
-            translated[slot] = numbers[slot] == NOBODY ? NOBODY : table[numbers[slot]];
+            translated[slot] = numbers[slot] == UNASSIGNED ? UNASSIGNED : table[numbers[slot]];
         }
         return translated;
     }
 
     /** Compares 64 slots per word of the result, without a branch that the processor could mispredict. */
-    private static BitSet unequal(short[] one, short[] other) {
+    private static BitSet differingSlots(short[] one, short[] other) {
         long[] words = new long[(one.length + Long.SIZE - 1) / Long.SIZE];
         for (int i = 0; i < words.length; i++) {
             long word = 0;

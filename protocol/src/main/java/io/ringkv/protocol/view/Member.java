@@ -24,7 +24,7 @@ public record Member(
         long lostEpoch,
         boolean doubtful,
         int clusterPort) {
-    private static final String GIVEN_UP = "gone-";
+    private static final String LOST_DISK_PREFIX = "gone-";
 
     public Member(
             String id,
@@ -73,11 +73,11 @@ public record Member(
      * cannot rejoin.
      */
     public Member withDiskGivenUp() {
-        return dataId.startsWith(GIVEN_UP) ? this : withDataId(GIVEN_UP + dataId);
+        return dataId.startsWith(LOST_DISK_PREFIX) ? this : withDataId(LOST_DISK_PREFIX + dataId);
     }
 
     public boolean hasGivenUp(String disk) {
-        return dataId.equals(GIVEN_UP + disk);
+        return dataId.equals(LOST_DISK_PREFIX + disk);
     }
 
     /** Returns the member with another disk; the old one is gone. */

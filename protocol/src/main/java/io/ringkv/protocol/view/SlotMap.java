@@ -46,10 +46,10 @@ public final class SlotMap<V> {
     }
 
     /** Returns the slots whose value matches. The predicate is called once for each distinct value. */
-    public SlotSet where(Predicate<V> like) {
+    public SlotSet where(Predicate<V> predicate) {
         BitSet found = new BitSet(SlotSet.SLOTS);
         slotsOf.forEach((value, slots) -> {
-            if (like.test(value)) {
+            if (predicate.test(value)) {
                 found.or(slots);
             }
         });
@@ -60,9 +60,9 @@ public final class SlotMap<V> {
         if (slots.isEmpty()) {
             return;
         }
-        alike(slots)
-                .forEach((before, theirs) -> slotsOf.computeIfPresent(before, (v, all) -> {
-                    all.andNot(theirs);
+        groupByValue(slots)
+                .forEach((before, valueSlots) -> slotsOf.computeIfPresent(before, (v, all) -> {
+                    all.andNot(valueSlots);
                     return all.isEmpty() ? null : all;
                 }));
         slots.addTo(slotsOf.computeIfAbsent(value, v -> new BitSet(SlotSet.SLOTS)));
@@ -74,10 +74,10 @@ public final class SlotMap<V> {
      * skipped.
      */
     public void replace(SlotSet slots, UnaryOperator<V> change) {
-        alike(slots).forEach((value, theirs) -> {
+        groupByValue(slots).forEach((value, valueSlots) -> {
             V changed = change.apply(value);
             if (!changed.equals(value)) {
-                put(SlotSet.of(theirs), changed);
+                put(SlotSet.of(valueSlots), changed);
             }
         });
     }
@@ -88,24 +88,24 @@ public final class SlotMap<V> {
     }
 
     /** Groups the slots by the result of applying the function to their values. */
-    public <W> Map<W, SlotSet> groups(Function<V, W> made) {
-        Map<W, BitSet> gathered = new LinkedHashMap<>();
-        slotsOf.forEach((value, slots) -> gathered.computeIfAbsent(
-                        made.apply(value), one -> new BitSet(SlotSet.SLOTS))
+    public <W> Map<W, SlotSet> groups(Function<V, W> classifier) {
+        Map<W, BitSet> byKey = new LinkedHashMap<>();
+        slotsOf.forEach((value, slots) -> byKey.computeIfAbsent(
+                        classifier.apply(value), groupKey -> new BitSet(SlotSet.SLOTS))
                 .or(slots));
         Map<W, SlotSet> groups = new LinkedHashMap<>();
-        gathered.forEach((one, slots) -> groups.put(one, SlotSet.of(slots)));
+        byKey.forEach((groupKey, slots) -> groups.put(groupKey, SlotSet.of(slots)));
         return groups;
     }
 
-    private Map<V, BitSet> alike(SlotSet slots) {
-        Alike alike = new Alike();
-        slots.forEach(alike);
-        return alike.found;
+    private Map<V, BitSet> groupByValue(SlotSet slots) {
+        ValueGrouper groupByValue = new ValueGrouper();
+        slots.forEach(groupByValue);
+        return groupByValue.found;
     }
 
     /** Groups slots by value. Adjacent slots usually have the same value, so the next slot rarely needs a look-up. */
-    private final class Alike implements IntConsumer {
+    private final class ValueGrouper implements IntConsumer {
         final Map<V, BitSet> found = new LinkedHashMap<>();
         private @Nullable V last;
         private BitSet slotsOfLast = new BitSet();

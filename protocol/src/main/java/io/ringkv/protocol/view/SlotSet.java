@@ -73,12 +73,12 @@ public final class SlotSet {
     }
 
     /** Adds these slots to a bit set, so that combining many sets allocates no intermediate ones. */
-    public void addTo(BitSet gathered) {
-        gathered.or(bits);
+    public void addTo(BitSet target) {
+        target.or(bits);
     }
 
-    public void removeFrom(BitSet gathered) {
-        gathered.andNot(bits);
+    public void removeFrom(BitSet target) {
+        target.andNot(bits);
     }
 
     public boolean intersects(SlotSet other) {
@@ -87,27 +87,27 @@ public final class SlotSet {
 
     /** Returns the lowest slot, or -1 for the empty set. */
     public int first() {
-        int known = first;
-        if (known == UNKNOWN) {
-            known = bits.nextSetBit(0);
-            first = known;
+        int cached = first;
+        if (cached == UNKNOWN) {
+            cached = bits.nextSetBit(0);
+            first = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Returns the lowest slot for which the condition holds, or -1 if there is none. */
-    public int firstThat(IntPredicate isSo) {
+    public int firstThat(IntPredicate condition) {
         int slot = bits.nextSetBit(0);
-        while (slot >= 0 && !isSo.test(slot)) {
+        while (slot >= 0 && !condition.test(slot)) {
             slot = bits.nextSetBit(slot + 1);
         }
         return slot;
     }
 
     /** Returns for how many slots the condition holds. */
-    public int count(IntPredicate isSo) {
+    public int count(IntPredicate condition) {
         int[] counted = {0};
-        forEach(slot -> counted[0] += isSo.test(slot) ? 1 : 0);
+        forEach(slot -> counted[0] += condition.test(slot) ? 1 : 0);
         return counted[0];
     }
 

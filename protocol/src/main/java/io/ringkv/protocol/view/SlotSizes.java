@@ -19,9 +19,9 @@ public final class SlotSizes {
     }
 
     /** Copies the size of each slot that passes the filter into an array indexed by slot. */
-    public void copyTo(long[] bySlot, IntPredicate ofThese) {
+    public void copyTo(long[] bySlot, IntPredicate filter) {
         for (int i = 0; i < slots.length; i++) {
-            if (ofThese.test(slots[i])) {
+            if (filter.test(slots[i])) {
                 bySlot[slots[i]] = bytes[i];
             }
         }

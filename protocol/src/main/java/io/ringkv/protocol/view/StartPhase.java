@@ -18,9 +18,9 @@ public enum StartPhase {
         // served.
         boolean canSync =
                 view.members().stream().noneMatch(other -> other.state() == MemberState.DOWN);
-        boolean isBehind = view.shares().stream()
+        boolean isLagging = view.shares().stream()
                 .anyMatch(share ->
                         share.assignment().counts(self) && share.slots().intersects(behind));
-        return canSync && isBehind ? SYNCING : SERVING;
+        return canSync && isLagging ? SYNCING : SERVING;
     }
 }

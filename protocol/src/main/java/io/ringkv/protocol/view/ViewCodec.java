@@ -14,12 +14,12 @@ public final class ViewCodec {
 
     /** Returns the same array each time; callers must not change it. */
     public static byte[] encode(View view) {
-        byte[] known = view.encoded();
-        if (known == null) {
-            known = text(view);
-            view.encoded(known);
+        byte[] cached = view.encoded();
+        if (cached == null) {
+            cached = text(view);
+            view.encoded(cached);
         }
-        return known;
+        return cached;
     }
 
     private static byte[] text(View view) {
@@ -35,7 +35,7 @@ public final class ViewCodec {
 
     /** Throws IllegalArgumentException if the bytes are not a complete view. */
     public static View decode(byte[] bytes) {
-        return new ViewText(bytes).whole();
+        return new ViewText(bytes).toFullView();
     }
 
     /** Returns the differences between a view and an earlier one of the same cluster. */
@@ -61,9 +61,9 @@ public final class ViewCodec {
         SlotSet rest = changed;
         for (View.Share share : view.shares()) {
             if (share.slots().intersects(changed)) {
-                SlotSet theirs = share.slots().intersection(changed);
-                ViewLines.appendSlots(text, share.assignment(), theirs);
-                rest = rest.without(theirs);
+                SlotSet changedInShare = share.slots().intersection(changed);
+                ViewLines.appendSlots(text, share.assignment(), changedInShare);
+                rest = rest.without(changedInShare);
             }
         }
         if (!rest.isEmpty()) {
@@ -73,6 +73,6 @@ public final class ViewCodec {
 
     /** Throws IllegalArgumentException if the bytes are not a change to exactly this view. */
     public static View decodeChange(View before, byte[] change) {
-        return new ViewText(change).after(before);
+        return new ViewText(change).applyTo(before);
     }
 }

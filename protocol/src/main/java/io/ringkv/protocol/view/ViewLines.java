@@ -11,9 +11,9 @@ final class ViewLines {
      * The prefix of a line with the slots of databases 1–15. Readers of format 1 would reject these slots; with the
      * prefix they parse the line as an empty set of unassigned slots.
      */
-    static final String OF_DATABASES = "unassigned - slots ";
+    static final String DATABASE_SLOTS_PREFIX = "unassigned - slots ";
 
-    private static final String NOTHING = "-";
+    private static final String EMPTY_FIELD = "-";
 
     private ViewLines() {}
 
@@ -60,19 +60,19 @@ final class ViewLines {
         }
         SlotSet databases = slots.without(SlotSet.HASHED);
         if (!databases.isEmpty()) {
-            appendSlots(text, OF_DATABASES, a, databases);
+            appendSlots(text, DATABASE_SLOTS_PREFIX, a, databases);
         }
     }
 
-    private static void appendSlots(StringBuilder text, String begin, Assignment a, SlotSet slots) {
-        text.append(begin)
+    private static void appendSlots(StringBuilder text, String prefix, Assignment a, SlotSet slots) {
+        text.append(prefix)
                 .append(slots)
                 .append(' ')
                 .append(a.term())
                 .append(' ')
                 .append(a.primary());
-        text.append(' ').append(a.primaryIncarnation()).append(' ').append(list(a.voters()));
-        text.append(' ').append(list(a.next()));
+        text.append(' ').append(a.primaryIncarnation()).append(' ').append(formatVoters(a.voters()));
+        text.append(' ').append(formatVoters(a.next()));
         text.append(' ').append(a.forced() ? "forced" : "sure");
         for (TermList prior : a.priorLists()) {
             text.append(' ').append(prior);
@@ -95,7 +95,7 @@ final class ViewLines {
                 Integer.parseInt(f[7]),
                 MemberState.valueOf(f[8]),
                 Long.parseLong(f[9]),
-                isFirst("doubtful", "whole", f[10]),
+                parseChoice("doubtful", "whole", f[10]),
                 f.length > 11 ? Integer.parseInt(f[11]) : 0);
     }
 
@@ -110,12 +110,12 @@ final class ViewLines {
                 Long.parseLong(f[4]),
                 voters(f[5]),
                 voters(f[6]),
-                isFirst("forced", "sure", f[7]),
+                parseChoice("forced", "sure", f[7]),
                 prior);
     }
 
     /** Whether the word is the first of the two choices. Throws for any other word, such as a truncated one. */
-    private static boolean isFirst(String first, String second, String word) {
+    private static boolean parseChoice(String first, String second, String word) {
         if (!word.equals(first) && !word.equals(second)) {
             throw new IllegalArgumentException(
                     "not a word of a view: " + word + "; expected " + first + " or " + second);
@@ -133,7 +133,7 @@ final class ViewLines {
 
     private static List<Disk> voters(String text) {
         List<Disk> voters = new ArrayList<>();
-        if (!text.equals(NOTHING)) {
+        if (!text.equals(EMPTY_FIELD)) {
             for (String voter : text.split(",", -1)) {
                 voters.add(Disk.parse(voter));
             }
@@ -141,9 +141,9 @@ final class ViewLines {
         return voters;
     }
 
-    private static String list(List<Disk> voters) {
+    private static String formatVoters(List<Disk> voters) {
         if (voters.isEmpty()) {
-            return NOTHING;
+            return EMPTY_FIELD;
         }
         StringBuilder text = new StringBuilder();
         for (Disk voter : voters) {
@@ -153,10 +153,10 @@ final class ViewLines {
     }
 
     private static String word(String text) {
-        return text.isEmpty() ? NOTHING : text;
+        return text.isEmpty() ? EMPTY_FIELD : text;
     }
 
     static String text(String word) {
-        return word.equals(NOTHING) ? "" : word;
+        return word.equals(EMPTY_FIELD) ? "" : word;
     }
 }

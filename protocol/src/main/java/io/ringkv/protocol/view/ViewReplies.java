@@ -38,8 +38,8 @@ public final class ViewReplies {
                     .with("weight", m.weight())
                     .with("state", m.state().name())
                     .with("slots", load.slots)
-                    .with("comes", load.comes)
-                    .with("goes", load.goes)
+                    .with("comes", load.incoming)
+                    .with("goes", load.outgoing)
                     .with("primaries", load.primaries)
                     .with("store", m.doubtful() ? "doubtful" : "whole"));
         }
@@ -47,24 +47,24 @@ public final class ViewReplies {
     }
 
     /** A node's slot counts: as a voter, incoming and outgoing by pending replica sets, and as the primary. */
-    private record Load(int slots, int comes, int goes, int primaries) {
+    private record Load(int slots, int incoming, int outgoing, int primaries) {
         static Load of(View view, String node) {
             int slots = 0;
-            int comes = 0;
-            int goes = 0;
+            int incoming = 0;
+            int outgoing = 0;
             int primaries = 0;
             for (View.Share share : view.shares()) {
-                Assignment now = share.assignment();
-                int served = share.slots().size();
-                boolean has = now.voter(node) != null;
-                boolean gets =
-                        now.next().isEmpty() ? has : Disk.nodes(now.next()).contains(node);
-                slots += has ? served : 0;
-                comes += gets && !has ? served : 0;
-                goes += has && !gets ? served : 0;
-                primaries += now.primary().equals(node) ? served : 0;
+                Assignment assigned = share.assignment();
+                int slotCount = share.slots().size();
+                boolean isVoter = assigned.voter(node) != null;
+                boolean willBeVoter =
+                        assigned.next().isEmpty() ? isVoter : Disk.nodes(assigned.next()).contains(node);
+                slots += isVoter ? slotCount : 0;
+                incoming += willBeVoter && !isVoter ? slotCount : 0;
+                outgoing += isVoter && !willBeVoter ? slotCount : 0;
+                primaries += assigned.primary().equals(node) ? slotCount : 0;
             }
-            return new Load(slots, comes, goes, primaries);
+            return new Load(slots, incoming, outgoing, primaries);
         }
     }
 
@@ -85,24 +85,24 @@ public final class ViewReplies {
         Reply reply = Reply.ok();
         Member primary = view.member(assignment.primary());
         if (primary != null) {
-            reply = reply.withItem(place("PRIMARY", primary));
+            reply = reply.withItem(nodeItem("PRIMARY", primary));
         }
         for (Disk voter : assignment.voters()) {
             Member member = view.member(voter.node());
             if (member != null && !voter.node().equals(assignment.primary())) {
-                reply = reply.withItem(place("REPLICA", member));
+                reply = reply.withItem(nodeItem("REPLICA", member));
             }
         }
         for (Disk learner : assignment.learners()) {
             Member member = view.member(learner.node());
             if (member != null) {
-                reply = reply.withItem(place("LEARNER", member));
+                reply = reply.withItem(nodeItem("LEARNER", member));
             }
         }
         return reply.with("epoch", view.epoch()).with("slot", slot);
     }
 
-    private static Item place(String role, Member member) {
+    private static Item nodeItem(String role, Member member) {
         return Item.of(role, member.id(), member.address())
                 .with("zone", word(member.zone()))
                 .with("state", member.state().name());

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The health of the whole cluster, with reasons, computed from a view. Every process can give this reply. */
 public final class ViewStatus {
-    private static final String DOUBTFUL =
+    private static final String SUSPECT_STORE_REASON =
             "its store may lack its newest writes, after a power cut or as an older copy of the disk;"
                     + " it is being brought in sync";
 
@@ -42,18 +42,18 @@ public final class ViewStatus {
 
     /** {@code STATUS}: first the slots without enough replicas, then each node that has a problem. */
     public static Reply of(View view, LocalKnowledge local) {
-        int under = 0;
+        int underReplicated = 0;
         int unavailable = local.blockedSlots();
         long wanted = Math.min(view.replicas(), nodes(view));
         for (View.Share share : view.shares()) {
             Assignment assignment = share.assignment();
             int voters = assignment.voters().size();
-            under += fewerThan(Math.max(voters, wanted), view, share, local);
-            unavailable += isLed(view, assignment, local)
-                    ? fewerThan(Majority.of(voters), view, share, local)
+            underReplicated += slotsWithFewerVoters(Math.max(voters, wanted), view, share, local);
+            unavailable += hasLivePrimary(view, assignment, local)
+                    ? slotsWithFewerVoters(Majority.of(voters), view, share, local)
                     : share.slots().size();
         }
-        List<Item> reasons = reasons(view, under, unavailable, local);
+        List<Item> reasons = reasons(view, underReplicated, unavailable, local);
         String health = !view.formed() || unavailable > 0
                 ? "UNAVAILABLE"
                 : reasons.isEmpty() ? "HEALTHY" : "DEGRADED";
@@ -74,12 +74,12 @@ public final class ViewStatus {
                 .with("epoch", view.epoch())
                 .with("nodes", nodes(view))
                 .with("replicas", view.replicas())
-                .with("under-replicated", under)
+                .with("under-replicated", underReplicated)
                 .with("unavailable", unavailable);
     }
 
     /** Whether the primary's incarnation that the term belongs to is running, and can serve. */
-    private static boolean isLed(View view, Assignment assignment, LocalKnowledge local) {
+    private static boolean hasLivePrimary(View view, Assignment assignment, LocalKnowledge local) {
         Member primary = view.member(assignment.primary());
         return primary != null
                 && primary.state() != MemberState.DOWN
@@ -89,7 +89,7 @@ public final class ViewStatus {
     }
 
     /** Returns how many of these slots have fewer than the needed number of live voters whose store is not suspect. */
-    private static int fewerThan(long needed, View view, View.Share share, LocalKnowledge local) {
+    private static int slotsWithFewerVoters(long needed, View view, View.Share share, LocalKnowledge local) {
         List<SlotSet> doubted = new ArrayList<>();
         for (Disk voter : share.assignment().voters()) {
             Member holder = view.holder(voter);
@@ -104,7 +104,7 @@ public final class ViewStatus {
                 ? 0
                 : share.slots()
                         .count(slot -> doubted.stream()
-                                        .filter(some -> !some.contains(slot))
+                                        .filter(suspectSlots -> !suspectSlots.contains(slot))
                                         .count()
                                 < needed);
     }
@@ -115,7 +115,7 @@ public final class ViewStatus {
                 .count();
     }
 
-    private static List<Item> reasons(View view, int under, int unavailable, LocalKnowledge local) {
+    private static List<Item> reasons(View view, int underReplicated, int unavailable, LocalKnowledge local) {
         List<Item> reasons = new ArrayList<>();
         if (!view.formed()) {
             reasons.addAll(local.otherReasons());
@@ -134,22 +134,22 @@ public final class ViewStatus {
                             unavailable,
                             "these slots lack a majority of their replicas, or a primary that reaches one"));
         }
-        if (under > 0) {
-            reasons.add(slots(under, "these slots have fewer live replicas than they should"));
+        if (underReplicated > 0) {
+            reasons.add(slots(underReplicated, "these slots have fewer live replicas than they should"));
         }
         reasons.addAll(local.otherReasons());
         for (Member member : view.members()) {
             if (member.state() == MemberState.REMOVED || isNew(view, member, local)) {
                 continue;
             }
-            String also = local.about(member);
+            String localProblem = local.about(member);
             if (!member.isUp()) {
-                String why = also == null ? "" : "; " + also;
+                String why = localProblem == null ? "" : "; " + localProblem;
                 reasons.add(node(member, "is " + member.state() + " at " + member.address() + why));
             } else if (member.doubtful()) {
-                reasons.add(node(member, DOUBTFUL));
-            } else if (also != null) {
-                reasons.add(node(member, also));
+                reasons.add(node(member, SUSPECT_STORE_REASON));
+            } else if (localProblem != null) {
+                reasons.add(node(member, localProblem));
             }
         }
         return reasons;

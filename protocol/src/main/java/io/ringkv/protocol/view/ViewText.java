@@ -18,7 +18,7 @@ final class ViewText {
     private EpochGaps gaps = EpochGaps.NONE;
     private String[] cluster = {};
     private boolean isChange;
-    private long base;
+    private long baseEpoch;
 
     /** Throws IllegalArgumentException if the bytes are neither a view nor a change. */
     ViewText(byte[] bytes) {
@@ -33,14 +33,14 @@ final class ViewText {
     }
 
     private void read(String line) {
-        if (line.startsWith(ViewLines.OF_DATABASES)) {
+        if (line.startsWith(ViewLines.DATABASE_SLOTS_PREFIX)) {
             read(line.substring(line.indexOf("slots")));
             return;
         }
         switch (line.substring(0, Math.max(0, line.indexOf(' ')))) {
             case "change" -> {
                 isChange = true;
-                base = Long.parseLong(ViewLines.fields(line, 2)[1]);
+                baseEpoch = Long.parseLong(ViewLines.fields(line, 2)[1]);
             }
             case "cluster" -> cluster = ViewLines.fields(line, 6);
             case "gaps" -> gaps = EpochGaps.parse(ViewLines.fields(line, 2)[1]);
@@ -57,18 +57,18 @@ final class ViewText {
         }
     }
 
-    View whole() {
+    View toFullView() {
         if (isChange) {
             throw new IllegalArgumentException(
-                    "a change of the view of epoch " + base + ", where a full view is needed");
+                    "a change of the view of epoch " + baseEpoch + ", where a full view is needed");
         }
         return view(members, Assignments.of(shares));
     }
 
-    View after(View before) {
-        boolean isForeign = !before.clusterId().isEmpty()
+    View applyTo(View before) {
+        boolean isOtherCluster = !before.clusterId().isEmpty()
                 && !before.clusterId().equals(ViewLines.text(cluster[1]));
-        if (!isChange || base != before.epoch() || isForeign) {
+        if (!isChange || baseEpoch != before.epoch() || isOtherCluster) {
             throw new IllegalArgumentException(
                     "not a change of the view of epoch " + before.epoch());
         }
