@@ -23,7 +23,7 @@ class SlotMapTest {
     }
 
     @Test
-    void a_value_is_put_where_another_was_and_elsewhere() {
+    void put_overwrites_old_values_and_fills_empty_slots() {
         map.put(slots("0-9"), "a");
         map.put(slots("5-12"), "b");
         map.put(slots("20"), "a");
@@ -46,15 +46,15 @@ class SlotMapTest {
     }
 
     @Test
-    void a_change_is_asked_for_once_for_all_slots_that_are_alike() {
+    void the_function_is_called_once_per_distinct_value() {
         map.put(slots("0-9"), "a");
         map.put(slots("10-19"), "b");
-        List<String> asked = new ArrayList<>();
+        List<String> seen = new ArrayList<>();
         map.replace(slots("5-14,30"), value -> {
-            asked.add(value);
+            seen.add(value);
             return value.equals("a") ? "b" : "c";
         });
-        assertThat(asked).containsExactly("a", "b");
+        assertThat(seen).containsExactly("a", "b");
         assertThat(content(map)).isEqualTo(Map.of("a", "0-4", "b", "5-9,15-19", "c", "10-14"));
         assertThat(map.get(30)).isNull();
     }
@@ -72,7 +72,7 @@ class SlotMapTest {
     }
 
     @Test
-    void what_is_made_of_values_may_be_alike_where_they_were_not() {
+    void groups_merges_values_with_the_same_key() {
         map.put(slots("0-4"), "a1");
         map.put(slots("5-9"), "a2");
         map.put(slots("10"), "b1");

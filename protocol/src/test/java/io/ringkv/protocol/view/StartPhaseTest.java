@@ -33,7 +33,7 @@ class StartPhaseTest {
     }
 
     @Test
-    void a_node_waits_for_the_slots_that_count_on_it_unless_another_node_is_down() {
+    void a_node_is_syncing_while_its_slots_lag_unless_another_node_is_down() {
         assertThat(phase(UP, UP, 1, OWN)).isEqualTo(StartPhase.SYNCING);
         assertThat(phase(UP, UP, 1, SlotSet.parse("10"))).isEqualTo(StartPhase.SERVING);
         assertThat(phase(UP, MemberState.DOWN, 1, OWN)).isEqualTo(StartPhase.SERVING);

@@ -29,8 +29,8 @@ class ViewChangeTest {
     private static View view(
             String cluster, long epoch, List<Member> members, Map<Assignment, String> slots) {
         List<View.Share> shares = new ArrayList<>();
-        slots.forEach((assignment, theirs) ->
-                shares.add(new View.Share(assignment, SlotSet.parse(theirs))));
+        slots.forEach((assignment, ownSlots) ->
+                shares.add(new View.Share(assignment, SlotSet.parse(ownSlots))));
         return new View(cluster, "", epoch, 1, 100, members, shares, EpochGaps.NONE);
     }
 
@@ -49,7 +49,7 @@ class ViewChangeTest {
     }
 
     @Test
-    void a_change_has_the_members_and_slots_that_are_other_and_nothing_else() {
+    void a_change_contains_only_the_changed_members_and_slots() {
         View view = view(
                 "c",
                 8,
@@ -65,7 +65,7 @@ class ViewChangeTest {
     }
 
     @Test
-    void a_change_names_all_coordinators_and_those_that_went_are_gone() {
+    void a_change_lists_all_coordinators_and_drops_the_removed_ones() {
         View one = withCoordinators(BEFORE, 8, "c1", "c2");
         View other = withCoordinators(BEFORE, 9, "c1", "c3");
         View applied = applied(one, other);
@@ -92,7 +92,7 @@ class ViewChangeTest {
     }
 
     @Test
-    void slots_that_come_to_be_served_as_others_are_share_their_assignment() {
+    void slots_that_get_an_existing_assignment_share_its_object() {
         View view = view("c", 8, BEFORE.members(), Map.of(ON_N1, "0-12", ON_N2, "13-19"));
         View applied = applied(BEFORE, view);
         assertThat(applied.shares()).hasSize(2);
@@ -100,7 +100,7 @@ class ViewChangeTest {
     }
 
     @Test
-    void a_change_serves_a_slot_in_one_way() {
+    void a_change_cannot_assign_a_slot_twice() {
         String change =
                 "change 7\ncluster c - 8 1 100\nslots 3-5 8 n1 1 n1/d - sure\nslots 5-6 8 n2 1 n2/d - sure\n";
         assertThatThrownBy(() ->
@@ -110,7 +110,7 @@ class ViewChangeTest {
     }
 
     @Test
-    void shares_that_are_served_alike_are_one() {
+    void shares_with_equal_assignments_are_merged() {
         List<View.Share> shares = List.of(
                 new View.Share(ON_N1, SlotSet.parse("0-3")),
                 new View.Share(on("n1", 1), SlotSet.parse("7-9")));
@@ -120,14 +120,14 @@ class ViewChangeTest {
     }
 
     @Test
-    void who_is_gone_and_what_nobody_serves_is_said() {
+    void a_change_lists_removed_members_and_unassigned_slots() {
         View view = view("c", 8, List.of(member("n1", MemberState.UP)), Map.of(ON_N1, "0-5"));
         assertThat(change(view)).contains("gone n2\n", "unassigned 6-19\n");
         assertThat(ViewCodec.encode(applied(BEFORE, view))).isEqualTo(ViewCodec.encode(view));
     }
 
     @Test
-    void a_change_is_one_of_that_very_view() {
+    void a_change_applies_only_to_its_base_view() {
         View other = view("c", 6, BEFORE.members(), Map.of(ON_N1, "0-9"));
         View foreign = view("other", 7, BEFORE.members(), Map.of(ON_N1, "0-9"));
         View next = view("c", 8, BEFORE.members(), Map.of(ON_N2, "0-9"));
@@ -140,14 +140,14 @@ class ViewChangeTest {
     }
 
     @Test
-    void a_cluster_begins_with_a_change_too() {
-        View leapt = view("", 3, List.of(), Map.of());
+    void the_creation_of_the_cluster_is_a_change_too() {
+        View beforeCreation = view("", 3, List.of(), Map.of());
         View first = view("c", 4, BEFORE.members(), Map.of());
-        assertThat(ViewCodec.encode(applied(leapt, first))).isEqualTo(ViewCodec.encode(first));
+        assertThat(ViewCodec.encode(applied(beforeCreation, first))).isEqualTo(ViewCodec.encode(first));
     }
 
     @Test
-    void a_change_is_no_whole_view_nor_the_other_way_round() {
+    void a_change_and_a_full_view_are_not_interchangeable() {
         byte[] change = ViewCodec.encodeChange(BEFORE, BEFORE);
         assertThatThrownBy(() -> ViewCodec.decode(change))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -156,13 +156,13 @@ class ViewChangeTest {
     }
 
     @Test
-    void whatever_changes_the_result_is_the_view_that_it_came_from() {
+    void applying_random_changes_reproduces_each_view() {
         Random random = new Random(17);
-        View reached = random(random, 1);
+        View current = random(random, 1);
         for (int epoch = 2; epoch < 300; epoch++) {
             View next = random(random, epoch);
-            reached = applied(reached, next);
-            assertThat(ViewCodec.encode(reached)).isEqualTo(ViewCodec.encode(next));
+            current = applied(current, next);
+            assertThat(ViewCodec.encode(current)).isEqualTo(ViewCodec.encode(next));
         }
     }
 
@@ -175,7 +175,7 @@ class ViewChangeTest {
             }
         }
         Map<Assignment, String> text = new LinkedHashMap<>();
-        slots.forEach((one, theirs) -> text.put(one, SlotSet.of(theirs).toString()));
+        slots.forEach((one, ownSlots) -> text.put(one, SlotSet.of(ownSlots).toString()));
         List<Member> members = new ArrayList<>();
         for (String id : List.of("n0", "n1", "n2")) {
             if (random.nextBoolean()) {

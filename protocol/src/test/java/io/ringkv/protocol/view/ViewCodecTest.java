@@ -48,7 +48,7 @@ public class ViewCodecTest {
     }
 
     @Test
-    void a_view_comes_back_as_it_was() {
+    void a_view_survives_a_round_trip() {
         View view = view();
         View decoded = ViewCodec.decode(ViewCodec.encode(view));
         assertThat(decoded.members()).isEqualTo(view.members());
@@ -62,7 +62,7 @@ public class ViewCodecTest {
     }
 
     @Test
-    void a_view_from_before_coordinators_were_named_names_none() {
+    void an_older_view_without_coordinators_is_decoded() {
         String before = "cluster c n 1 3 100\nmember n1 d1 1 h 1 - 1 UP 0 whole\n";
         View decoded = ViewCodec.decode(before.getBytes(StandardCharsets.UTF_8));
         assertThat(decoded.coordinators()).isEmpty();
@@ -83,7 +83,7 @@ public class ViewCodecTest {
     }
 
     @Test
-    void readers_of_the_first_format_pass_over_the_slots_of_further_databases() {
+    void readers_of_format_1_skip_the_slots_of_databases_1_to_15() {
         String text = new String(ViewCodec.encode(view()), StandardCharsets.UTF_8);
         assertThat(text).contains("\nunassigned - slots 16384,16386,").doesNotContain("16383,");
         for (String line : text.split("\n", -1)) {
@@ -121,7 +121,7 @@ public class ViewCodecTest {
                 "cluster c n 1 3 100\nslots 0-9 1 n1 1 n1/d1 - doubt",
                 "cluster c n 1 3 100\nslots 0-9 1 n1 1 n1/d1 - sure\nslots 9 1 n1 2 n1/d1 - sure"
             })
-    void what_is_not_a_view_is_refused(String text) {
+    void a_malformed_view_is_rejected(String text) {
         assertThatThrownBy(() -> ViewCodec.decode(text.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
@@ -139,7 +139,7 @@ public class ViewCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"5-3", "16399", "0-16399", "x", "", "1,,2"})
-    void what_is_not_a_set_of_slots_is_refused(String text) {
+    void a_malformed_slot_set_is_rejected(String text) {
         assertThatThrownBy(() -> SlotSet.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 

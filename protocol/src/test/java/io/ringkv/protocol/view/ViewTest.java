@@ -32,14 +32,14 @@ class ViewTest {
     }
 
     @Test
-    void a_slot_is_served_in_one_way() {
+    void a_slot_cannot_be_assigned_twice() {
         assertThatThrownBy(() -> view(share(1, "0-5"), share(2, "5-9")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("slot 5");
     }
 
     @Test
-    void what_changed_is_told_by_slots_however_they_are_shared() {
+    void changes_are_reported_per_slot_regardless_of_shares() {
         View before = view(share(1, "0-9"), share(2, "10-19"), share(3, "30"));
         View after = view(share(2, "5-14"), share(1, "0-4,15-19"), share(4, "40"));
         assertThat(after.changedSince(before)).isEqualTo(SlotSet.parse("5-9,15-19,30,40"));
