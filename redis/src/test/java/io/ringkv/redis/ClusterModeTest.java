@@ -42,20 +42,20 @@ class ClusterModeTest {
             new ClientState(7, "127.0.0.1:5", true), Login.ofServer(), Limits.DEFAULT, size -> true, () -> 0);
     private final ByteBuf in = Unpooled.buffer();
     private final ByteBuf out = Unpooled.buffer();
-    private final List<Request> asked = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
 
     /** Sends inline commands, and returns the bytes of the replies. */
-    private String answers(Function<Request, Reply> node, String... lines) {
-        return answers(codec, node, lines);
+    private String replies(Function<Request, Reply> node, String... lines) {
+        return replies(codec, node, lines);
     }
 
-    private String answers(RespCodec by, Function<Request, Reply> node, String... lines) {
+    private String replies(RespCodec by, Function<Request, Reply> node, String... lines) {
         for (String line : lines) {
             in.writeCharSequence(line + "\r\n", StandardCharsets.ISO_8859_1);
         }
         for (Inbound next = by.next(in); next != null; next = by.next(in)) {
             if (next instanceof Request request) {
-                asked.add(request);
+                requests.add(request);
                 by.write(node.apply(request), out);
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
                 by.write(refusal.reply(), out);
@@ -102,24 +102,24 @@ class ClusterModeTest {
         return n1(view(MemberState.UP), request);
     }
 
-    private static String place(int port, String id, String noFields) {
-        return "*4\r\n$9\r\n127.0.0.1\r\n:" + port + "\r\n$40\r\n" + id + "\r\n" + noFields
+    private static String nodeEntry(int port, String id, String emptyMetadata) {
+        return "*4\r\n$9\r\n127.0.0.1\r\n:" + port + "\r\n$40\r\n" + id + "\r\n" + emptyMetadata
                 + "\r\n";
     }
 
-    private static String slots(String noFields) {
+    private static String slots(String emptyMetadata) {
         return "*4\r\n"
-                + ("*3\r\n:0\r\n:5\r\n" + place(15001, N1, noFields))
-                + ("*3\r\n:6\r\n:6\r\n" + place(15002, N2, noFields))
-                + ("*3\r\n:7\r\n:99\r\n" + place(15001, N1, noFields))
-                + ("*3\r\n:100\r\n:16383\r\n" + place(15002, N2, noFields));
+                + ("*3\r\n:0\r\n:5\r\n" + nodeEntry(15001, N1, emptyMetadata))
+                + ("*3\r\n:6\r\n:6\r\n" + nodeEntry(15002, N2, emptyMetadata))
+                + ("*3\r\n:7\r\n:99\r\n" + nodeEntry(15001, N1, emptyMetadata))
+                + ("*3\r\n:100\r\n:16383\r\n" + nodeEntry(15002, N2, emptyMetadata));
     }
 
     @Test
     void everySlotIsNamedOnceWithItsPrimary() {
-        assertThat(answers(ClusterModeTest::n1, "CLUSTER SLOTS")).isEqualTo(slots("*0"));
-        answers(ClusterModeTest::n1, "HELLO 3");
-        assertThat(answers(ClusterModeTest::n1, "cluster slots")).isEqualTo(slots("%0"));
+        assertThat(replies(ClusterModeTest::n1, "CLUSTER SLOTS")).isEqualTo(slots("*0"));
+        replies(ClusterModeTest::n1, "HELLO 3");
+        assertThat(replies(ClusterModeTest::n1, "cluster slots")).isEqualTo(slots("%0"));
     }
 
     private static String shard(String map2, String map7, String ranges, int port, String id) {
@@ -138,32 +138,32 @@ class ClusterModeTest {
 
     @Test
     void shardsAreTheNodesWithTheirSlots() {
-        assertThat(answers(ClusterModeTest::n1, "CLUSTER SHARDS")).isEqualTo(shards("*4", "*14"));
-        answers(ClusterModeTest::n1, "HELLO 3");
-        assertThat(answers(ClusterModeTest::n1, "CLUSTER SHARDS")).isEqualTo(shards("%2", "%7"));
+        assertThat(replies(ClusterModeTest::n1, "CLUSTER SHARDS")).isEqualTo(shards("*4", "*14"));
+        replies(ClusterModeTest::n1, "HELLO 3");
+        assertThat(replies(ClusterModeTest::n1, "CLUSTER SHARDS")).isEqualTo(shards("%2", "%7"));
     }
 
     @Test
     void nodesAreLinesOfText() {
         String text = N1 + " 127.0.0.1:15001@5001 myself,master - 0 0 9 connected 0-5 7-99\n" + N2
                 + " 127.0.0.1:15002@5002 master - 0 0 9 connected 6 100-16383\n";
-        assertThat(answers(ClusterModeTest::n1, "CLUSTER NODES"))
+        assertThat(replies(ClusterModeTest::n1, "CLUSTER NODES"))
                 .isEqualTo("$" + text.length() + "\r\n" + text + "\r\n");
-        answers(ClusterModeTest::n1, "HELLO 3");
-        assertThat(answers(ClusterModeTest::n1, "CLUSTER NODES"))
+        replies(ClusterModeTest::n1, "HELLO 3");
+        assertThat(replies(ClusterModeTest::n1, "CLUSTER NODES"))
                 .isEqualTo("=" + (text.length() + 4) + "\r\ntxt:" + text + "\r\n");
     }
 
     @Test
     void theStateIsOkWhileEverySlotHasAPrimaryThatIsUp() {
-        assertThat(answers(ClusterModeTest::n1, "CLUSTER INFO"))
+        assertThat(replies(ClusterModeTest::n1, "CLUSTER INFO"))
                 .contains(
                         "cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:16384\r\n")
                 .contains("cluster_slots_fail:0\r\ncluster_known_nodes:2\r\ncluster_size:2\r\n");
         Function<Request, Reply> without = request -> n1(view(MemberState.DOWN), request);
-        assertThat(answers(without, "CLUSTER INFO"))
+        assertThat(replies(without, "CLUSTER INFO"))
                 .contains("cluster_state:fail\r\n", "cluster_slots_ok:99\r\n");
-        assertThat(answers(without, "CLUSTER NODES")).contains(" master,fail - 0 0 9 disconnected");
+        assertThat(replies(without, "CLUSTER NODES")).contains(" master,fail - 0 0 9 disconnected");
     }
 
     @ParameterizedTest
@@ -178,18 +178,18 @@ class ClusterModeTest {
                 view(state).members(),
                 List.of(share("n1", "0-16383")),
                 EpochGaps.NONE);
-        assertThat(answers(request -> n1(view, request), "CLUSTER NODES")).doesNotContain(N2);
-        assertThat(answers(request -> n1(view, request), "CLUSTER INFO"))
+        assertThat(replies(request -> n1(view, request), "CLUSTER NODES")).doesNotContain(N2);
+        assertThat(replies(request -> n1(view, request), "CLUSTER INFO"))
                 .contains("cluster_state:ok\r\n", "cluster_known_nodes:1\r\n");
     }
 
     @Test
     void aNodeThatHasNotJoinedAndACoordinatorSaySo() {
         Function<Request, Reply> alone = request -> n1(View.none(), request);
-        assertThat(answers(alone, "CLUSTER SLOTS", "CLUSTER MYID"))
+        assertThat(replies(alone, "CLUSTER SLOTS", "CLUSTER MYID"))
                 .isEqualTo("-CLUSTERDOWN this node has not joined its cluster yet\r\n$40\r\n" + N1
                         + "\r\n");
-        assertThat(answers(
+        assertThat(replies(
                         request -> ViewReplies.view(view(MemberState.UP), -1),
                         "CLUSTER SLOTS",
                         "CLUSTER MYID"))
@@ -214,35 +214,35 @@ class ClusterModeTest {
                     READWRITE                      => +OK
                     ASKING                         => +OK
                     """)
-    void itAnswersAsANodeOfARedisClusterDoes(String command, String answer) {
-        assertThat(answers(ClusterModeTest::n1, command)).isEqualTo(answer + "\r\n");
-        assertThat(asked).isEmpty();
+    void itRepliesLikeARedisClusterNode(String command, String answer) {
+        assertThat(replies(ClusterModeTest::n1, command)).isEqualTo(answer + "\r\n");
+        assertThat(requests).isEmpty();
     }
 
     @Test
     void itSaysThatItIsInClusterMode() {
-        assertThat(answers(ClusterModeTest::n1, "HELLO"))
+        assertThat(replies(ClusterModeTest::n1, "HELLO"))
                 .contains("$4\r\nmode\r\n$7\r\ncluster\r\n");
-        assertThat(answers(request -> Reply.ok(), "INFO"))
+        assertThat(replies(request -> Reply.ok(), "INFO"))
                 .contains("redis_mode:cluster\r\n", "cluster_enabled:1\r\n");
     }
 
     @Test
-    void aClientIsSentToThePrimaryOrToldToTryAgain() {
+    void aClientIsRedirectedToThePrimaryOrToldToRetry() {
         Reply elsewhere = Reply.error(ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
                 .with("node", "n2")
                 .with("slot", 15495);
-        assertThat(answers(request -> elsewhere.with("cluster-addr", "127.0.0.1:15002"), "GET a"))
+        assertThat(replies(request -> elsewhere.with("cluster-addr", "127.0.0.1:15002"), "GET a"))
                 .isEqualTo("-MOVED 15495 127.0.0.1:15002\r\n");
-        assertThat(answers(request -> elsewhere, "GET a"))
+        assertThat(replies(request -> elsewhere, "GET a"))
                 .isEqualTo("-TRYAGAIN another node serves this key; ask it\r\n");
     }
 
     @Test
-    void requestsAreMarkedAsThoseOfAClientThatFollowsAndReadsMayComeFromReplicas() {
-        answers(request -> Reply.notFound(), "GET a", "READONLY", "GET b", "SET c 1", "READWRITE");
-        answers(request -> Reply.notFound(), "GET d", "READONLY", "RESET", "GET e");
-        assertThat(asked)
+    void requestsAreMarkedAsRedirectableAndReadonlyReadsFromReplicas() {
+        replies(request -> Reply.notFound(), "GET a", "READONLY", "GET b", "SET c 1", "READWRITE");
+        replies(request -> Reply.notFound(), "GET d", "READONLY", "RESET", "GET e");
+        assertThat(requests)
                 .extracting(Request::toString)
                 .containsExactly(
                         "GET --forwarded a",
@@ -253,17 +253,17 @@ class ClusterModeTest {
     }
 
     @Test
-    void onTheUsualPortKeysOfSeveralSlotsGoTogetherAndClusterNamesTheOtherPorts() {
+    void theMainPortAllowsCrossSlotKeysAndReportsTheClusterPorts() {
         RespCodec usual = new RespCodec(
                 new ClientState(8, "127.0.0.1:6", false),
                 Login.ofServer(),
                 Limits.DEFAULT,
                 size -> true, () -> 0);
-        assertThat(answers(usual, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
+        assertThat(replies(usual, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
                 .isEqualTo(slots("*0"));
-        asked.clear();
-        assertThat(answers(usual, request -> Reply.notFound(), "MGET a b"))
+        requests.clear();
+        assertThat(replies(usual, request -> Reply.notFound(), "MGET a b"))
                 .isEqualTo("*2\r\n$-1\r\n$-1\r\n");
-        assertThat(asked).extracting(Request::toString).containsExactly("GET a", "GET b");
+        assertThat(requests).extracting(Request::toString).containsExactly("GET a", "GET b");
     }
 }

@@ -55,7 +55,7 @@ class RespCodecTest {
             size -> size <= memoryBytes, () -> 0);
     private final ByteBuf in = Unpooled.buffer();
     private final ByteBuf out = Unpooled.buffer();
-    private final Deque<Inbound> open = new ArrayDeque<>();
+    private final Deque<Inbound> pending = new ArrayDeque<>();
     private boolean closes;
 
     /** Sends inline commands, one per line, without replying yet. Returns the resulting requests. */
@@ -65,7 +65,7 @@ class RespCodecTest {
         }
         List<String> requests = new ArrayList<>();
         for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
-            open.add(next);
+            pending.add(next);
             if (next instanceof Request request) {
                 requests.add(request.verb() + " " + key(request));
             } else if (next instanceof Refusal refusal) {
@@ -80,9 +80,9 @@ class RespCodecTest {
     }
 
     /** Replies to all pending requests, and returns the RESP bytes that the client gets. */
-    private String answers(Function<Request, Reply> node) {
-        while (!open.isEmpty()) {
-            Inbound next = open.remove();
+    private String replies(Function<Request, Reply> node) {
+        while (!pending.isEmpty()) {
+            Inbound next = pending.remove();
             Reply reply = next instanceof Request request
                     ? node.apply(request)
                     : ((Refusal) next).reply();
@@ -98,15 +98,15 @@ class RespCodecTest {
         return Reply.ok().withBlock(reply.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Reply itsKey(Request request) {
+    private static Reply echoKey(Request request) {
         return Reply.value(request.key());
     }
 
     @Test
-    void answersComeInTheOrderOfTheCommands() {
+    void repliesComeInTheOrderOfTheCommands() {
         assertThat(send("PING", "GET a", "ECHO b", "MGET c d", "NOSUCH", "GET", "GET e", "PING f"))
                 .containsExactly("GET a", "GET c", "GET d", "GET e");
-        assertThat(answers(RespCodecTest::itsKey))
+        assertThat(replies(RespCodecTest::echoKey))
                 .isEqualTo("+PONG\r\n$1\r\na\r\n$1\r\nb\r\n*2\r\n$1\r\nc\r\n$1\r\nd\r\n"
                         + "-ERR unknown command 'NOSUCH', with args beginning with: \r\n"
                         + "-ERR wrong number of arguments for 'get' command\r\n"
@@ -123,19 +123,19 @@ class RespCodecTest {
     }
 
     @Test
-    void theFirstErrorIsTheOnlyAnswerToACommandOfSeveralRequests() {
+    void theFirstErrorIsTheOnlyReplyToACommandOfSeveralRequests() {
         send("MGET a b c", "PING");
-        assertThat(answers(request -> key(request).equals("a")
-                        ? itsKey(request)
+        assertThat(replies(request -> key(request).equals("a")
+                        ? echoKey(request)
                         : Reply.error(ErrorCode.UNAVAILABLE, "no majority of " + key(request))))
                 .isEqualTo("-CLUSTERDOWN no majority of b\r\n+PONG\r\n");
     }
 
     @Test
-    void helloChangesOnlyLaterAnswers() {
+    void helloChangesOnlyLaterReplies() {
         send("GET a", "MGET b c", "HELLO 3", "GET a", "MGET b c", "HELLO 2", "GET a");
-        String answers = answers(request -> Reply.notFound());
-        assertThat(answers)
+        String replies = replies(request -> Reply.notFound());
+        assertThat(replies)
                 .startsWith("$-1\r\n*2\r\n$-1\r\n$-1\r\n" + HELLO_3 + "_\r\n*2\r\n_\r\n_\r\n*14\r\n")
                 .endsWith("$-1\r\n");
     }
@@ -143,11 +143,11 @@ class RespCodecTest {
     @Test
     void aRefusedHelloChangesNothing() {
         send("HELLO 3 AUTH nobody x");
-        assertThat(answers(request -> Reply.error(ErrorCode.NOT_LOGGED_IN, "nobody has this name"))
+        assertThat(replies(request -> Reply.error(ErrorCode.NOT_LOGGED_IN, "nobody has this name"))
                         .lines())
                 .containsExactly("-WRONGPASS invalid username-password pair or user is disabled.");
         send("HELLO 3 SETNAME \"a b\"", "HELLO 3 FOO", "HELLO 4", "GET a");
-        assertThat(answers(request -> Reply.notFound()).lines())
+        assertThat(replies(request -> Reply.notFound()).lines())
                 .containsExactly(
                         "-ERR Client names cannot contain spaces, newlines or special characters.",
                         "-ERR Syntax error in HELLO option 'FOO'",
@@ -160,25 +160,25 @@ class RespCodecTest {
         assertThat(send("GET a", "*1", "4", "DEL a")).containsExactly("GET a");
         assertThat(closes).isTrue();
         assertThat(send("DEL a")).isEmpty();
-        assertThat(answers(RespCodecTest::itsKey))
+        assertThat(replies(RespCodecTest::echoKey))
                 .isEqualTo("$1\r\na\r\n-ERR Protocol error: expected '$', got '4'\r\n");
     }
 
     @Test
-    void whatABrowserSendsEndsTheConnectionWithoutAnAnswer() {
+    void anHttpRequestClosesTheConnectionWithoutAReply() {
         assertThat(send("POST / HTTP/1.1", "Host: here", "", "DEL a")).isEmpty();
         assertThat(closes).isTrue();
-        assertThat(answers(RespCodecTest::itsKey)).isEmpty();
+        assertThat(replies(RespCodecTest::echoKey)).isEmpty();
     }
 
     @Test
-    void aValueAboveTheLimitIsRefusedAndTheConnectionStaysInStep() {
+    void aValueAboveTheLimitIsRefusedAndTheNextCommandIsParsed() {
         int length = Limits.DEFAULT.valueBytesMax() + 1;
         assertThat(send(
                         "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$" + length + "\r\n" + "v".repeat(length),
                         "GET a"))
                 .containsExactly("GET a");
-        assertThat(answers(RespCodecTest::itsKey))
+        assertThat(replies(RespCodecTest::echoKey))
                 .isEqualTo(
                         "-ERR string exceeds maximum allowed size (proto-max-bulk-len)\r\n$1\r\na\r\n");
     }
@@ -187,7 +187,7 @@ class RespCodecTest {
     void aKeyThatCannotBeStoredIsRefusedBeforeAnyRequestOfItsCommand() {
         String longKey = "k".repeat(Limits.DEFAULT.keyBytesMax() + 1);
         assertThat(send("GET \"\"", "MSET a 1 " + longKey + " 2")).isEmpty();
-        assertThat(answers(RespCodecTest::itsKey))
+        assertThat(replies(RespCodecTest::echoKey))
                 .isEqualTo("-ERR a key has 1 to 1024 bytes, not 0\r\n"
                         + "-ERR a key has 1 to 1024 bytes, not 1025\r\n");
     }
@@ -202,26 +202,26 @@ class RespCodecTest {
     })
     void theFirstWordOfAnErrorTellsClientsWhatToDo(ErrorCode code, String word) {
         send("SET k v");
-        assertThat(answers(request -> Reply.error(code, "some\r\nwords")))
+        assertThat(replies(request -> Reply.error(code, "some\r\nwords")))
                 .startsWith("-" + word + " ")
                 .endsWith("\r\n")
                 .hasLineCount(1);
     }
 
     @Test
-    void aFullStoreIsReportedInTheWordsOfRedis() {
+    void aFullStoreIsReportedAsOom() {
         send("SET k v");
-        assertThat(answers(request -> Reply.error(ErrorCode.DISK_FULL, "full")))
+        assertThat(replies(request -> Reply.error(ErrorCode.DISK_FULL, "full")))
                 .isEqualTo("-OOM command not allowed when used memory > 'maxmemory'.\r\n");
     }
 
     @Test
-    void theLimitForTheStoreIsWhatTheNodeSays() {
+    void maxmemoryReportsTheStoreLimitOfTheNode() {
         Reply stats = Reply.ok()
                 .withItem(Item.of("store-bytes-max", "5000000"))
                 .withItem(Item.of("eviction", "allkeys-lru"));
         send("CONFIG GET maxmemory*", "CONFIG SET maxmemory 5000000", "CONFIG SET maxmemory 0");
-        assertThat(answers(request -> stats))
+        assertThat(replies(request -> stats))
                 .startsWith(
                         "*4\r\n$9\r\nmaxmemory\r\n$7\r\n5000000\r\n"
                                 + "$16\r\nmaxmemory-policy\r\n$11\r\nallkeys-lru\r\n+OK\r\n-ERR CONFIG SET");
@@ -234,26 +234,26 @@ class RespCodecTest {
     }
 
     @Test
-    void whatIsNotAboutSingleKeysIsAskedOnceItsTransactionIsApplied() {
+    void keyspaceWideCommandsAreSentAfterTheirTransactionIsApplied() {
         assertThat(send("MULTI", "SCRIPT LOAD 'return 1'", "SET a 1", "DBSIZE", "EXEC"))
                 .containsExactly("SCRIPT ", "BATCH a");
         assertThat(codec.isPaused()).isTrue();
         Reply written = Reply.ok().withItem(new Item(resp("+OK\r\n").line()));
-        assertThat(answers(request ->
+        assertThat(replies(request ->
                         request.verb() == Verb.BATCH ? written : Reply.ok().with("sha1", "f00")))
                 .isEqualTo("+OK\r\n" + "+QUEUED\r\n".repeat(3));
         assertThat(send()).containsExactly("COUNT ");
-        assertThat(answers(request -> Reply.ok().with("keys", 7)))
+        assertThat(replies(request -> Reply.ok().with("keys", 7)))
                 .isEqualTo("*3\r\n$3\r\nf00\r\n+OK\r\n:7\r\n");
         assertThat(codec.isPaused()).isFalse();
     }
 
     @Test
-    void nothingIsAskedBehindATransactionThatIsNotApplied() {
+    void deferredCommandsAreNotSentIfTheirTransactionIsAborted() {
         send("WATCH a");
-        answers(request -> Reply.ok().with("place", "1.1"));
+        replies(request -> Reply.ok().with("place", "1.1"));
         assertThat(send("MULTI", "DBSIZE", "EXEC")).containsExactly("BATCH a");
-        assertThat(answers(request -> Reply.conflict())).endsWith("*-1\r\n");
+        assertThat(replies(request -> Reply.conflict())).endsWith("*-1\r\n");
         assertThat(send("PING")).isEmpty();
     }
 
@@ -261,19 +261,19 @@ class RespCodecTest {
     void keysOfOneSlotAreReadTogetherAndAnsweredInTheirOrder() {
         assertThat(send("MGET {t}a b {t}c")).containsExactly("CALL {t}a", "GET b");
         Reply ofSlot = resp("*2\r\n$4\r\n{t}a\r\n$4\r\n{t}c\r\n");
-        assertThat(answers(request -> request.verb() == Verb.CALL ? ofSlot : itsKey(request)))
+        assertThat(replies(request -> request.verb() == Verb.CALL ? ofSlot : echoKey(request)))
                 .isEqualTo("*3\r\n$4\r\n{t}a\r\n$1\r\nb\r\n$4\r\n{t}c\r\n");
     }
 
     @Test
-    void whatATransactionQueuesHasALimit() {
+    void theQueuedCommandsOfATransactionAreLimited() {
         String value = "x".repeat(60_000);
         send("PING", "MULTI");
         for (int i = 0; i < 300; i++) {
             send("SET a " + value);
         }
         send("EXEC");
-        assertThat(answers(RespCodecTest::itsKey))
+        assertThat(replies(RespCodecTest::echoKey))
                 .contains("-ERR the commands of a transaction have up to 16 MiB")
                 .endsWith("-EXECABORT Transaction discarded because of previous errors.\r\n");
     }
@@ -285,11 +285,11 @@ class RespCodecTest {
         for (Reply second : List.of(Reply.ok(), Reply.error(ErrorCode.TIMEOUT, "too late"))) {
             Iterator<Reply> replies = List.of(refusal, second).iterator();
             send(command);
-            assertThat(answers(request -> replies.hasNext() ? replies.next() : refusal))
+            assertThat(replies(request -> replies.hasNext() ? replies.next() : refusal))
                     .startsWith("-UNKNOWN ");
         }
         send(command);
-        assertThat(answers(request -> refusal)).isEqualTo("-CLUSTERDOWN nothing was applied\r\n");
+        assertThat(replies(request -> refusal)).isEqualTo("-CLUSTERDOWN nothing was applied\r\n");
     }
 
     @Test
@@ -313,12 +313,12 @@ class RespCodecTest {
     void queuedCommandsAndWatchedKeysCountAsHeldMemory() {
         String key = "k".repeat(1_000);
         send("WATCH " + key);
-        answers(request -> Reply.ok().with("place", "1.1"));
+        replies(request -> Reply.ok().with("place", "1.1"));
         assertThat(codec.heldBytes()).isGreaterThan(1_000);
         send("MULTI", "SET " + key + " " + "v".repeat(50_000));
         assertThat(codec.heldBytes()).isGreaterThan(52_000);
         send("DISCARD");
-        answers(request -> Reply.ok());
+        replies(request -> Reply.ok());
         assertThat(codec.heldBytes()).isZero();
     }
 
@@ -332,7 +332,7 @@ class RespCodecTest {
             })
     void namesAreBounded(String command) {
         send(command + " " + "n".repeat(513));
-        assertThat(answers(request -> Reply.ok()))
+        assertThat(replies(request -> Reply.ok()))
                 .startsWith("-ERR a client name has up to 512 bytes");
     }
 
@@ -340,15 +340,15 @@ class RespCodecTest {
     void aCommandWithTooManyKeysIsRefusedBeforeItBecomesRequests() {
         assertThat(send("*100002\r\n$4\r\nMGET" + "\r\n$1\r\na".repeat(100_001)))
                 .isEmpty();
-        assertThat(answers(RespCodecTest::itsKey))
+        assertThat(replies(RespCodecTest::echoKey))
                 .startsWith("-ERR a command has up to 100000 keys");
     }
 
     @Test
-    void theValuesThatACommandGathersCountAndAreGivenUpWithoutMemory() {
+    void gatheredValuesCountAsMemoryAndAreDroppedWhenItRunsOut() {
         memoryBytes = 250_000;
         send("MGET a b", "MGET a b c d");
-        assertThat(answers(any -> Reply.value(new byte[100_000])))
+        assertThat(replies(any -> Reply.value(new byte[100_000])))
                 .startsWith("*2\r\n$100000\r\n")
                 .endsWith("\0\r\n-" + Session.NO_MEMORY + "\r\n");
         assertThat(codec.heldBytes()).isZero();
@@ -361,7 +361,7 @@ class RespCodecTest {
         assertThat(codec.isPaused()).isFalse();
         send(echo);
         assertThat(codec.isPaused()).isTrue();
-        answers(RespCodecTest::itsKey);
+        replies(RespCodecTest::echoKey);
         assertThat(codec.isPaused()).isFalse();
     }
 
@@ -415,7 +415,7 @@ class RespCodecTest {
                 line.append(' ').append(words.get(random.nextInt(words.size())));
             }
             assertThatCode(() -> send(line.toString())).as("%s", line).doesNotThrowAnyException();
-            assertThat(answers(any -> Reply.error(ErrorCode.UNAVAILABLE, "away")))
+            assertThat(replies(any -> Reply.error(ErrorCode.UNAVAILABLE, "away")))
                     .as("%s", line)
                     .endsWith("\r\n");
         }
@@ -424,9 +424,9 @@ class RespCodecTest {
     }
 
     @Test
-    void aTransactionStopsWritingLongLocalAnswersAtItsLimit() {
+    void aTransactionStopsWritingLongLocalRepliesAtItsLimit() {
         send("MULTI", "COMMAND\r\n".repeat(4_000) + "EXEC");
-        assertThat(answers(RespCodecTest::itsKey).substring(16_900_000))
+        assertThat(replies(RespCodecTest::echoKey).substring(16_900_000))
                 .doesNotContain("getrange")
                 .endsWith("ask for less in one transaction\r\n");
     }

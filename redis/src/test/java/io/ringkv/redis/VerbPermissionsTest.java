@@ -64,7 +64,7 @@ class VerbPermissionsTest {
     }
 
     @Test
-    void whoever_has_not_logged_in_loses_everything_as_soon_as_that_is_needed()
+    void an_anonymous_connection_loses_access_once_a_login_is_required()
             throws BadRuleException {
         Login login = new Login(Users.NONE);
         assertThat(login.isUnrestricted()).isTrue();
@@ -74,7 +74,7 @@ class VerbPermissionsTest {
     }
 
     @Test
-    void a_user_who_is_off_goes_on_and_one_who_is_gone_does_not() throws BadRuleException {
+    void a_disabled_user_stays_connected_and_a_deleted_user_does_not() throws BadRuleException {
         Users users = with(Users.NONE, "alice", "on", "nopass", "~a", "+get");
         Login login = new Login(users);
         login.logInAs(java.util.Objects.requireNonNull(users.find("alice")));
@@ -85,7 +85,7 @@ class VerbPermissionsTest {
     }
 
     @Test
-    void requests_that_hold_others_or_show_values_are_judged_by_them() throws BadRuleException {
+    void batches_and_scans_of_values_are_checked_against_their_keys() throws BadRuleException {
         Users users = with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin");
         Login login = new Login(users);
         Request.Builder batch =
@@ -97,19 +97,19 @@ class VerbPermissionsTest {
     }
 
     @Test
-    void a_script_takes_the_rights_of_its_user_along() throws BadRuleException {
+    void a_script_carries_the_permissions_of_its_user() throws BadRuleException {
         Login login = new Login(with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin"));
         Request script =
                 Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
-        String rights = login.withPermissions(script).option(Option.RIGHTS);
-        assertThat(rights).isEqualTo("~a +@all -@admin");
-        assertThat(User.forScript(String.valueOf(rights)).commandRules()).isEqualTo("+@all -@admin");
+        String permissions = login.withPermissions(script).option(Option.RIGHTS);
+        assertThat(permissions).isEqualTo("~a +@all -@admin");
+        assertThat(User.forScript(String.valueOf(permissions)).commandRules()).isEqualTo("+@all -@admin");
         assertThat(new Login(Users.NONE).withPermissions(script)).isSameAs(script);
     }
 
     /** A mutating verb that is missing from the permission table would throw instead of being refused. */
     @Test
-    void every_verb_can_be_judged() throws BadRuleException {
+    void every_verb_has_a_permission_check() throws BadRuleException {
         Login login = new Login(with(Users.NONE, User.DEFAULT, "-@all"));
         for (Verb verb : Verb.values()) {
             Request.Builder request = Request.builder(verb);
