@@ -28,7 +28,7 @@ class CommandReaderTest {
     private static final String PING = "*1\r\n$4\r\nPING\r\n";
 
     /** Fragments of RESP syntax, valid and almost valid, from which random input is built. */
-    private static final String[] PIECES = {
+    private static final String[] FRAGMENTS = {
         "*",
         "$",
         "1",
@@ -71,13 +71,13 @@ class CommandReaderTest {
     /**
      * Returns the commands in these bytes, each as a list of words, followed by the protocol error if there was one.
      */
-    private static List<Object> read(byte[] bytes, IntSupplier piece) {
+    private static List<Object> read(byte[] bytes, IntSupplier fragmentSize) {
         CommandReader reader = new CommandReader(SMALL, size -> true);
         ByteBuf in = Unpooled.buffer();
         List<Object> found = new ArrayList<>();
         try {
             for (int at = 0; at < bytes.length; ) {
-                int length = Math.min(piece.getAsInt(), bytes.length - at);
+                int length = Math.min(fragmentSize.getAsInt(), bytes.length - at);
                 in.writeBytes(bytes, at, length);
                 at += length;
                 for (List<byte[]> next = reader.next(in); next != null; next = reader.next(in)) {
@@ -112,7 +112,7 @@ class CommandReaderTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void findsTheSameCommandsHoweverTheBytesAreCut(long seed) {
+    void findsTheSameCommandsHoweverTheInputIsFragmented(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 300; round++) {
             StringBuilder stream = new StringBuilder();
@@ -140,12 +140,12 @@ class CommandReaderTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void bytesThatNobodyMeantAreCommandsOrRefusedHoweverTheyAreCut(long seed) {
+    void randomInputGivesCommandsOrAnErrorHoweverItIsFragmented(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 2_000; round++) {
             StringBuilder text = new StringBuilder();
             for (int i = random.nextInt(25); i > 0; i--) {
-                text.append(PIECES[random.nextInt(PIECES.length)]);
+                text.append(FRAGMENTS[random.nextInt(FRAGMENTS.length)]);
             }
             for (Object found : read(text.toString())) {
                 assertThat(found).isNotEqualTo(List.of()).isNotEqualTo("");
@@ -154,7 +154,7 @@ class CommandReaderTest {
     }
 
     @Test
-    void skipsWhatHoldsNoCommand() {
+    void skipsEmptyArraysAndBlankLines() {
         assertThat(read("*0\r\n*-1\r\n*-99\r\n\r\n\n \t \r\n" + PING))
                 .containsExactly(List.of("PING"));
     }
@@ -166,7 +166,7 @@ class CommandReaderTest {
     }
 
     @Test
-    void typedLinesAndArraysMayTakeTurns() {
+    void inlineCommandsAndArraysMayAlternate() {
         assertThat(read(PING + "GET \"a b\"\n" + PING))
                 .containsExactly(List.of("PING"), List.of("GET", "a b"), List.of("PING"));
     }
@@ -189,7 +189,7 @@ class CommandReaderTest {
                     *2;$4;ECHO;*1   | expected '$', got '*'
                     SET "a          | unbalanced quotes in request
                     """)
-    void namesWhatIsBroken(String lines, String words) {
+    void reportsProtocolErrorsLikeRedis(String lines, String words) {
         assertThat(read(PING + lines.replace(";", "\r\n") + "\r\n" + PING))
                 .containsExactly(List.of("PING"), words);
     }
@@ -210,17 +210,17 @@ class CommandReaderTest {
     }
 
     @Test
-    void takesNoMemoryForWhatIsOnlyAnnounced() throws RespProtocolException {
+    void allocatesNoMemoryForBytesThatAreOnlyAnnounced() throws RespProtocolException {
         Limits limits = Limits.DEFAULT.withValueBytesMax(1 << 30);
         ByteBuf in = Unpooled.copiedBuffer(bytes("*1048576\r\n$1073741824\r\nfirst bytes"));
         announced(in, limits);
 
         long before = THREADS.getCurrentThreadAllocatedBytes();
         CommandReader reader = announced(in, limits);
-        long taken = THREADS.getCurrentThreadAllocatedBytes() - before;
+        long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
 
         assertThat(in.isReadable()).isFalse();
-        assertThat(taken).isLessThan(64 << 10);
+        assertThat(allocated).isLessThan(64 << 10);
         assertThat(reader.heldBytes()).isBetween(1L, 64L << 10);
     }
 
@@ -234,7 +234,7 @@ class CommandReaderTest {
     }
 
     @Test
-    void countsTheArgumentsThatWaitForOthers() throws RespProtocolException {
+    void countsTheMemoryOfAnIncompleteCommand() throws RespProtocolException {
         CommandReader reader = new CommandReader(Limits.DEFAULT, size -> true);
         assertThat(reader.heldBytes()).isZero();
         ByteBuf in = Unpooled.copiedBuffer(
@@ -246,7 +246,7 @@ class CommandReaderTest {
     }
 
     @Test
-    void anArgumentThatFindsNoRoomEndsTheConnection() throws RespProtocolException {
+    void anArgumentOverTheMemoryLimitClosesTheConnection() throws RespProtocolException {
         CommandReader reader = new CommandReader(Limits.DEFAULT, size -> size < 10_000);
         ByteBuf in =
                 Unpooled.copiedBuffer(bytes("*2\r\n$3\r\nSET\r\n$500000\r\n" + "x".repeat(9_000)));

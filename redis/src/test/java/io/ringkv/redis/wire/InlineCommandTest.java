@@ -34,7 +34,7 @@ class InlineCommandTest {
     }
 
     @Test
-    void singleQuotesKnowOnlyTheirOwnEscape() throws RespProtocolException {
+    void singleQuotesSupportOnlyTheEscapedQuote() throws RespProtocolException {
         assertThat(words("'a\\'b' 'a\\nb' 'say \"x\"'"))
                 .containsExactly("a'b", "a\\nb", "say \"x\"");
     }
