@@ -22,7 +22,7 @@ import io.ringkv.script.lua.Values;
 final class Globals {
     private Globals() {}
 
-    static Table make(Machine machine, RedisLibrary redis, Chance chance, JsonOptions json) {
+    static Table make(Machine machine, RedisLibrary redis, Chance random, JsonOptions json) {
         Memory memory = machine.memory();
         Library globals = new Library(memory);
         Table strings = StringLibrary.make(new Library(memory));
@@ -31,7 +31,7 @@ final class Globals {
         BaseLibrary.addTo(globals);
         globals.set("string", strings)
                 .set("table", TableLibrary.make(new Library(memory)))
-                .set("math", MathLibrary.make(new Library(memory), chance))
+                .set("math", MathLibrary.make(new Library(memory), random))
                 .set("coroutine", CoroutineLibrary.make(new Library(memory)))
                 .set("bit", BitLibrary.make(new Library(memory)))
                 .set("struct", StructLibrary.make(new Library(memory)))
@@ -43,13 +43,13 @@ final class Globals {
                 .set("_G", globals.table());
         globals.table()
                 .setMetatable(
-                        new Library(memory).add("__index", Globals::refuse).table());
-        protect(globals.table());
-        protect(textMetatable);
+                        new Library(memory).add("__index", Globals::undefinedGlobal).table());
+        makeReadOnly(globals.table());
+        makeReadOnly(textMetatable);
         return globals.table();
     }
 
-    private static Object[] refuse(Call call) {
+    private static Object[] undefinedGlobal(Call call) {
         if (call.count() != 2) {
             throw call.error("Wrong number of arguments to luaProtectedTableError");
         }
@@ -61,19 +61,19 @@ final class Globals {
                 "Script attempted to access nonexistent global variable '" + call.text(2) + "'");
     }
 
-    private static void protect(Table table) {
+    private static void makeReadOnly(Table table) {
         if (table.isReadOnly()) {
             return;
         }
         table.setReadOnly(true);
         for (int i = table.next(0); i > 0; i = table.next(i)) {
             if (table.valueAt(i) instanceof Table inner) {
-                protect(inner);
+                makeReadOnly(inner);
             }
         }
         Table metatable = table.metatable();
         if (metatable != null) {
-            protect(metatable);
+            makeReadOnly(metatable);
         }
     }
 }

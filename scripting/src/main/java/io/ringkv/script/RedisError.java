@@ -15,25 +15,25 @@ final class RedisError {
         int space = error.indexOf(' ');
         boolean hasCode = error.startsWith("-") && space > 0;
         String code = hasCode ? error.substring(1, space) : "ERR";
-        String words = hasCode
+        String message = hasCode
                 ? error.substring(space + 1)
                 : error.startsWith("-") ? error.substring(1) : error;
         Table table = new Table(memory);
-        table.set(FIELD, Text.of(code + " " + trimmed(words)));
+        table.set(FIELD, Text.of(code + " " + trimmed(message)));
         return table;
     }
 
     /** Strips leading and trailing line endings. */
-    static String trimmed(String words) {
+    static String trimmed(String message) {
         int start = 0;
-        int end = words.length();
-        while (start < end && isLineEnd(words.charAt(start))) {
+        int end = message.length();
+        while (start < end && isLineEnd(message.charAt(start))) {
             start++;
         }
-        while (end > start && isLineEnd(words.charAt(end - 1))) {
+        while (end > start && isLineEnd(message.charAt(end - 1))) {
             end--;
         }
-        return words.substring(start, end);
+        return message.substring(start, end);
     }
 
     private static boolean isLineEnd(char c) {

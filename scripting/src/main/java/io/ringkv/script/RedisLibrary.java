@@ -24,8 +24,8 @@ final class RedisLibrary {
     private @Nullable Commands commands;
     private boolean resp3;
 
-    void begin(Commands of) {
-        commands = of;
+    void begin(Commands executor) {
+        commands = executor;
         resp3 = false;
     }
 
@@ -34,7 +34,7 @@ final class RedisLibrary {
         commands = null;
     }
 
-    boolean speaksResp3() {
+    boolean usesResp3() {
         return resp3;
     }
 
@@ -98,8 +98,8 @@ final class RedisLibrary {
         return commands;
     }
 
-    private static Object[] failed(Call call, String words, boolean raises) {
-        Table error = RedisError.table(call.memory(), words);
+    private static Object[] failed(Call call, String message, boolean raises) {
+        Table error = RedisError.table(call.memory(), message);
         if (raises) {
             throw new LuaError(error);
         }
@@ -110,9 +110,9 @@ final class RedisLibrary {
         if (call.count() != 1 || !(call.get(1) instanceof Text text)) {
             return failed(call, "wrong number or type of arguments", false);
         }
-        String words = text.toString();
+        String message = text.toString();
         return Call.result(
-                RedisError.table(call.memory(), words.startsWith("-") ? words : "-" + words));
+                RedisError.table(call.memory(), message.startsWith("-") ? message : "-" + message));
     }
 
     private static Object[] statusReply(Call call) {
@@ -143,14 +143,14 @@ final class RedisLibrary {
         if ((int) (double) level < 0 || (int) (double) level > LEVEL_MAX) {
             return failed(call, "Invalid debug level.", true);
         }
-        StringBuilder words = new StringBuilder();
+        StringBuilder message = new StringBuilder();
         for (int i = 2; i <= call.count(); i++) {
             Text text = Values.asText(call.get(i));
             if (text != null) {
-                words.append(i == 2 ? "" : " ").append(text);
+                message.append(i == 2 ? "" : " ").append(text);
             }
         }
-        commands().log((int) (double) level, words.toString());
+        commands().log((int) (double) level, message.toString());
         return Call.nothing();
     }
 
@@ -159,11 +159,11 @@ final class RedisLibrary {
             return failed(call, "redis.setresp() requires one argument.", true);
         }
         Double version = Numbers.of(call.get(1));
-        int asked = version == null ? 0 : (int) (double) version;
-        if (asked != 2 && asked != 3) {
+        int requested = version == null ? 0 : (int) (double) version;
+        if (requested != 2 && requested != 3) {
             return failed(call, "RESP version must be 2 or 3.", true);
         }
-        resp3 = asked == 3;
+        resp3 = requested == 3;
         return Call.nothing();
     }
 

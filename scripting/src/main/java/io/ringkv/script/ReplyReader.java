@@ -12,7 +12,7 @@ import java.util.Arrays;
 
 /** Converts a command's RESP reply to a Lua value. */
 final class ReplyReader {
-    private static final int FORMAT = 4;
+    private static final int FORMAT_PREFIX_BYTES = 4;
 
     private final Memory memory;
     private final byte[] reply;
@@ -29,18 +29,18 @@ final class ReplyReader {
             case ':' -> Double.valueOf(line());
             case '$' -> bulk();
             case '*' -> array();
-            case '+' -> single("ok", Text.of(line()));
+            case '+' -> singleFieldTable("ok", Text.of(line()));
             case '-' -> error();
             case '_' -> {
                 line();
                 yield NIL;
             }
             case '#' -> line().equals("t");
-            case ',' -> single("double", Numbers.orNotANumber(line()));
-            case '(' -> single("big_number", Text.of(line()));
+            case ',' -> singleFieldTable("double", Numbers.orNotANumber(line()));
+            case '(' -> singleFieldTable("big_number", Text.of(line()));
             case '=' -> verbatim();
-            case '%' -> single("map", map());
-            case '~' -> single("set", set());
+            case '%' -> singleFieldTable("map", map());
+            case '~' -> singleFieldTable("set", set());
             case '|' -> {
                 map();
                 yield read();
@@ -86,7 +86,7 @@ final class ReplyReader {
         return table;
     }
 
-    private Table single(String field, Object value) {
+    private Table singleFieldTable(String field, Object value) {
         Table table = new Table(memory);
         table.set(field, value);
         return table;
@@ -102,9 +102,9 @@ final class ReplyReader {
         Text text = text(length());
         Table table = new Table(memory);
         byte[] bytes = text.bytes();
-        table.set("string", new Text(Arrays.copyOfRange(bytes, FORMAT, bytes.length)));
-        table.set("format", new Text(Arrays.copyOf(bytes, FORMAT - 1)));
-        return single("verbatim_string", table);
+        table.set("string", new Text(Arrays.copyOfRange(bytes, FORMAT_PREFIX_BYTES, bytes.length)));
+        table.set("format", new Text(Arrays.copyOf(bytes, FORMAT_PREFIX_BYTES - 1)));
+        return singleFieldTable("verbatim_string", table);
     }
 
     private Table map() {

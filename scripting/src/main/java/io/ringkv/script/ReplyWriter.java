@@ -17,7 +17,7 @@ final class ReplyWriter {
 
     private final Machine machine;
     private final Bytes reply;
-    private final Deque<Nested> open = new ArrayDeque<>();
+    private final Deque<TableCursor> stack = new ArrayDeque<>();
     private final boolean resp3;
     /**
      * Whether the script selected RESP3 with redis.setresp, so that true and false are booleans instead of 1 and null.
@@ -37,20 +37,20 @@ final class ReplyWriter {
 
     /** Adds a value with all nested values. Iterative, so that deep tables cannot overflow the Java stack. */
     void add(Object value) {
-        addOne(value, Nested.FIRST_SLOT);
-        while (!open.isEmpty()) {
-            Nested innermost = open.peek();
+        addOne(value, TableCursor.FIRST_SLOT);
+        while (!stack.isEmpty()) {
+            TableCursor innermost = stack.peek();
             if (innermost.next()) {
-                addOne(innermost.value(), innermost.slot());
+                addOne(innermost.value(), innermost.stackSlot());
             } else {
-                open.pop();
+                stack.pop();
             }
         }
     }
 
-    private void addOne(Object value, int slot) {
+    private void addOne(Object value, int stackSlot) {
         machine.work(1);
-        if (slot > Nested.LAST_SLOT) {
+        if (stackSlot > TableCursor.LAST_SLOT) {
             reply.add(error("ERR reached lua stack limit"));
         } else if (value instanceof Text text) {
             addBulk(text);
@@ -59,7 +59,7 @@ final class ReplyWriter {
         } else if (value instanceof Boolean truth) {
             addBoolean(truth);
         } else if (value instanceof Table table) {
-            addTable(table, slot);
+            addTable(table, stackSlot);
         } else {
             addNull();
         }
@@ -83,7 +83,7 @@ final class ReplyWriter {
         }
     }
 
-    private void addTable(Table table, int slot) {
+    private void addTable(Table table, int stackSlot) {
         Text error = Values.asText(table.get(RedisError.FIELD));
         Text status = Values.asText(table.get("ok"));
         if (error != null && table.get(RedisError.FIELD) instanceof Text) {
@@ -101,20 +101,20 @@ final class ReplyWriter {
         } else if (table.get("map") instanceof Table map) {
             int count = count(map);
             reply.add(resp3 ? "%" + count + "\r\n" : "*" + 2 * count + "\r\n");
-            open.push(Nested.map(map, slot));
+            stack.push(TableCursor.map(map, stackSlot));
         } else if (table.get("set") instanceof Table set) {
             reply.add((resp3 ? "~" : "*") + count(set) + "\r\n");
-            open.push(Nested.set(set, slot));
+            stack.push(TableCursor.set(set, stackSlot));
         } else {
-            Nested array = Nested.array(table, slot);
+            TableCursor array = TableCursor.array(table, stackSlot);
             reply.add("*" + array.length() + "\r\n");
-            open.push(array);
+            stack.push(array);
         }
     }
 
     /** Encodes an error reply without charging the script's memory, which may be exhausted. */
-    static byte[] error(String words) {
-        String line = "-" + oneLine(RedisError.trimmed(words)) + "\r\n";
+    static byte[] error(String message) {
+        String line = "-" + oneLine(RedisError.trimmed(message)) + "\r\n";
         return line.getBytes(StandardCharsets.ISO_8859_1);
     }
 

@@ -22,17 +22,17 @@ public final class ScriptEngine {
     private final Memory memory;
     private final Machine machine;
     private final RedisLibrary redis = new RedisLibrary();
-    private final Chance chance = new Chance();
+    private final Chance random = new Chance();
     private final JsonOptions json = new JsonOptions();
     private final Table globals;
-    private final Table none;
+    private final Table emptyTable;
 
     /** @param bytesMax the memory that a running script may hold */
     public ScriptEngine(long bytesMax) {
         memory = new Memory(bytesMax);
         machine = new Machine(memory);
-        globals = Globals.make(machine, redis, chance, json);
-        none = new Table(memory);
+        globals = Globals.make(machine, redis, random, json);
+        emptyTable = new Table(memory);
         memory.keepNumbers();
     }
 
@@ -48,7 +48,7 @@ public final class ScriptEngine {
         machine.begin(stop);
         List<String> flags = Shebang.flags(new String(copy, StandardCharsets.ISO_8859_1));
         try {
-            Function function = machine.load(Shebang.without(copy), CHUNK, globals);
+            Function function = machine.load(Shebang.strip(copy), CHUNK, globals);
             return new Script(copy, Sha1.of(copy), flags, function);
         } catch (LuaError e) {
             throw new ScriptException(
@@ -86,7 +86,7 @@ public final class ScriptEngine {
             throws StoppedException {
         memory.begin(globals);
         redis.begin(commands);
-        chance.begin();
+        random.begin();
         json.reset();
         try {
             return reply(script, keys, arguments, stop, resp3);
@@ -95,8 +95,8 @@ public final class ScriptEngine {
         } finally {
             machine.release();
             redis.end();
-            globals.set("KEYS", none);
-            globals.set("ARGV", none);
+            globals.set("KEYS", emptyTable);
+            globals.set("ARGV", emptyTable);
         }
     }
 
@@ -111,7 +111,7 @@ public final class ScriptEngine {
             globals.set("ARGV", list(arguments));
             machine.begin(stop);
             Object result = Values.first(machine.call(script.function()));
-            ReplyWriter writer = new ReplyWriter(machine, resp3, redis.speaksResp3());
+            ReplyWriter writer = new ReplyWriter(machine, resp3, redis.usesResp3());
             writer.add(result);
             return writer.toBytes();
         } catch (StackOverflowError e) {
@@ -123,16 +123,16 @@ public final class ScriptEngine {
 
     private byte[] error(Script script, Object error) {
         return ReplyWriter.error(
-                words(error) + " script: " + script.sha1() + ", on " + machine.place() + ".");
+                message(error) + " script: " + script.sha1() + ", on " + machine.place() + ".");
     }
 
-    private static String words(Object error) {
+    private static String message(Object error) {
         if (error instanceof Table table) {
-            Text words = Values.asText(table.get(RedisError.FIELD));
-            return words == null ? "ERR unknown error" : words.toString();
+            Text message = Values.asText(table.get(RedisError.FIELD));
+            return message == null ? "ERR unknown error" : message.toString();
         }
-        Text words = Values.asText(error);
-        return "ERR " + (words == null ? Values.type(error) : words);
+        Text message = Values.asText(error);
+        return "ERR " + (message == null ? Values.type(error) : message);
     }
 
     private Table list(List<byte[]> values) {

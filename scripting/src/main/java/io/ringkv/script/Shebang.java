@@ -45,7 +45,7 @@ final class Shebang {
     }
 
     /** Returns the script without its shebang. The newline stays, so that line numbers do not change. */
-    static byte[] without(byte[] script) {
+    static byte[] strip(byte[] script) {
         if (script.length < START.length() || script[0] != '#' || script[1] != '!') {
             return script;
         }

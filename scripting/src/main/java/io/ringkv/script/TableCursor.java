@@ -8,7 +8,7 @@ import io.ringkv.script.lua.Table;
  * The iteration state of a table that is being written as a reply. Redis limits nesting by its Lua stack size, so this
  * tracks the stack slot that each value would take there.
  */
-final class Nested {
+final class TableCursor {
     static final int FIRST_SLOT = 2;
     static final int LAST_SLOT = 7_996;
 
@@ -20,33 +20,33 @@ final class Nested {
 
     private final Kind kind;
     private final Table table;
-    private final int slot;
+    private final int stackSlot;
     private final int length;
     private int position;
     private boolean atKey;
 
-    private Nested(Kind kind, Table table, int slot, int length) {
+    private TableCursor(Kind kind, Table table, int stackSlot, int length) {
         this.kind = kind;
         this.table = table;
-        this.slot = slot;
+        this.stackSlot = stackSlot;
         this.length = length;
     }
 
     /** Iterates over the array values before the first nil. */
-    static Nested array(Table table, int slot) {
+    static TableCursor array(Table table, int stackSlot) {
         int length = 0;
         while (table.get(length + 1.0) != NIL) {
             length++;
         }
-        return new Nested(Kind.ARRAY, table, slot, length);
+        return new TableCursor(Kind.ARRAY, table, stackSlot, length);
     }
 
-    static Nested map(Table table, int slot) {
-        return new Nested(Kind.MAP, table, slot, 0);
+    static TableCursor map(Table table, int stackSlot) {
+        return new TableCursor(Kind.MAP, table, stackSlot, 0);
     }
 
-    static Nested set(Table table, int slot) {
-        return new Nested(Kind.SET, table, slot, 0);
+    static TableCursor set(Table table, int stackSlot) {
+        return new TableCursor(Kind.SET, table, stackSlot, 0);
     }
 
     int length() {
@@ -74,8 +74,8 @@ final class Nested {
         return atKey ? table.keyAt(position) : table.valueAt(position);
     }
 
-    int slot() {
-        return slot
+    int stackSlot() {
+        return stackSlot
                 + switch (kind) {
                     case ARRAY -> 1;
                     case SET -> 3;
