@@ -67,8 +67,8 @@ final class RandomScripts {
                 + " end) if type(v)=='table' then return cjson.encode(v) end return tostring(v)";
     }
 
-    private String one(String[] of) {
-        return of[random.nextInt(of.length)];
+    private String pick(String[] choices) {
+        return choices[random.nextInt(choices.length)];
     }
 
     private String value(int depth) {
@@ -82,7 +82,7 @@ final class RandomScripts {
 
     /** Wraps the number in a call to prevent constant folding, which turns a negative zero into zero. */
     private String number() {
-        return "n(" + one(NUMBERS) + ")";
+        return "n(" + pick(NUMBERS) + ")";
     }
 
     private String number(int depth) {
@@ -91,14 +91,14 @@ final class RandomScripts {
         }
         return switch (random.nextInt(12)) {
             case 0, 1 -> number();
-            case 2, 3, 4 -> "(" + number(depth - 1) + one(OPERATORS) + number(depth - 1) + ")";
+            case 2, 3, 4 -> "(" + number(depth - 1) + pick(OPERATORS) + number(depth - 1) + ")";
             case 5 -> "math.floor(" + number(depth - 1) + ")";
             case 6 -> "#" + text(depth - 1);
             case 7 -> "#" + table(depth - 1);
             case 8 -> "tonumber(" + text(depth - 1) + ")";
             case 9 -> "(-" + number(depth - 1) + ")";
             case 10 ->
-                "bit." + one(new String[] {"band", "bor", "bxor", "lshift", "rshift"}) + "("
+                "bit." + pick(new String[] {"band", "bor", "bxor", "lshift", "rshift"}) + "("
                         + number() + "," + number() + ")";
             default -> "math.max(" + number(depth - 1) + "," + number(depth - 1) + ")";
         };
@@ -106,16 +106,16 @@ final class RandomScripts {
 
     private String text(int depth) {
         if (depth == 0) {
-            return one(TEXTS);
+            return pick(TEXTS);
         }
         return switch (random.nextInt(13)) {
-            case 0 -> one(TEXTS);
+            case 0 -> pick(TEXTS);
             case 1, 2 -> "(" + text(depth - 1) + ".." + text(depth - 1) + ")";
             case 3 -> "(" + text(depth - 1) + " .. " + number(depth - 1) + ")";
             case 4 -> "tostring(" + number(depth - 1) + ")";
-            case 5, 6 -> "string.format('" + one(FORMATS) + "'," + number(depth - 1) + ")";
-            case 7 -> "(string.gsub(" + text(depth - 1) + "," + one(PATTERNS) + ",'<%0>'))";
-            case 8 -> "tostring(string.match(" + text(depth - 1) + "," + one(PATTERNS) + "))";
+            case 5, 6 -> "string.format('" + pick(FORMATS) + "'," + number(depth - 1) + ")";
+            case 7 -> "(string.gsub(" + text(depth - 1) + "," + pick(PATTERNS) + ",'<%0>'))";
+            case 8 -> "tostring(string.match(" + text(depth - 1) + "," + pick(PATTERNS) + "))";
             case 9 ->
                 text(depth - 1) + ":sub(" + random.nextInt(-4, 5) + "," + random.nextInt(-4, 9)
                         + ")";
@@ -127,14 +127,14 @@ final class RandomScripts {
 
     private String table(int depth) {
         if (depth == 0) {
-            return "{" + number() + "," + one(TEXTS) + "}";
+            return "{" + number() + "," + pick(TEXTS) + "}";
         }
         return switch (random.nextInt(6)) {
             case 0 ->
                 "{" + number(depth - 1) + "," + text(depth - 1) + "," + number(depth - 1) + "}";
             case 1 -> "{" + number(depth - 1) + ",nil," + number(depth - 1) + "}";
             case 2 -> "{a=" + number(depth - 1) + ",b=" + text(depth - 1) + ",c=1,d=2,[1]=3}";
-            case 3 -> "{string.find(" + text(depth - 1) + "," + one(PATTERNS) + ")}";
+            case 3 -> "{string.find(" + text(depth - 1) + "," + pick(PATTERNS) + ")}";
             case 4 -> "{string.byte(" + text(depth - 1) + ",1,-1)}";
             default -> "{unpack(" + table(depth - 1) + ")}";
         };
@@ -142,7 +142,7 @@ final class RandomScripts {
 
     private String condition(int depth) {
         return random.nextBoolean()
-                ? number(depth - 1) + one(COMPARISONS) + number(depth - 1)
-                : text(depth - 1) + one(COMPARISONS) + text(depth - 1);
+                ? number(depth - 1) + pick(COMPARISONS) + number(depth - 1)
+                : text(depth - 1) + pick(COMPARISONS) + text(depth - 1);
     }
 }

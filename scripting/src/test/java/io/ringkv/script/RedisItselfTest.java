@@ -31,48 +31,48 @@ class RedisItselfTest {
     }
 
     @AfterAll
-    static void endRedis() throws IOException, InterruptedException {
+    static void stopRedis() throws IOException, InterruptedException {
         if (redis != null) {
             redis.close();
         }
     }
 
     @Test
-    void the_table_has_what_redis_answers() throws IOException {
+    void the_table_matches_the_replies_of_redis() throws IOException {
         SoftAssertions all = new SoftAssertions();
         for (int version : new int[] {2, 3}) {
-            redis.ask(List.of("HELLO", Integer.toString(version)));
-            for (Row row : Row.all()) {
+            redis.send(List.of("HELLO", Integer.toString(version)));
+            for (ScriptCase row : ScriptCase.all()) {
                 all.assertThat(redis.eval(row.script(), row.words()))
                         .as(row.script())
                         .isEqualTo(row.expected(version == 3));
             }
         }
-        redis.ask(List.of("HELLO", "2"));
+        redis.send(List.of("HELLO", "2"));
         all.assertAll();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void random_scripts_get_the_same_answers(long seed) throws IOException {
+    void random_scripts_get_the_same_replies(long seed) throws IOException {
         RandomScripts scripts = new RandomScripts(seed);
         ScriptEngine engine = new ScriptEngine(64 << 20);
         List<String> different = new ArrayList<>();
         for (int i = 0; i < SCRIPTS; i++) {
             String script = scripts.next();
-            String answer = Row.answer(engine, script, NO_KEYS, false);
+            String reply = ScriptCase.reply(engine, script, NO_KEYS, false);
             String expected = redis.eval(script, NO_KEYS);
-            if (!withoutSign(answer).equals(withoutSign(expected))) {
-                different.add(script + "\n" + answer + "instead of " + expected);
+            if (!withoutSign(reply).equals(withoutSign(expected))) {
+                different.add(script + "\n" + reply + "instead of " + expected);
             }
         }
         assertThat(different).isEmpty();
     }
 
     /** Java does not distinguish NaNs by their sign. */
-    private static String withoutSign(String answer) {
-        return answer.contains("nan")
-                ? answer.replace("-nan", "nan").replaceAll("\\$\\d+", "")
-                : answer;
+    private static String withoutSign(String reply) {
+        return reply.contains("nan")
+                ? reply.replace("-nan", "nan").replaceAll("\\$\\d+", "")
+                : reply;
     }
 }

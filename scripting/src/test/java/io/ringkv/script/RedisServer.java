@@ -74,20 +74,20 @@ final class RedisServer implements AutoCloseable {
 
     /** Runs a script in an empty database. */
     String eval(String script, List<String> words) throws IOException {
-        ask(List.of("FLUSHALL"));
+        send(List.of("FLUSHALL"));
         List<String> command = new ArrayList<>(List.of("EVAL", script));
         command.addAll(words);
-        return ask(command);
+        return send(command);
     }
 
-    String ask(List<String> words) throws IOException {
+    String send(List<String> words) throws IOException {
         StringBuilder command = new StringBuilder("*" + words.size() + "\r\n");
         words.forEach(word -> command.append("$" + word.length() + "\r\n" + word + "\r\n"));
-        socket.getOutputStream().write(Row.bytes(command.toString()));
+        socket.getOutputStream().write(ScriptCase.bytes(command.toString()));
         ByteArrayOutputStream reply = new ByteArrayOutputStream();
         for (int left = 1; left > 0; left--) {
             String line = line();
-            reply.write(Row.bytes(line));
+            reply.write(ScriptCase.bytes(line));
             char type = line.charAt(0);
             int length = "$=*~%".indexOf(type) < 0
                     ? 0

@@ -17,34 +17,34 @@ class ScriptEngineTest {
     private final ScriptEngine engine = new ScriptEngine(BYTES_MAX);
 
     private String run(String script) {
-        return Row.answer(engine, script, NO_KEYS, false);
+        return ScriptCase.reply(engine, script, NO_KEYS, false);
     }
 
     @Test
     void a_script_has_its_source_and_its_digest() {
-        Script script = engine.compile(Row.bytes("return 1"), () -> false);
+        Script script = engine.compile(ScriptCase.bytes("return 1"), () -> false);
         assertThat(script.sha1()).isEqualTo("e0e1f9fabfc9d4800c877a703b823ac0578ff8db");
-        assertThat(script.source()).isEqualTo(Row.bytes("return 1"));
+        assertThat(script.source()).isEqualTo(ScriptCase.bytes("return 1"));
         assertThat(script.flags()).isEmpty();
-        assertThat(engine.compile(Row.bytes("#!lua flags=no-writes\nreturn 1"), () -> false)
+        assertThat(engine.compile(ScriptCase.bytes("#!lua flags=no-writes\nreturn 1"), () -> false)
                         .flags())
                 .containsExactly("no-writes");
     }
 
     @Test
-    void a_source_that_is_no_script_is_refused_in_redis_words() {
-        assertThatThrownBy(() -> engine.compile(Row.bytes("return return"), () -> false))
+    void a_syntax_error_is_reported_as_in_redis() {
+        assertThatThrownBy(() -> engine.compile(ScriptCase.bytes("return return"), () -> false))
                 .isInstanceOf(ScriptException.class)
                 .hasMessage("ERR Error compiling script (new function): user_script:1:"
                         + " unexpected symbol near 'return'");
     }
 
     @Test
-    void what_a_script_logs_is_handed_on() {
-        SmallRedis commands = new SmallRedis();
+    void a_scripts_log_messages_are_passed_on() {
+        InMemoryCommands commands = new InMemoryCommands();
         engine.run(
                 engine.compile(
-                        Row.bytes("redis.log(redis.LOG_WARNING,'one',2,{},3.5)"), () -> false),
+                        ScriptCase.bytes("redis.log(redis.LOG_WARNING,'one',2,{},3.5)"), () -> false),
                 List.of(),
                 List.of(),
                 commands,
@@ -55,13 +55,13 @@ class ScriptEngineTest {
 
     @Test
     void a_script_may_compile_once_and_run_often() {
-        Script script = engine.compile(Row.bytes("local n=(ARGV[1] or 0)+1 return n"), () -> false);
+        Script script = engine.compile(ScriptCase.bytes("local n=(ARGV[1] or 0)+1 return n"), () -> false);
         for (int i = 0; i < 3; i++) {
             byte[] reply = engine.run(
                     script,
                     List.of(),
-                    List.of(Row.bytes(Integer.toString(i))),
-                    new SmallRedis(),
+                    List.of(ScriptCase.bytes(Integer.toString(i))),
+                    new InMemoryCommands(),
                     () -> false,
                     false);
             assertThat(new String(reply, StandardCharsets.US_ASCII))
@@ -88,7 +88,7 @@ class ScriptEngineTest {
                 "KEYS.x = 1 ARGV[1] = 2",
                 "loadstring('x = 1')()"
             })
-    void a_script_leaves_nothing_behind(String script) {
+    void a_script_cannot_affect_later_scripts(String script) {
         String probe = "return {cjson.encode({{{}}}), type(rawget(_G,'x')), type(('').x),"
                 + " type(redis.x), type(cjson.x), #KEYS, #ARGV, type(KEYS.x), true, false,"
                 + " select(2, pcall(function() return x end)),"
@@ -99,16 +99,16 @@ class ScriptEngineTest {
     }
 
     @Test
-    void one_script_gives_one_result_in_every_engine() {
+    void a_script_is_deterministic_across_engines() {
         String script = "local t={} for i=1,50 do t[{}]=i t[function() end]=i t['k'..i]=i end"
                 + " local s='' for k,v in pairs(t) do s=s..tostring(k)..v end"
                 + " return s..tostring(math.random())";
         ScriptEngine other = new ScriptEngine(BYTES_MAX);
-        assertThat(run(script)).isEqualTo(Row.answer(other, script, NO_KEYS, false));
+        assertThat(run(script)).isEqualTo(ScriptCase.reply(other, script, NO_KEYS, false));
     }
 
     @Test
-    void what_the_commands_throw_ends_the_script_and_reaches_the_caller() {
+    void an_exception_from_a_command_aborts_the_script_and_reaches_the_caller() {
         Commands broken = new Commands() {
             @Override
             public byte[] call(List<byte[]> command, boolean resp3) {
@@ -121,7 +121,7 @@ class ScriptEngineTest {
             }
         };
         Script script =
-                engine.compile(Row.bytes("return pcall(redis.call,'get','a')"), () -> false);
+                engine.compile(ScriptCase.bytes("return pcall(redis.call,'get','a')"), () -> false);
         assertThatThrownBy(
                         () -> engine.run(script, List.of(), List.of(), broken, () -> false, false))
                 .hasMessage("the slot has moved");
@@ -129,15 +129,15 @@ class ScriptEngineTest {
     }
 
     @Test
-    void random_numbers_go_on_from_script_to_script() {
+    void the_random_sequence_continues_from_script_to_script() {
         String first = run("return tostring(math.random())");
         String seeded = run("math.randomseed(7) return tostring(math.random())");
         String second = run("return tostring(math.random())");
         assertThat(second).isNotEqualTo(first);
         assertThat(run("math.randomseed(7) return tostring(math.random())")).isEqualTo(seeded);
         ScriptEngine other = new ScriptEngine(BYTES_MAX);
-        Row.answer(other, "return tostring(math.random())", NO_KEYS, false);
-        assertThat(Row.answer(other, "return tostring(math.random())", NO_KEYS, false))
+        ScriptCase.reply(other, "return tostring(math.random())", NO_KEYS, false);
+        assertThat(ScriptCase.reply(other, "return tostring(math.random())", NO_KEYS, false))
                 .isEqualTo(second);
     }
 }

@@ -44,7 +44,7 @@ class ScriptFuzzTest {
     @Test
     @Timeout(120)
     void a_changed_script_runs_or_is_refused() {
-        List<Row> rows = Row.all();
+        List<ScriptCase> rows = ScriptCase.all();
         ScriptEngine engine = new ScriptEngine(1 << 20);
         SplittableRandom random = new SplittableRandom(1);
         int replies = 0;
@@ -57,8 +57,8 @@ class ScriptFuzzTest {
             int[] checks = {0};
             BooleanSupplier stop = () -> ++checks[0] > 10;
             try {
-                Script script = engine.compile(Row.bytes(source.toString()), stop);
-                engine.run(script, List.of(), List.of(), new SmallRedis(), stop, false);
+                Script script = engine.compile(ScriptCase.bytes(source.toString()), stop);
+                engine.run(script, List.of(), List.of(), new InMemoryCommands(), stop, false);
                 replies++;
             } catch (ScriptException | StoppedException refused) {
                 assertThat(refused).hasMessageMatching("(?s).+");

@@ -14,26 +14,26 @@ import java.util.function.BooleanSupplier;
 /** Whatever a script does, it can be stopped, and it stays within its memory limit. */
 class ScriptLimitsTest {
     private static final long BYTES_MAX = 4 << 20;
-    private static final int QUESTIONS = 100;
+    private static final int CHECKS_MAX = 100;
 
     private final ScriptEngine engine = new ScriptEngine(BYTES_MAX);
 
     private String run(String script, BooleanSupplier stop) {
         return new String(
                 engine.run(
-                        engine.compile(Row.bytes(script), () -> false),
+                        engine.compile(ScriptCase.bytes(script), () -> false),
                         List.of(),
                         List.of(),
-                        new SmallRedis(),
+                        new InMemoryCommands(),
                         stop,
                         false),
                 java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
     /** Returns a cancellation check that fires after many calls, as a deadline would after some milliseconds. */
-    private static BooleanSupplier afterManyQuestions() {
-        AtomicInteger asked = new AtomicInteger();
-        return () -> asked.incrementAndGet() > QUESTIONS;
+    private static BooleanSupplier afterManyChecks() {
+        AtomicInteger checks = new AtomicInteger();
+        return () -> checks.incrementAndGet() > CHECKS_MAX;
     }
 
     @ParameterizedTest
@@ -66,15 +66,15 @@ class ScriptLimitsTest {
                 "while true do redis.call('get','a') end",
                 "local t=setmetatable({},{__index=function(t,k) while true do end end}) return t.x"
             })
-    void a_script_that_does_not_end_is_stopped(String script) {
-        assertThatThrownBy(() -> run(script, afterManyQuestions()))
+    void an_endless_script_is_stopped(String script) {
+        assertThatThrownBy(() -> run(script, afterManyChecks()))
                 .isInstanceOf(StoppedException.class);
         assertThat(run("return 1", () -> false)).isEqualTo(":1\r\n");
     }
 
     @Test
-    void a_long_source_is_compiled_only_until_told_to_stop() {
-        byte[] source = Row.bytes("x=1 ".repeat(10_000));
+    void compiling_a_long_source_can_be_cancelled() {
+        byte[] source = ScriptCase.bytes("x=1 ".repeat(10_000));
         assertThatThrownBy(() -> engine.compile(source, () -> true))
                 .isInstanceOf(StoppedException.class);
         assertThat(run("return 1", () -> false)).isEqualTo(":1\r\n");
@@ -121,7 +121,7 @@ class ScriptLimitsTest {
                 "local t={} while true do t[#t+1]=redis.call('echo',string.rep('x',1e5)) end",
                 "return load(function() return ' ' end)"
             })
-    void a_script_that_holds_too_much_gets_an_error(String script) {
+    void a_script_over_the_memory_limit_gets_an_error(String script) {
         assertThat(run(script, () -> false))
                 .matches("(?s)-ERR .*not enough memory.*"
                         + " script: [0-9a-f]{40}, on @user_script:[01]\\.\r\n");
@@ -131,31 +131,31 @@ class ScriptLimitsTest {
     /** Otherwise a few calls could block the node for minutes. */
     @ParameterizedTest
     @ValueSource(strings = {"redis.sha1hex(v)", "v:reverse()", "tonumber(v)", "local a = v == w"})
-    void work_on_long_texts_is_counted(String work) {
-        AtomicInteger asked = new AtomicInteger();
+    void work_on_long_strings_triggers_cancellation_checks(String work) {
+        AtomicInteger checks = new AtomicInteger();
         run(
                 "local v,w=string.rep('x',1e6),string.rep('x',999999)..'x' for i=1,20 do " + work
                         + " end",
                 () -> {
-                    asked.incrementAndGet();
+                    checks.incrementAndGet();
                     return false;
                 });
-        assertThat(asked.get()).isGreaterThan(40);
+        assertThat(checks.get()).isGreaterThan(40);
     }
 
     @Test
-    void what_a_script_lets_go_is_not_counted() {
+    void garbage_does_not_count_toward_the_memory_limit() {
         String script = "local s='' for i=1,2000 do s=string.rep('x',1e5) end return #s";
         assertThat(run(script, () -> false)).isEqualTo(":100000\r\n");
     }
 
     @Test
-    void an_error_may_be_as_long_as_a_script_can_hold() {
+    void an_error_message_may_be_nearly_as_large_as_the_memory_limit() {
         assertThat(run("error(string.rep('x',3e6), 0)", () -> false)).hasSizeGreaterThan(3_000_000);
     }
 
     @Test
-    void a_script_may_catch_that_it_held_too_much() {
+    void a_script_may_catch_an_out_of_memory_error() {
         String script = "local ok,e=pcall(string.rep,'x',1e9) return {tostring(ok),e}";
         assertThat(run(script, () -> false)).endsWith("not enough memory\r\n");
     }

@@ -14,13 +14,13 @@ class ScriptRepliesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void scripts_are_answered_as_by_redis(boolean resp3) {
+    void scripts_get_the_same_replies_as_in_redis(boolean resp3) {
         ScriptEngine engine = new ScriptEngine(BYTES_MAX);
-        List<Row> rows = Row.all();
+        List<ScriptCase> rows = ScriptCase.all();
         assertThat(rows).hasSizeGreaterThan(150);
         SoftAssertions all = new SoftAssertions();
-        for (Row row : rows) {
-            all.assertThat(row.answer(engine, resp3))
+        for (ScriptCase row : rows) {
+            all.assertThat(row.reply(engine, resp3))
                     .as(row.script())
                     .isEqualTo(row.expected(resp3));
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The few commands that the test scripts use, on strings in memory, with the same replies as Redis. */
-final class SmallRedis implements Commands {
+final class InMemoryCommands implements Commands {
     private final Map<String, String> values = new TreeMap<>();
     final List<String> logged = new ArrayList<>();
 
@@ -17,10 +17,10 @@ final class SmallRedis implements Commands {
         List<String> words = command.stream()
                 .map(word -> new String(word, StandardCharsets.ISO_8859_1))
                 .toList();
-        return Row.bytes(answer(words, resp3));
+        return ScriptCase.bytes(reply(words, resp3));
     }
 
-    private String answer(List<String> words, boolean resp3) {
+    private String reply(List<String> words, boolean resp3) {
         String none = resp3 ? "_\r\n" : "$-1\r\n";
         String key = words.size() > 1 ? words.get(1) : "";
         return switch (words.get(0).toLowerCase(Locale.ROOT)) {

@@ -12,30 +12,30 @@ import java.util.regex.Pattern;
  * A line of {@code scripts.txt}: a script; after " <- " its keys and arguments as EVAL takes them; and after " => " the
  * replies in RESP2 and RESP3. The RESP3 reply is omitted if it is the same.
  */
-record Row(String script, List<String> words, String version2, String version3) {
+record ScriptCase(String script, List<String> words, String version2, String version3) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
 
-    static List<Row> all() {
-        try (InputStream in = Row.class.getResourceAsStream("/scripts.txt")) {
+    static List<ScriptCase> all() {
+        try (InputStream in = ScriptCase.class.getResourceAsStream("/scripts.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .filter(line -> !line.isEmpty() && !line.startsWith("## "))
-                    .map(Row::of)
+                    .map(ScriptCase::of)
                     .toList();
         } catch (IOException e) {
             throw new AssertionError("scripts.txt cannot be read", e);
         }
     }
 
-    static Row of(String line) {
+    static ScriptCase of(String line) {
         String[] parts = line.split(" => ", -1);
         String[] call = parts[0].split(" <- ", 2);
         List<String> words = Arrays.stream((call.length == 2 ? call[1] : "0").split(" "))
-                .map(Row::unescaped)
+                .map(ScriptCase::unescaped)
                 .toList();
         String version2 = unescaped(parts[1]);
         String version3 = parts.length > 2 ? unescaped(parts[2]) : version2;
-        return new Row(unescaped(call[0]), words, version2, version3);
+        return new ScriptCase(unescaped(call[0]), words, version2, version3);
     }
 
     private static String unescaped(String text) {
@@ -58,12 +58,12 @@ record Row(String script, List<String> words, String version2, String version3) 
     }
 
     /** Returns the engine's reply, with an empty database. */
-    String answer(ScriptEngine engine, boolean resp3) {
-        return answer(engine, script, words, resp3);
+    String reply(ScriptEngine engine, boolean resp3) {
+        return reply(engine, script, words, resp3);
     }
 
-    static String answer(ScriptEngine engine, String script, List<String> words, boolean resp3) {
-        List<byte[]> rest = words.stream().skip(1).map(Row::bytes).toList();
+    static String reply(ScriptEngine engine, String script, List<String> words, boolean resp3) {
+        List<byte[]> rest = words.stream().skip(1).map(ScriptCase::bytes).toList();
         int keys = Integer.parseInt(words.get(0));
         try {
             return new String(
@@ -71,7 +71,7 @@ record Row(String script, List<String> words, String version2, String version3) 
                             engine.compile(bytes(script), () -> false),
                             rest.subList(0, keys),
                             rest.subList(keys, rest.size()),
-                            new SmallRedis(),
+                            new InMemoryCommands(),
                             () -> false,
                             resp3),
                     StandardCharsets.ISO_8859_1);
