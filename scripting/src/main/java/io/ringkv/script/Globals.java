@@ -2,7 +2,7 @@ package io.ringkv.script;
 
 import io.ringkv.script.library.BaseLibrary;
 import io.ringkv.script.library.BitLibrary;
-import io.ringkv.script.library.Chance;
+import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.library.CoroutineLibrary;
 import io.ringkv.script.library.JsonLibrary;
 import io.ringkv.script.library.JsonOptions;
@@ -22,7 +22,7 @@ import io.ringkv.script.lua.Values;
 final class Globals {
     private Globals() {}
 
-    static Table make(Machine machine, RedisLibrary redis, Chance random, JsonOptions json) {
+    static Table make(Machine machine, RedisLibrary redis, LuaRandom random, JsonOptions json) {
         Memory memory = machine.memory();
         Library globals = new Library(memory);
         Table strings = StringLibrary.make(new Library(memory));

@@ -1,6 +1,6 @@
 package io.ringkv.script;
 
-import io.ringkv.script.library.Chance;
+import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.library.JsonOptions;
 import io.ringkv.script.lua.Function;
 import io.ringkv.script.lua.LuaError;
@@ -22,7 +22,7 @@ public final class ScriptEngine {
     private final Memory memory;
     private final Machine machine;
     private final RedisLibrary redis = new RedisLibrary();
-    private final Chance random = new Chance();
+    private final LuaRandom random = new LuaRandom();
     private final JsonOptions json = new JsonOptions();
     private final Table globals;
     private final Table emptyTable;

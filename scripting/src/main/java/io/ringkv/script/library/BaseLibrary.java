@@ -170,7 +170,7 @@ public final class BaseLibrary {
     }
 
     /** Builds the error for Lua's error(), prefixed with the source position of the requested level. */
-    static LuaError raised(Call call) {
+    static LuaError raisedError(Call call) {
         int level = call.integer(2, 1);
         Text text = Values.asText(call.get(1));
         return text == null || level <= 0

@@ -17,9 +17,9 @@ public final class BitLibrary {
     public static Table make(Library library) {
         return library.add("tobit", call -> Call.result((double) bits(call, 1)))
                 .add("bnot", call -> Call.result((double) ~bits(call, 1)))
-                .add("band", call -> all(call, (a, b) -> a & b))
-                .add("bor", call -> all(call, (a, b) -> a | b))
-                .add("bxor", call -> all(call, (a, b) -> a ^ b))
+                .add("band", call -> fold(call, (a, b) -> a & b))
+                .add("bor", call -> fold(call, (a, b) -> a | b))
+                .add("bxor", call -> fold(call, (a, b) -> a ^ b))
                 .add("lshift", call -> shift(call, (a, n) -> a << n))
                 .add("rshift", call -> shift(call, (a, n) -> a >>> n))
                 .add("arshift", call -> shift(call, (a, n) -> a >> n))
@@ -35,7 +35,7 @@ public final class BitLibrary {
         return (int) Double.doubleToRawLongBits(call.number(index) + TO_BITS);
     }
 
-    private static Object[] all(Call call, IntBinaryOperator operator) {
+    private static Object[] fold(Call call, IntBinaryOperator operator) {
         int result = bits(call, 1);
         for (int i = call.count(); i > 1; i--) {
             result = operator.applyAsInt(result, bits(call, i));
@@ -50,9 +50,9 @@ public final class BitLibrary {
 
     private static Object[] toHex(Call call) {
         int value = bits(call, 1);
-        int asked = call.count() < 2 ? DIGITS : bits(call, 2);
-        int digits = (int) Math.min(DIGITS, Math.abs((long) asked));
-        String all = String.format(Locale.ROOT, asked < 0 ? "%08X" : "%08x", value);
-        return Call.result(Text.of(all.substring(DIGITS - digits)));
+        int requested = call.count() < 2 ? DIGITS : bits(call, 2);
+        int digits = (int) Math.min(DIGITS, Math.abs((long) requested));
+        String fold = String.format(Locale.ROOT, requested < 0 ? "%08X" : "%08x", value);
+        return Call.result(Text.of(fold.substring(DIGITS - digits)));
     }
 }

@@ -19,7 +19,7 @@ final class CallLibrary {
     static void addTo(Library globals) {
         Table environment = globals.table();
         globals.add("error", call -> {
-                    throw BaseLibrary.raised(call);
+                    throw BaseLibrary.raisedError(call);
                 })
                 .add("pcall", CallLibrary::callProtected)
                 .add("xpcall", CallLibrary::callHandled)
@@ -70,9 +70,9 @@ final class CallLibrary {
         Text name = call.has(2) ? call.text(2) : Text.of("=(load)");
         Bytes source = new Bytes(call.machine());
         while (true) {
-            Object piece = Values.first(call.machine().call(reader));
-            Text text = Values.asText(piece);
-            if (piece == NIL || (text != null && text.length() == 0)) {
+            Object chunk = Values.first(call.machine().call(reader));
+            Text text = Values.asText(chunk);
+            if (chunk == NIL || (text != null && text.length() == 0)) {
                 return compile(call, source.toText(), name, environment);
             }
             if (text == null) {

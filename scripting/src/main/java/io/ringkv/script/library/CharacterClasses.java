@@ -13,8 +13,8 @@ final class CharacterClasses {
         this.pattern = pattern.bytes();
     }
 
-    int at(int place) {
-        return place < pattern.length ? pattern[place] & 0xff : 0;
+    int at(int index) {
+        return index < pattern.length ? pattern[index] & 0xff : 0;
     }
 
     /** Returns the index after an item, excluding its quantifier. */
@@ -45,7 +45,7 @@ final class CharacterClasses {
     boolean matches(int c, int item, int end) {
         return switch (at(item)) {
             case '.' -> true;
-            case '%' -> isOf(c, at(item + 1));
+            case '%' -> inClass(c, at(item + 1));
             case '[' -> inSet(c, item, end - 1);
             default -> at(item) == c;
         };
@@ -58,7 +58,7 @@ final class CharacterClasses {
         while (p < last) {
             if (at(p) == '%') {
                 p++;
-                if (isOf(c, at(p))) {
+                if (inClass(c, at(p))) {
                     return wanted;
                 }
             } else if (at(p + 1) == '-' && p + 2 < last) {
@@ -74,7 +74,7 @@ final class CharacterClasses {
         return !wanted;
     }
 
-    private static boolean isOf(int c, int letter) {
+    private static boolean inClass(int c, int letter) {
         boolean capital = letter >= 'A' && letter <= 'Z';
         boolean is = switch (capital ? letter + 'a' - 'A' : letter) {
             case 'a' -> isLetter(c);

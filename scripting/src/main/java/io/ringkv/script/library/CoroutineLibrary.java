@@ -13,7 +13,7 @@ import java.util.Locale;
 
 /** The {@code coroutine} library. */
 public final class CoroutineLibrary {
-    private static final int BYTES = 150;
+    private static final int COROUTINE_BYTES = 150;
 
     private CoroutineLibrary() {}
 
@@ -34,7 +34,7 @@ public final class CoroutineLibrary {
         if (made == null) {
             throw call.wrong(1, "Lua function expected");
         }
-        call.memory().charge(BYTES);
+        call.memory().charge(COROUTINE_BYTES);
         return made;
     }
 
@@ -54,7 +54,7 @@ public final class CoroutineLibrary {
         Object[] arguments = Arrays.copyOfRange(call.arguments(), 1, call.count());
         Object[] results;
         try {
-            results = goOn(call, coroutine, arguments);
+            results = resumeChecked(call, coroutine, arguments);
         } catch (LuaError e) {
             return Call.result(false, e.value());
         }
@@ -64,7 +64,7 @@ public final class CoroutineLibrary {
         return all;
     }
 
-    private static Object[] goOn(Call call, Coroutine coroutine, Object[] arguments) {
+    private static Object[] resumeChecked(Call call, Coroutine coroutine, Object[] arguments) {
         if (coroutine.state() != Coroutine.State.SUSPENDED) {
             throw new LuaError("cannot resume " + status(coroutine) + " coroutine");
         }
@@ -74,13 +74,13 @@ public final class CoroutineLibrary {
     private static Object[] wrap(Call call) {
         Coroutine coroutine = create(call);
         return Call.result(
-                new Native(call.memory(), each -> goOnOrFail(each, coroutine), coroutine));
+                new Native(call.memory(), each -> resumeWrapped(each, coroutine), coroutine));
     }
 
     /** Resumes a wrapped coroutine. An error propagates to the resumer, prefixed with the resumer's source position. */
-    private static Object[] goOnOrFail(Call call, Coroutine coroutine) {
+    private static Object[] resumeWrapped(Call call, Coroutine coroutine) {
         try {
-            return goOn(call, coroutine, call.arguments());
+            return resumeChecked(call, coroutine, call.arguments());
         } catch (LuaError e) {
             Text text = Values.asText(e.value());
             throw text == null ? e : new LuaError(Text.of(call.where(1) + text));

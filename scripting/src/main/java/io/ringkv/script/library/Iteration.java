@@ -14,10 +14,10 @@ final class Iteration {
     static void addTo(Library globals) {
         Memory memory = globals.memory();
         Native next = new Native(memory, Iteration::next);
-        Native nextOfList = new Native(memory, Iteration::nextOfList);
+        Native ipairsNext = new Native(memory, Iteration::ipairsNext);
         globals.set("next", next)
                 .add("pairs", call -> Call.result(next, call.table(1), NIL))
-                .add("ipairs", call -> Call.result(nextOfList, call.table(1), 0.0));
+                .add("ipairs", call -> Call.result(ipairsNext, call.table(1), 0.0));
     }
 
     private static Object[] next(Call call) {
@@ -30,7 +30,7 @@ final class Iteration {
         return next == 0 ? Call.result(NIL) : Call.result(table.keyAt(next), table.valueAt(next));
     }
 
-    private static Object[] nextOfList(Call call) {
+    private static Object[] ipairsNext(Call call) {
         double index = call.integer(2) + 1.0;
         Object value = call.table(1).get(index);
         return value == NIL ? Call.nothing() : Call.result(index, value);

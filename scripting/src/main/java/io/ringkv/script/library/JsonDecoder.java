@@ -67,7 +67,7 @@ final class JsonDecoder {
             }
             tokens.next();
             table.set(key, value());
-            more = goesOn(JsonTokens.Kind.T_OBJ_END, "comma or object end");
+            more = hasMore(JsonTokens.Kind.T_OBJ_END, "comma or object end");
         }
         depth--;
         return table;
@@ -80,7 +80,7 @@ final class JsonDecoder {
         boolean more = tokens.kind() != JsonTokens.Kind.T_ARR_END;
         for (int i = 1; more; i++) {
             table.set(i, value());
-            more = goesOn(JsonTokens.Kind.T_ARR_END, "comma or array end");
+            more = hasMore(JsonTokens.Kind.T_ARR_END, "comma or array end");
         }
         depth--;
         return table;
@@ -90,7 +90,7 @@ final class JsonDecoder {
      * Reads the token after a value. Returns false at the closing token; after a comma, reads the next value's first
      * token.
      */
-    private boolean goesOn(JsonTokens.Kind end, String what) {
+    private boolean hasMore(JsonTokens.Kind end, String what) {
         tokens.next();
         if (tokens.kind() == end) {
             return false;

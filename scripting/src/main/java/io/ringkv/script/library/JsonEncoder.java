@@ -35,7 +35,7 @@ final class JsonEncoder {
     private final Call call;
     private final JsonOptions options;
     private final Bytes json;
-    private final Deque<Level> open = new ArrayDeque<>();
+    private final Deque<Level> stack = new ArrayDeque<>();
 
     private JsonEncoder(Call call, JsonOptions options) {
         this.call = call;
@@ -52,15 +52,15 @@ final class JsonEncoder {
     /** Adds a value with all nested values. Iterative, so that deep tables cannot overflow the Java stack. */
     private void addAll(Object value) {
         add(value);
-        while (!open.isEmpty()) {
-            Level innermost = open.peek();
+        while (!stack.isEmpty()) {
+            Level innermost = stack.peek();
             boolean isList = innermost.length > 0;
             int next = isList
                     ? (innermost.position + 1) % (innermost.length + 1)
                     : innermost.table.next(innermost.position);
             if (next == 0) {
                 json.add(isList ? ']' : '}');
-                open.pop();
+                stack.pop();
                 continue;
             }
             if (innermost.position > 0) {
@@ -89,18 +89,18 @@ final class JsonEncoder {
         } else if (value == NIL || value == Nil.NULL_POINTER) {
             json.add("null");
         } else {
-            throw refused(value, "type not supported");
+            throw cannotSerialise(value, "type not supported");
         }
     }
 
-    private LuaError refused(Object value, String reason) {
+    private LuaError cannotSerialise(Object value, String reason) {
         return call.error("Cannot serialise " + Values.type(value) + ": " + reason);
     }
 
     private void add(double number) {
         boolean valid = Math.abs(number) <= Double.MAX_VALUE;
         if (!valid && options.invalidNumbers == 0) {
-            throw refused(number, "must not be NaN or Inf");
+            throw cannotSerialise(number, "must not be NaN or Inf");
         }
         if (!valid && options.invalidNumbers == 2) {
             json.add("null");
@@ -133,13 +133,13 @@ final class JsonEncoder {
     }
 
     private void begin(Table table) {
-        int depth = open.size() + 1;
+        int depth = stack.size() + 1;
         if (depth > options.encodeDepthMax || depth > DEPTH_MAX) {
             throw call.error("Cannot serialise, excessive nesting (" + depth + ")");
         }
         int length = length(table);
         json.add(length > 0 ? '[' : '{');
-        open.push(new Level(table, length));
+        stack.push(new Level(table, length));
     }
 
     private void addKey(Object key) {
@@ -150,7 +150,7 @@ final class JsonEncoder {
         } else if (key instanceof Text text) {
             add(text);
         } else {
-            throw refused(key, "table key must be a number or string");
+            throw cannotSerialise(key, "table key must be a number or string");
         }
         json.add(':');
     }
@@ -171,7 +171,7 @@ final class JsonEncoder {
                 && largest > count * options.sparseRatio
                 && largest > options.sparseSafe) {
             if (!options.convertsSparse) {
-                throw refused(table, "excessively sparse array");
+                throw cannotSerialise(table, "excessively sparse array");
             }
             return OBJECT;
         }

@@ -83,13 +83,13 @@ public final class JsonOptions {
         }
     }
 
-    private static int integer(Call call, int index, int otherwise, int least, int most) {
+    private static int integer(Call call, int index, int otherwise, int min, int max) {
         if (!call.has(index)) {
             return otherwise;
         }
         int value = call.integer(index);
-        if (value < least || value > most) {
-            throw call.wrong(1, "expected integer between " + least + " and " + most);
+        if (value < min || value > max) {
+            throw call.wrong(1, "expected integer between " + min + " and " + max);
         }
         return value;
     }

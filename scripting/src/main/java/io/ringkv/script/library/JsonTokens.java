@@ -117,7 +117,7 @@ final class JsonTokens {
             if (options.decodesInvalidNumbers || !isNotJson()) {
                 number();
             } else {
-                wrong("invalid number");
+                fail("invalid number");
             }
         } else if (!word("true", Kind.T_BOOLEAN, true)
                 && !word("false", Kind.T_BOOLEAN, false)
@@ -125,18 +125,18 @@ final class JsonTokens {
             if (options.decodesInvalidNumbers && "+iInN".indexOf(c) >= 0 && isNotJson()) {
                 number();
             } else {
-                wrong("invalid token");
+                fail("invalid token");
             }
         }
     }
 
-    private boolean word(String word, Kind itsKind, Object itsValue) {
+    private boolean word(String word, Kind wordKind, Object wordValue) {
         if (!json.startsWith(word, at)) {
             return false;
         }
         at += word.length();
-        kind = itsKind;
-        value = itsValue;
+        kind = wordKind;
+        value = wordValue;
         return true;
     }
 
@@ -146,7 +146,7 @@ final class JsonTokens {
                 .matches();
     }
 
-    private void wrong(String what) {
+    private void fail(String what) {
         kind = Kind.T_ERROR;
         error = what;
         start = at;
@@ -154,7 +154,7 @@ final class JsonTokens {
 
     private void number() {
         if (!number.region(at, json.length()).lookingAt()) {
-            wrong("invalid number");
+            fail("invalid number");
             return;
         }
         at = number.end();
@@ -168,7 +168,7 @@ final class JsonTokens {
         while (current() != '"') {
             char c = current();
             if (c == 0) {
-                wrong("unexpected end of string");
+                fail("unexpected end of string");
                 return;
             }
             if (c != '\\') {
@@ -179,11 +179,11 @@ final class JsonTokens {
             char escape = at + 1 < json.length() ? json.charAt(at + 1) : 0;
             if (escape == 'u') {
                 if (!addCodePoint(text)) {
-                    wrong("invalid unicode escape code");
+                    fail("invalid unicode escape code");
                     return;
                 }
             } else if (escape == 0 || ESCAPES.indexOf(escape) < 0) {
-                wrong("invalid escape code");
+                fail("invalid escape code");
                 return;
             } else {
                 text.add(ESCAPED.charAt(ESCAPES.indexOf(escape)));
@@ -217,12 +217,12 @@ final class JsonTokens {
     }
 
     /** Returns the code unit of a Unicode escape with four hex digits, or -1. */
-    private int unit(int place) {
-        if (!json.startsWith("\\u", place) || place + 6 > json.length()) {
+    private int unit(int offset) {
+        if (!json.startsWith("\\u", offset) || offset + 6 > json.length()) {
             return -1;
         }
         int code = 0;
-        for (int i = place + 2; i < place + 6; i++) {
+        for (int i = offset + 2; i < offset + 6; i++) {
             int digit = Character.digit(json.charAt(i), 16);
             if (digit < 0) {
                 return -1;

@@ -12,7 +12,7 @@ public final class MathLibrary {
 
     private MathLibrary() {}
 
-    public static Table make(Library library, Chance chance) {
+    public static Table make(Library library, LuaRandom random) {
         return library.addNumeric("abs", Math::abs)
                 .addNumeric("acos", StrictMath::acos)
                 .addNumeric("asin", StrictMath::asin)
@@ -26,17 +26,17 @@ public final class MathLibrary {
                 .addNumeric("floor", Math::floor)
                 .add("fmod", call -> of(call, (a, b) -> a % b))
                 .add("mod", call -> of(call, (a, b) -> a % b))
-                .add("frexp", MathLibrary::fractionAndExponent)
-                .add("ldexp", MathLibrary::scaled)
+                .add("frexp", MathLibrary::frexp)
+                .add("ldexp", MathLibrary::ldexp)
                 .addNumeric("log", StrictMath::log)
                 .addNumeric("log10", StrictMath::log10)
-                .add("max", call -> best(call, (a, b) -> b > a ? b : a))
-                .add("min", call -> best(call, (a, b) -> b < a ? b : a))
-                .add("modf", MathLibrary::wholeAndRest)
+                .add("max", call -> extremum(call, (a, b) -> b > a ? b : a))
+                .add("min", call -> extremum(call, (a, b) -> b < a ? b : a))
+                .add("modf", MathLibrary::modf)
                 .add("pow", call -> of(call, StrictMath::pow))
                 .addNumeric("rad", degrees -> degrees * PER_DEGREE)
-                .add("random", chance::next)
-                .add("randomseed", chance::seed)
+                .add("random", random::next)
+                .add("randomseed", random::seed)
                 .addNumeric("sin", StrictMath::sin)
                 .addNumeric("sinh", StrictMath::sinh)
                 .addNumeric("sqrt", Math::sqrt)
@@ -51,22 +51,22 @@ public final class MathLibrary {
         return Call.result(function.applyAsDouble(call.number(1), call.number(2)));
     }
 
-    private static Object[] best(Call call, DoubleBinaryOperator better) {
-        double best = call.number(1);
+    private static Object[] extremum(Call call, DoubleBinaryOperator better) {
+        double extremum = call.number(1);
         for (int i = 2; i <= call.count(); i++) {
-            best = better.applyAsDouble(best, call.number(i));
+            extremum = better.applyAsDouble(extremum, call.number(i));
         }
-        return Call.result(best);
+        return Call.result(extremum);
     }
 
-    private static Object[] wholeAndRest(Call call) {
+    private static Object[] modf(Call call) {
         double value = call.number(1);
         double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
         double rest = Double.isInfinite(value) ? 0 : value - whole;
         return Call.result(whole, Math.copySign(rest, value));
     }
 
-    private static Object[] fractionAndExponent(Call call) {
+    private static Object[] frexp(Call call) {
         double value = call.number(1);
         if (value == 0 || Double.isNaN(value) || Double.isInfinite(value)) {
             return Call.result(value, 0.0);
@@ -81,7 +81,7 @@ public final class MathLibrary {
         return Call.result(Math.scalb(fraction, -shift), (double) (exponent + shift));
     }
 
-    private static Object[] scaled(Call call) {
+    private static Object[] ldexp(Call call) {
         int power = Math.max(-2 * LARGE_POWER, Math.min(2 * LARGE_POWER, call.integer(2)));
         return Call.result(Math.scalb(call.number(1), power));
     }

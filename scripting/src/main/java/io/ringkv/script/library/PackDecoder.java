@@ -28,7 +28,7 @@ final class PackDecoder {
         return at < text.length();
     }
 
-    int place() {
+    int position() {
         return at;
     }
 

@@ -58,7 +58,7 @@ public final class PackLibrary {
             values.add(decoder.value(values.size()));
         }
         if (!all) {
-            values.add(0, decoder.hasMore() ? (double) decoder.place() : -1.0);
+            values.add(0, decoder.hasMore() ? (double) decoder.position() : -1.0);
         }
         return values.toArray();
     }

@@ -83,7 +83,7 @@ final class Pattern {
                 s = atFrontier ? s : NO_MATCH;
                 p = end;
             } else if (c == '%' && next >= '0' && next <= '9') {
-                s = repeated(s, next - '1');
+                s = backReference(s, next - '1');
                 p += 2;
             } else {
                 int end = classes.end(p);
@@ -111,8 +111,8 @@ final class Pattern {
         }
     }
 
-    private int at(int place) {
-        return place < source.length ? source[place] & 0xff : 0;
+    private int at(int offset) {
+        return offset < source.length ? source[offset] & 0xff : 0;
     }
 
     private boolean matches(int s, int p, int end) {
@@ -202,7 +202,7 @@ final class Pattern {
         return NO_MATCH;
     }
 
-    private int repeated(int s, int capture) {
+    private int backReference(int s, int capture) {
         if (capture < 0 || capture >= captures || lengths[capture] == UNFINISHED) {
             throw call.error("invalid capture index");
         }

@@ -13,13 +13,13 @@ final class Search {
 
     private Search() {}
 
-    /** @param places whether to return the start and end too (find), or only the captures (match) */
-    static Object[] find(Call call, boolean places) {
+    /** @param withPositions whether to return the start and end too (find), or only the captures (match) */
+    static Object[] find(Call call, boolean withPositions) {
         Text text = call.text(1);
         Text pattern = call.text(2);
         int first = StringLibrary.position(call.integer(3, 1), text.length()) - 1;
         int start = Math.min(text.length(), Math.max(0, first));
-        if (places && (Values.isTrue(call.get(4)) || isPlain(pattern))) {
+        if (withPositions && (Values.isTrue(call.get(4)) || isPlain(pattern))) {
             int found = indexOf(call, text, pattern, start);
             return found < 0
                     ? Call.result(NIL)
@@ -30,7 +30,7 @@ final class Search {
         for (int i = start; i <= last; i++) {
             int end = matcher.match(i);
             if (end >= 0) {
-                return places ? found(matcher, i, end) : matcher.captures(i, end);
+                return withPositions ? found(matcher, i, end) : matcher.captures(i, end);
             }
         }
         return Call.result(NIL);

@@ -13,12 +13,12 @@ import io.ringkv.script.lua.Values;
 final class Sort {
     private final Call call;
     private final Table table;
-    private final Object order;
+    private final Object comparator;
 
     private Sort(Call call) {
         this.call = call;
         table = call.table(1);
-        order = call.has(2) ? call.function(2) : NIL;
+        comparator = call.has(2) ? call.function(2) : NIL;
     }
 
     static Object[] sort(Call call) {
@@ -46,19 +46,19 @@ final class Sort {
             if (high - low == 2) {
                 return;
             }
-            int border = divide(low, high, middle);
-            if (border - low < high - border) {
-                sort(low, border - 1);
-                low = border + 1;
+            int pivotIndex = partition(low, high, middle);
+            if (pivotIndex - low < high - pivotIndex) {
+                sort(low, pivotIndex - 1);
+                low = pivotIndex + 1;
             } else {
-                sort(border + 1, high);
-                high = border - 1;
+                sort(pivotIndex + 1, high);
+                high = pivotIndex - 1;
             }
         }
     }
 
     /** Partitions a range around a pivot, and returns the pivot's final index. */
-    private int divide(int low, int high, int middle) {
+    private int partition(int low, int high, int middle) {
         Object pivot = get(middle);
         swap(middle, high - 1);
         int i = low;
@@ -104,8 +104,8 @@ final class Sort {
 
     private boolean less(Object one, Object other) {
         call.machine().work(1);
-        return order == NIL
+        return comparator == NIL
                 ? call.machine().operations().less(one, other)
-                : Values.isTrue(Values.first(call.machine().call(order, one, other)));
+                : Values.isTrue(Values.first(call.machine().call(comparator, one, other)));
     }
 }

@@ -32,7 +32,7 @@ public final class StringLibrary {
                 .add("match", call -> Search.find(call, false))
                 .add("rep", StringLibrary::repeat)
                 .add("reverse", StringLibrary::reverse)
-                .add("sub", StringLibrary::part)
+                .add("sub", StringLibrary::substring)
                 .add("upper", call -> mapped(call, c -> c >= 'a' && c <= 'z' ? c - CASE : c))
                 .table();
     }
@@ -42,7 +42,7 @@ public final class StringLibrary {
         return Math.max(0, written < 0 ? written + length + 1 : written);
     }
 
-    private static Object[] part(Call call) {
+    private static Object[] substring(Call call) {
         Text text = call.text(1);
         int start = Math.max(1, position(call.integer(2), text.length()));
         int end = Math.min(text.length(), position(call.integer(3, -1), text.length()));

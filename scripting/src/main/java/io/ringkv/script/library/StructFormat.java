@@ -103,8 +103,8 @@ final class StructFormat {
     byte[] bytes(long value, int count) {
         byte[] bytes = new byte[count];
         for (int i = 0; i < count; i++) {
-            int place = bigEndian ? count - 1 - i : i;
-            bytes[place] = i < Long.BYTES ? (byte) (value >> 8 * i) : 0;
+            int index = bigEndian ? count - 1 - i : i;
+            bytes[index] = i < Long.BYTES ? (byte) (value >> 8 * i) : 0;
         }
         return bytes;
     }

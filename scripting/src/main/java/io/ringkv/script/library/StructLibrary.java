@@ -70,19 +70,19 @@ public final class StructLibrary {
     private static Object[] unpack(Call call) {
         StructFormat format = new StructFormat(call);
         Text data = call.text(2);
-        long place = call.integer(3, 1) - 1L;
-        if (place < 0) {
+        long offset = call.integer(3, 1) - 1L;
+        if (offset < 0) {
             throw call.wrong(3, "offset must be 1 or greater");
         }
         List<Object> values = new ArrayList<>();
         while (format.next()) {
-            place += format.padding(place);
+            offset += format.padding(offset);
             int size = format.size();
-            check(call, size, place, data);
+            check(call, size, offset, data);
             if (values.size() > RESULTS_MAX) {
                 throw call.error("stack overflow (too many results)");
             }
-            int start = (int) place;
+            int start = (int) offset;
             switch (format.option()) {
                 case 'b', 'h', 'l', 'i' -> values.add((double) format.signed(data, start, size));
                 case 'B', 'H', 'L', 'T', 'I' ->
@@ -95,7 +95,7 @@ public final class StructLibrary {
                 case 'c' -> {
                     if (size == 0) {
                         size = lengthBefore(call, values);
-                        check(call, size, place, data);
+                        check(call, size, offset, data);
                     }
                     values.add(part(call, data, start, size));
                 }
@@ -112,14 +112,14 @@ public final class StructLibrary {
                 }
                 default -> format.control();
             }
-            place += size;
+            offset += size;
         }
-        values.add(place + 1.0);
+        values.add(offset + 1.0);
         return values.toArray();
     }
 
-    private static void check(Call call, int size, long place, Text data) {
-        if (size < 0 || size > data.length() || place > data.length() - size) {
+    private static void check(Call call, int size, long offset, Text data) {
+        if (size < 0 || size > data.length() || offset > data.length() - size) {
             throw call.wrong(2, "data string too short");
         }
     }
@@ -140,9 +140,9 @@ public final class StructLibrary {
 
     private static Object[] size(Call call) {
         StructFormat format = new StructFormat(call);
-        long place = 0;
+        long offset = 0;
         while (format.next()) {
-            place += format.padding(place);
+            offset += format.padding(offset);
             if (format.option() == 's') {
                 throw call.wrong(1, "option 's' has no fixed size");
             }
@@ -152,8 +152,8 @@ public final class StructLibrary {
             if (!Character.isLetterOrDigit(format.option())) {
                 format.control();
             }
-            place += format.size();
+            offset += format.size();
         }
-        return Call.result((double) place);
+        return Call.result((double) offset);
     }
 }

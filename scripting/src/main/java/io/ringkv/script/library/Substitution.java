@@ -34,24 +34,24 @@ final class Substitution {
             throw call.wrong(3, "string/function/table expected");
         }
         int count = 0;
-        int place = 0;
-        boolean goesOn = true;
-        while (goesOn && count < countMax) {
-            int end = pattern.match(place);
+        int position = 0;
+        boolean more = true;
+        while (more && count < countMax) {
+            int end = pattern.match(position);
             if (end >= 0) {
                 count++;
-                addReplacement(place, end);
+                addReplacement(position, end);
             }
-            if (end > place) {
-                place = end;
-            } else if (place < source.length()) {
-                result.add(source.at(place++));
+            if (end > position) {
+                position = end;
+            } else if (position < source.length()) {
+                result.add(source.at(position++));
             } else {
-                goesOn = false;
+                more = false;
             }
-            goesOn = goesOn && !pattern.isAnchored();
+            more = more && !pattern.isAnchored();
         }
-        result.add(source.bytes(), place, source.length() - place);
+        result.add(source.bytes(), position, source.length() - position);
         return Call.result(result.toText(), (double) count);
     }
 

@@ -84,26 +84,26 @@ public final class TableLibrary {
         if (call.count() < 2 || call.count() > 3) {
             throw call.error("wrong number of arguments to 'insert'");
         }
-        int place = call.count() == 2 ? end : call.integer(2);
+        int targetIndex = call.count() == 2 ? end : call.integer(2);
         call.machine().operations().checkWritable(table);
-        for (int i = Math.max(end, place); i > place; i--) {
+        for (int i = Math.max(end, targetIndex); i > targetIndex; i--) {
             table.set(i, table.get((double) (i - 1)));
             call.machine().work(1);
         }
-        table.set(place, call.get(call.count()));
+        table.set(targetIndex, call.get(call.count()));
         return Call.nothing();
     }
 
     private static Object[] remove(Call call) {
         Table table = call.table(1);
         int end = table.length();
-        int place = call.integer(2, end);
-        if (place < 1 || place > end) {
+        int targetIndex = call.integer(2, end);
+        if (targetIndex < 1 || targetIndex > end) {
             return Call.nothing();
         }
         call.machine().operations().checkWritable(table);
-        Object removed = table.get((double) place);
-        for (int i = place; i < end; i++) {
+        Object removed = table.get((double) targetIndex);
+        for (int i = targetIndex; i < end; i++) {
             table.set(i, table.get(i + 1.0));
             call.machine().work(1);
         }

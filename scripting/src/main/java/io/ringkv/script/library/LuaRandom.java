@@ -6,22 +6,22 @@ import io.ringkv.script.lua.Call;
  * math.random with Redis' generator, lrand48. The sequence continues from script to script, and is the same in each
  * process.
  */
-public final class Chance {
+public final class LuaRandom {
     private static final long MULTIPLIER = 0x5DEECE66DL;
-    private static final long ADDED = 0xB;
+    private static final long INCREMENT = 0xB;
     private static final long MASK = (1L << 48) - 1;
-    private static final int FIRST = 0x330E;
+    private static final int SEED_LOW_BITS = 0x330E;
 
     private long state = 0x1234ABCD330EL;
     /** The shared state, restored after a script that called randomseed. */
-    private long common;
+    private long savedState;
 
     private boolean seeded;
 
     /** Called before each script. */
     public void begin() {
         if (seeded) {
-            state = common;
+            state = savedState;
             seeded = false;
         }
     }
@@ -29,15 +29,15 @@ public final class Chance {
     Object[] seed(Call call) {
         int seed = call.integer(1);
         if (!seeded) {
-            common = state;
+            savedState = state;
             seeded = true;
         }
-        state = (((long) seed << 16) | FIRST) & MASK;
+        state = (((long) seed << 16) | SEED_LOW_BITS) & MASK;
         return Call.nothing();
     }
 
     Object[] next(Call call) {
-        state = (state * MULTIPLIER + ADDED) & MASK;
+        state = (state * MULTIPLIER + INCREMENT) & MASK;
         double random = (state >>> 17) % Integer.MAX_VALUE / (double) Integer.MAX_VALUE;
         if (call.count() == 0) {
             return Call.result(random);
