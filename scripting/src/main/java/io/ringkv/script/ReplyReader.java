@@ -36,7 +36,7 @@ final class ReplyReader {
                 yield NIL;
             }
             case '#' -> line().equals("t");
-            case ',' -> singleFieldTable("double", Numbers.orNotANumber(line()));
+            case ',' -> singleFieldTable("double", Numbers.parseOrNaN(line()));
             case '(' -> singleFieldTable("big_number", Text.of(line()));
             case '=' -> verbatim();
             case '%' -> singleFieldTable("map", map());

@@ -33,7 +33,7 @@ public final class ScriptEngine {
         machine = new Machine(memory);
         globals = Globals.make(machine, redis, random, json);
         emptyTable = new Table(memory);
-        memory.keepNumbers();
+        memory.freezeBaseId();
     }
 
     /**
@@ -123,7 +123,7 @@ public final class ScriptEngine {
 
     private byte[] error(Script script, Object error) {
         return ReplyWriter.error(
-                message(error) + " script: " + script.sha1() + ", on " + machine.place() + ".");
+                message(error) + " script: " + script.sha1() + ", on " + machine.location() + ".");
     }
 
     private static String message(Object error) {

@@ -57,7 +57,7 @@ public final class BaseLibrary {
     private static Object[] collectGarbage(Call call) {
         String option = call.has(1) ? call.text(1).toString() : "collect";
         if (!COLLECTOR_OPTIONS.contains(option)) {
-            throw call.wrong(1, "invalid option '" + option + "'");
+            throw call.argumentError(1, "invalid option '" + option + "'");
         }
         call.integer(2, 0);
         return Call.result(option.equals("step") ? (Object) true : (Object) 0.0);
@@ -76,7 +76,7 @@ public final class BaseLibrary {
         Table table = call.table(1);
         Object metatable = call.get(2);
         if (call.count() < 2 || (metatable != NIL && !(metatable instanceof Table))) {
-            throw call.wrong(2, "nil or table expected");
+            throw call.argumentError(2, "nil or table expected");
         }
         Table old = table.metatable();
         if (old != null && old.get("__metatable") != NIL) {
@@ -107,7 +107,7 @@ public final class BaseLibrary {
         int from = call.integer(1);
         from = from < 0 ? count + from : Math.min(from, count);
         if (from < 1) {
-            throw call.wrong(1, "index out of range");
+            throw call.argumentError(1, "index out of range");
         }
         return Arrays.copyOfRange(call.arguments(), from, count);
     }
@@ -119,7 +119,7 @@ public final class BaseLibrary {
         }
         String text = call.text(1).toString();
         if (base < 2 || base > 36) {
-            throw call.wrong(2, "base out of range");
+            throw call.argumentError(2, "base out of range");
         }
         return Call.result(Call.orNil(Numbers.parse(text, base)));
     }

@@ -24,7 +24,7 @@ public final class CoroutineLibrary {
                 .add("status", call -> Call.result(status(coroutine(call))))
                 .add("wrap", CoroutineLibrary::wrap)
                 .add("yield", call -> {
-                    throw call.machine().leaving(call.arguments());
+                    throw call.machine().yieldException(call.arguments());
                 })
                 .table();
     }
@@ -32,7 +32,7 @@ public final class CoroutineLibrary {
     private static Coroutine create(Call call) {
         Coroutine made = call.machine().coroutine(call.get(1));
         if (made == null) {
-            throw call.wrong(1, "Lua function expected");
+            throw call.argumentError(1, "Lua function expected");
         }
         call.memory().charge(COROUTINE_BYTES);
         return made;
@@ -42,7 +42,7 @@ public final class CoroutineLibrary {
         if (call.get(1) instanceof Coroutine coroutine) {
             return coroutine;
         }
-        throw call.wrong(1, "coroutine expected");
+        throw call.argumentError(1, "coroutine expected");
     }
 
     private static Text status(Coroutine coroutine) {

@@ -43,7 +43,7 @@ final class Format {
             } else {
                 argument++;
                 if (argument > call.count()) {
-                    throw call.wrong(argument, "no value");
+                    throw call.argumentError(argument, "no value");
                 }
                 readOptions();
                 add(next());

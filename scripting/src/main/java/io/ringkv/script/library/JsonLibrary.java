@@ -27,7 +27,7 @@ public final class JsonLibrary {
 
     private static void check(Call call) {
         if (call.count() != 1) {
-            throw call.wrong(1, "expected 1 argument");
+            throw call.argumentError(1, "expected 1 argument");
         }
     }
 }

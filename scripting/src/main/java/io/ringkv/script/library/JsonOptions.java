@@ -79,7 +79,7 @@ public final class JsonOptions {
 
     private static void check(Call call, int countMax) {
         if (call.count() > countMax) {
-            throw call.wrong(countMax + 1, "found too many arguments");
+            throw call.argumentError(countMax + 1, "found too many arguments");
         }
     }
 
@@ -89,7 +89,7 @@ public final class JsonOptions {
         }
         int value = call.integer(index);
         if (value < min || value > max) {
-            throw call.wrong(1, "expected integer between " + min + " and " + max);
+            throw call.argumentError(1, "expected integer between " + min + " and " + max);
         }
         return value;
     }
@@ -103,7 +103,7 @@ public final class JsonOptions {
         }
         String name = call.text(1).toString();
         if (!names.contains(name)) {
-            throw call.wrong(1, "invalid option '" + name + "'");
+            throw call.argumentError(1, "invalid option '" + name + "'");
         }
         return names.indexOf(name);
     }

@@ -159,7 +159,7 @@ final class JsonTokens {
         }
         at = number.end();
         kind = Kind.T_NUMBER;
-        value = Numbers.orNotANumber(number.group());
+        value = Numbers.parseOrNaN(number.group());
     }
 
     private void string() {

@@ -48,7 +48,7 @@ public final class LuaRandom {
         int low = call.count() == 1 ? 1 : call.integer(1);
         int high = call.integer(call.count());
         if (low > high) {
-            throw call.wrong(call.count(), "interval is empty");
+            throw call.argumentError(call.count(), "interval is empty");
         }
         return Call.result(Math.floor(random * (high - low + 1)) + low);
     }

@@ -26,7 +26,7 @@ public final class PackLibrary {
 
     private static Object[] pack(Call call) {
         if (call.count() == 0) {
-            throw call.wrong(0, "MessagePack pack needs input.");
+            throw call.argumentError(0, "MessagePack pack needs input.");
         }
         Bytes packed = new Bytes(call.machine());
         PackEncoder encoder = new PackEncoder(call, packed);

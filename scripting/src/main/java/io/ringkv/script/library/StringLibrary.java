@@ -76,7 +76,7 @@ public final class StringLibrary {
         for (int i = 0; i < bytes.length; i++) {
             int code = call.integer(i + 1);
             if (code < 0 || code > 0xff) {
-                throw call.wrong(i + 1, "invalid value");
+                throw call.argumentError(i + 1, "invalid value");
             }
             bytes[i] = (byte) code;
         }

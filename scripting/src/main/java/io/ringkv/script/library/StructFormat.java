@@ -96,7 +96,7 @@ final class StructFormat {
                     throw call.error("alignment " + alignment + " is not a power of 2");
                 }
             }
-            default -> throw call.wrong(1, "invalid format option '" + option + "'");
+            default -> throw call.argumentError(1, "invalid format option '" + option + "'");
         }
     }
 

@@ -54,7 +54,7 @@ public final class StructLibrary {
                     Text text = call.text(argument++);
                     int length = size == 0 ? text.length() : size;
                     if (text.length() < length) {
-                        throw call.wrong(argument, "string too short");
+                        throw call.argumentError(argument, "string too short");
                     }
                     packed.add(text.bytes(), 0, length);
                     if (format.option() == 's') {
@@ -72,7 +72,7 @@ public final class StructLibrary {
         Text data = call.text(2);
         long offset = call.integer(3, 1) - 1L;
         if (offset < 0) {
-            throw call.wrong(3, "offset must be 1 or greater");
+            throw call.argumentError(3, "offset must be 1 or greater");
         }
         List<Object> values = new ArrayList<>();
         while (format.next()) {
@@ -120,7 +120,7 @@ public final class StructLibrary {
 
     private static void check(Call call, int size, long offset, Text data) {
         if (size < 0 || size > data.length() || offset > data.length() - size) {
-            throw call.wrong(2, "data string too short");
+            throw call.argumentError(2, "data string too short");
         }
     }
 
@@ -144,10 +144,10 @@ public final class StructLibrary {
         while (format.next()) {
             offset += format.padding(offset);
             if (format.option() == 's') {
-                throw call.wrong(1, "option 's' has no fixed size");
+                throw call.argumentError(1, "option 's' has no fixed size");
             }
             if (format.option() == 'c' && format.size() == 0) {
-                throw call.wrong(1, "option 'c0' has no fixed size");
+                throw call.argumentError(1, "option 'c0' has no fixed size");
             }
             if (!Character.isLetterOrDigit(format.option())) {
                 format.control();

@@ -31,7 +31,7 @@ final class Substitution {
         int countMax = call.integer(4, source.length() + 1);
         if (!(replacement instanceof Table || replacement instanceof Function)
                 && Values.asText(replacement) == null) {
-            throw call.wrong(3, "string/function/table expected");
+            throw call.argumentError(3, "string/function/table expected");
         }
         int count = 0;
         int position = 0;

@@ -5,11 +5,11 @@ import java.util.Arrays;
 
 /** A string builder. Its growth is charged to the script's memory and work budgets. */
 public final class Bytes {
-    private static final int FIRST_SIZE = 32;
+    private static final int INITIAL_CAPACITY = 32;
     private static final int LENGTH_MAX = Integer.MAX_VALUE - 64;
 
     private final Machine machine;
-    private byte[] bytes = new byte[FIRST_SIZE];
+    private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int length;
 
     public Bytes(Machine machine) {

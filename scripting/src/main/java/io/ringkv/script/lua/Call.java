@@ -46,7 +46,7 @@ public final class Call {
 
     public Object any(int index) {
         if (index > arguments.length) {
-            throw wrong(index, "value expected");
+            throw argumentError(index, "value expected");
         }
         return arguments[index - 1];
     }
@@ -54,7 +54,7 @@ public final class Call {
     public double number(int index) {
         Double number = Numbers.of(get(index));
         if (number == null) {
-            throw wrongType(index, "number");
+            throw typeError(index, "number");
         }
         return number;
     }
@@ -74,7 +74,7 @@ public final class Call {
     public Text text(int index) {
         Text text = Values.asText(get(index));
         if (text == null) {
-            throw wrongType(index, "string");
+            throw typeError(index, "string");
         }
         return text;
     }
@@ -83,23 +83,23 @@ public final class Call {
         if (get(index) instanceof Table table) {
             return table;
         }
-        throw wrongType(index, "table");
+        throw typeError(index, "table");
     }
 
     public Object function(int index) {
         if (get(index) instanceof Function function) {
             return function;
         }
-        throw wrongType(index, "function");
+        throw typeError(index, "function");
     }
 
-    public LuaError wrongType(int index, String expected) {
+    public LuaError typeError(int index, String expected) {
         String found = index > arguments.length ? "no value" : Values.type(get(index));
-        return wrong(index, expected + " expected, got " + found);
+        return argumentError(index, expected + " expected, got " + found);
     }
 
     /** Returns a "bad argument" error, which names the function as the script called it. */
-    public LuaError wrong(int index, String message) {
+    public LuaError argumentError(int index, String message) {
         Frame caller = machine.frame();
         Names.Name name = byScript && caller != null ? Names.called(caller) : Names.Name.NONE;
         String called = name.name().isEmpty() ? "?" : name.name();
@@ -120,13 +120,13 @@ public final class Call {
 
     /** Returns the source position of the caller at the given stack level; 1 is the direct caller. */
     public String where(int level) {
-        Frame place = byScript ? machine.frame() : null;
+        Frame target = byScript ? machine.frame() : null;
         int left = level - 1;
-        while (place != null && left > 0) {
-            left -= place.tailCalls + 1;
-            place = left < 0 || place.entry ? null : place.caller;
+        while (target != null && left > 0) {
+            left -= target.tailCalls + 1;
+            target = left < 0 || target.calledByLibrary ? null : target.caller;
         }
-        return Machine.where(place);
+        return Machine.where(target);
     }
 
     /** Converts a string or a number to text; anything else to the empty string. */

@@ -21,7 +21,7 @@ final class Calls {
         Object[] arguments = frame.take(a + 1, loop ? a + 3 : b == 0 ? frame.top : a + b);
         machine.work(Machine.CALL_STEPS + arguments.length);
         if (!(called instanceof Function)) {
-            arguments = Values.before(called, arguments);
+            arguments = Values.prepend(called, arguments);
             called = operations.callable(called);
         }
         if (called instanceof Closure function) {
@@ -54,7 +54,7 @@ final class Calls {
         Object[] arguments = frame.take(a + 1, b == 0 ? frame.top : a + b);
         machine.work(Machine.CALL_STEPS + arguments.length);
         leave(frame);
-        Frame next = machine.enter(function, arguments, frame.entry);
+        Frame next = machine.enter(function, arguments, frame.calledByLibrary);
         next.tailCalls = frame.tailCalls + 1;
         return next;
     }

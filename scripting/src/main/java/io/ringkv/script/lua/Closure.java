@@ -5,7 +5,7 @@ final class Closure extends Function {
     final Code code;
     final Upvalue[] upvalues;
     /** The last marking pass of {@link Memory} that visited this function. */
-    int counted;
+    int markedInPass;
 
     Closure(int number, Code code, Upvalue[] upvalues) {
         super(number);

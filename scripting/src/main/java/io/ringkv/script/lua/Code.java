@@ -9,8 +9,8 @@ import org.luaj.vm2.Upvaldesc;
 
 /** A compiled function: LuaJ's prototype, with its constants converted to this interpreter's values. */
 final class Code {
-    private static final long INSTRUCTION = 12;
-    private static final long HEADERS = 300;
+    private static final long INSTRUCTION_BYTES = 12;
+    private static final long OVERHEAD_BYTES = 300;
 
     /** The full source name; {@code chunk} is the shortened name for error messages. */
     final String source;
@@ -23,12 +23,12 @@ final class Code {
     final Code[] inner;
     final Upvaldesc[] upvalues;
     final int parameters;
-    final boolean takesMore;
+    final boolean isVararg;
     final int registers;
     /** The estimated size in bytes. */
     final long size;
     /** The last marking pass of {@link Memory} that visited this code. */
-    int counted;
+    int markedInPass;
 
     private final LocVars[] locals;
 
@@ -40,16 +40,16 @@ final class Code {
         upvalues = compiled.upvalues;
         locals = compiled.locvars;
         parameters = compiled.numparams;
-        takesMore = compiled.is_vararg != 0;
+        isVararg = compiled.is_vararg != 0;
         registers = compiled.maxstacksize;
         if (compiled.k.length > Lua.MAXARG_Bx) {
             throw new LuaError(chunk + ":" + compiled.linedefined + ": constant table overflow");
         }
         constants = new Object[compiled.k.length];
-        long bytes = HEADERS + instructions.length * INSTRUCTION;
+        long bytes = OVERHEAD_BYTES + instructions.length * INSTRUCTION_BYTES;
         for (int i = 0; i < constants.length; i++) {
             constants[i] = value(compiled.k[i]);
-            bytes += constants[i] instanceof Text text ? Text.size(text.length()) : INSTRUCTION;
+            bytes += constants[i] instanceof Text text ? Text.size(text.length()) : INSTRUCTION_BYTES;
         }
         inner = new Code[compiled.p.length];
         for (int i = 0; i < inner.length; i++) {

@@ -17,21 +17,21 @@ public final class Coroutine {
     }
 
     final Closure function;
-    private final int number;
+    private final int id;
 
     State state = State.SUSPENDED;
     /** The frame in which it yielded; null before it starts, and while it runs. */
     @Nullable
-    Frame stopped;
+    Frame suspendedFrame;
 
     /** The nesting depth of library calls when it was resumed. */
     int nested;
 
     /** The last marking pass of {@link Memory} that visited this coroutine. */
-    int counted;
+    int markedInPass;
 
-    Coroutine(int number, Closure function) {
-        this.number = number;
+    Coroutine(int id, Closure function) {
+        this.id = id;
         this.function = function;
     }
 
@@ -39,7 +39,7 @@ public final class Coroutine {
         return state;
     }
 
-    int number() {
-        return number;
+    int id() {
+        return id;
     }
 }

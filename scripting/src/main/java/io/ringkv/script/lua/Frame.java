@@ -10,10 +10,10 @@ final class Frame {
 
     final Closure function;
     final Code code;
-    final Object[] extra;
+    final Object[] varargs;
     final @Nullable Frame caller;
     /** Whether a library function called it, and waits for its results. */
-    final boolean entry;
+    final boolean calledByLibrary;
     /** The call depth, including this frame. */
     final int depth;
 
@@ -24,19 +24,19 @@ final class Frame {
     /** The number of frames that tail calls have replaced with this one. */
     int tailCalls;
 
-    private @Nullable Upvalue open;
+    private @Nullable Upvalue openUpvalues;
 
-    Frame(Closure function, Object[] arguments, @Nullable Frame caller, boolean entry) {
+    Frame(Closure function, Object[] arguments, @Nullable Frame caller, boolean calledByLibrary) {
         this.function = function;
         this.code = function.code;
         this.caller = caller;
-        this.entry = entry;
+        this.calledByLibrary = calledByLibrary;
         depth = caller == null ? 1 : caller.depth + 1;
         int given = Math.min(arguments.length, code.parameters);
         registers = new Object[code.registers];
         System.arraycopy(arguments, 0, registers, 0, given);
         Arrays.fill(registers, given, registers.length, Nil.NIL);
-        extra = code.takesMore && arguments.length > code.parameters
+        varargs = code.isVararg && arguments.length > code.parameters
                 ? Arrays.copyOfRange(arguments, code.parameters, arguments.length)
                 : NONE;
     }
@@ -59,7 +59,7 @@ final class Frame {
         System.arraycopy(values, 0, registers, first, values.length);
         if (grows) {
             // Charged only now that the values are reachable from this frame.
-            memory.charge(top * Memory.REFERENCE);
+            memory.charge(top * Memory.REFERENCE_BYTES);
         }
     }
 
@@ -75,20 +75,20 @@ final class Frame {
     }
 
     Upvalue upvalue(int register) {
-        for (Upvalue each = open; each != null; each = each.next) {
+        for (Upvalue each = openUpvalues; each != null; each = each.next) {
             if (each.register() == register) {
                 return each;
             }
         }
-        Upvalue made = new Upvalue(this, register, open);
-        open = made;
+        Upvalue made = new Upvalue(this, register, openUpvalues);
+        openUpvalues = made;
         return made;
     }
 
     /** Closes the upvalues of all registers from {@code first} upwards. */
     void close(int first) {
         Upvalue kept = null;
-        Upvalue each = open;
+        Upvalue each = openUpvalues;
         while (each != null) {
             Upvalue rest = each.next;
             if (each.register() >= first) {
@@ -99,6 +99,6 @@ final class Frame {
             }
             each = rest;
         }
-        open = kept;
+        openUpvalues = kept;
     }
 }

@@ -2,14 +2,14 @@ package io.ringkv.script.lua;
 
 /** A Lua function value: a {@link Closure} or a library function. */
 public abstract sealed class Function permits Closure, Native {
-    private final int number;
+    private final int id;
 
-    Function(int number) {
-        this.number = number;
+    Function(int id) {
+        this.id = id;
     }
 
     /** A deterministic substitute for the address that Redis would print. */
-    public int number() {
-        return number;
+    public int id() {
+        return id;
     }
 }

@@ -23,7 +23,7 @@ final class Interpreter {
     }
 
     /** Resumes a frame that is suspended in a call, with the results of that call. */
-    Object[] goOn(Frame stopped, Object[] results) {
+    Object[] resume(Frame stopped, Object[] results) {
         calls.deliver(stopped, results);
         return run(stopped);
     }
@@ -79,7 +79,7 @@ final class Interpreter {
                 case Lua.OP_RETURN -> {
                     Object[] results = frame.take(a, b == 0 ? frame.top : a + b - 1);
                     calls.leave(frame);
-                    if (frame.entry || frame.caller == null) {
+                    if (frame.calledByLibrary || frame.caller == null) {
                         return results;
                     }
                     frame = frame.caller;
@@ -141,9 +141,9 @@ final class Interpreter {
             case Lua.OP_CLOSURE -> r[a] = closure(frame, frame.code.inner[instruction >>> 14]);
             case Lua.OP_VARARG -> {
                 if (b == 0) {
-                    frame.putAll(a, frame.extra, machine.memory());
+                    frame.putAll(a, frame.varargs, machine.memory());
                 } else {
-                    frame.put(a, b - 1, frame.extra);
+                    frame.put(a, b - 1, frame.varargs);
                 }
             }
             default -> throw new IllegalStateException("instruction " + instruction);
@@ -229,12 +229,12 @@ final class Interpreter {
                     ? frame.upvalue(described[i].idx)
                     : frame.function.upvalues[described[i].idx];
         }
-        return new Closure(machine.memory().nextNumber(), code, upvalues);
+        return new Closure(machine.memory().nextId(), code, upvalues);
     }
 
     /** Decodes a table's initial size from Lua's "floating point byte": three mantissa bits and an exponent. */
-    private static int size(int written) {
-        int exponent = written >> 3;
-        return exponent == 0 ? written : ((written & 7) + 8) << (exponent - 1);
+    private static int size(int encoded) {
+        int exponent = encoded >> 3;
+        return exponent == 0 ? encoded : ((encoded & 7) + 8) << (exponent - 1);
     }
 }

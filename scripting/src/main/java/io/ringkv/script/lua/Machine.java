@@ -6,10 +6,10 @@ import java.util.function.BooleanSupplier;
 
 /** The Lua virtual machine: calls, errors with source positions, and the limits on instructions, depth and memory. */
 public final class Machine {
-    private static final int STEPS = 5_000;
+    private static final int STEPS_PER_CHECK = 5_000;
     private static final int NESTED_MAX = 199;
     static final int CALL_STEPS = 10;
-    private static final int BYTES_OF_A_STEP = 16;
+    private static final int BYTES_PER_STEP = 16;
     private static final int DEPTH_MAX = 19_998;
 
     /** Converts a caught error to results. */
@@ -22,7 +22,7 @@ public final class Machine {
     private final Operations operations;
     private final Interpreter interpreter;
     private BooleanSupplier stop = () -> false;
-    private int steps = STEPS;
+    private int stepsUntilCheck = STEPS_PER_CHECK;
     private int nested;
     private @Nullable Frame frame;
     private @Nullable Coroutine running;
@@ -45,19 +45,19 @@ public final class Machine {
     public Function load(byte[] source, String chunk, Table globals) {
         memory.charge(source.length * 20L);
         Code code = Compiler.compile(source, chunk, this::work);
-        return new Closure(memory.nextNumber(), code, new Upvalue[] {new Upvalue(globals)});
+        return new Closure(memory.nextId(), code, new Upvalue[] {new Upvalue(globals)});
     }
 
     /** Adopts a script that another machine has loaded and no longer uses. */
     public Function adopt(Function loaded, Table globals) {
         Code code = ((Closure) loaded).code;
-        return new Closure(memory.nextNumber(), code, new Upvalue[] {new Upvalue(globals)});
+        return new Closure(memory.nextId(), code, new Upvalue[] {new Upvalue(globals)});
     }
 
     /** Resets the machine for one compilation or run, with the given abort check. */
-    public void begin(BooleanSupplier toStop) {
-        stop = toStop;
-        steps = STEPS;
+    public void begin(BooleanSupplier abortCheck) {
+        stop = abortCheck;
+        stepsUntilCheck = STEPS_PER_CHECK;
         nested = 0;
         running = null;
         setFrame(null);
@@ -77,18 +77,18 @@ public final class Machine {
         work(CALL_STEPS + arguments.length);
         nested++;
         boolean library = memory.inLibrary();
-        long unfinished = memory.unfinished();
+        long libraryBytes = memory.libraryBytes();
         try {
             if (called instanceof Native function) {
                 return callLibrary(function, arguments, !library);
             }
             if (called instanceof Closure function) {
-                memory.enter(false, unfinished);
+                memory.enter(false, libraryBytes);
                 return interpreter.run(enter(function, arguments, true));
             }
-            return call(operations.callable(called), Values.before(called, arguments));
+            return call(operations.callable(called), Values.prepend(called, arguments));
         } finally {
-            memory.enter(library, unfinished);
+            memory.enter(library, libraryBytes);
             nested--;
         }
     }
@@ -102,9 +102,9 @@ public final class Machine {
             Handler handler, boolean succeeded, Object called, Object... arguments) {
         Frame caller = frame;
         try {
-            return Values.before(succeeded, call(called, arguments));
+            return Values.prepend(succeeded, call(called, arguments));
         } catch (LuaError e) {
-            leaveAll(caller);
+            unwind(caller);
             return handler.handle(e);
         }
     }
@@ -112,7 +112,7 @@ public final class Machine {
     /** Creates a coroutine; null if the function is not a Lua function. */
     public @Nullable Coroutine coroutine(Object function) {
         return function instanceof Closure closure
-                ? new Coroutine(memory.nextNumber(), closure)
+                ? new Coroutine(memory.nextId(), closure)
                 : null;
     }
 
@@ -131,7 +131,7 @@ public final class Machine {
         Coroutine resumer = running;
         Frame outer = frame;
         boolean library = memory.inLibrary();
-        long unfinished = memory.unfinished();
+        long libraryBytes = memory.libraryBytes();
         if (resumer != null) {
             resumer.state = Coroutine.State.NORMAL;
         }
@@ -139,18 +139,18 @@ public final class Machine {
         next.nested = nested;
         next.state = Coroutine.State.RUNNING;
         running = next;
-        memory.enter(false, unfinished);
-        memory.keep(outer);
+        memory.enter(false, libraryBytes);
+        memory.addRoot(outer);
         try {
-            Object[] results = goOn(next, arguments);
+            Object[] results = runCoroutine(next, arguments);
             next.state = Coroutine.State.DEAD;
             return results;
         } catch (Yield yield) {
-            next.stopped = frame;
+            next.suspendedFrame = frame;
             next.state = Coroutine.State.SUSPENDED;
             return yield.values;
         } catch (LuaError e) {
-            leaveAll(null);
+            unwind(null);
             next.state = Coroutine.State.DEAD;
             throw e;
         } finally {
@@ -159,30 +159,30 @@ public final class Machine {
             if (resumer != null) {
                 resumer.state = Coroutine.State.RUNNING;
             }
-            memory.release();
+            memory.removeRoot();
             setFrame(outer);
-            memory.enter(library, unfinished);
+            memory.enter(library, libraryBytes);
         }
     }
 
-    private Object[] goOn(Coroutine next, Object[] arguments) {
-        Frame stopped = next.stopped;
-        next.stopped = null;
+    private Object[] runCoroutine(Coroutine next, Object[] arguments) {
+        Frame stopped = next.suspendedFrame;
+        next.suspendedFrame = null;
         setFrame(stopped);
         return stopped == null
                 ? interpreter.run(enter(next.function, arguments, true))
-                : interpreter.goOn(stopped, arguments);
+                : interpreter.resume(stopped, arguments);
     }
 
     /** Returns the exception to throw in order to yield these values, or an error if yielding is not possible here. */
-    public RuntimeException leaving(Object[] values) {
+    public RuntimeException yieldException(Object[] values) {
         return running == null || nested != running.nested
                 ? new LuaError("attempt to yield across metamethod/C-call boundary")
                 : new Yield(values);
     }
 
     /** Unwinds the frames after an error, up to the frame that catches it. */
-    private void leaveAll(@Nullable Frame caller) {
+    private void unwind(@Nullable Frame caller) {
         for (Frame each = frame; each != null && each != caller; each = each.caller) {
             each.close(0);
         }
@@ -191,12 +191,12 @@ public final class Machine {
 
     Object[] callLibrary(Native function, Object[] arguments, boolean byScript) {
         boolean library = memory.inLibrary();
-        long unfinished = memory.unfinished();
-        memory.enter(true, unfinished);
+        long libraryBytes = memory.libraryBytes();
+        memory.enter(true, libraryBytes);
         try {
             return function.body.call(new Call(this, arguments, byScript));
         } finally {
-            memory.enter(library, unfinished);
+            memory.enter(library, libraryBytes);
         }
     }
 
@@ -216,12 +216,12 @@ public final class Machine {
         for (Object argument : arguments) {
             bytes += argument instanceof Text text ? text.length() : 0;
         }
-        work(bytes / BYTES_OF_A_STEP);
+        work(bytes / BYTES_PER_STEP);
     }
 
     /** Charges the work of comparing two strings. */
     void workOn(Text one, Text other) {
-        work(Math.min(one.length(), other.length()) / (4 * BYTES_OF_A_STEP));
+        work(Math.min(one.length(), other.length()) / (4 * BYTES_PER_STEP));
     }
 
     void setFrame(@Nullable Frame running) {
@@ -237,18 +237,18 @@ public final class Machine {
     /** Charges steps of work. Polls the abort check periodically, and throws {@link Stop} if it is set. */
     public void work(long done) {
         long left = done;
-        while (left >= steps) {
-            left -= steps;
-            steps = STEPS;
+        while (left >= stepsUntilCheck) {
+            left -= stepsUntilCheck;
+            stepsUntilCheck = STEPS_PER_CHECK;
             if (stop.getAsBoolean()) {
                 throw new Stop();
             }
         }
-        steps -= (int) left;
+        stepsUntilCheck -= (int) left;
     }
 
     /** Returns the current source name and line, for the message of an uncaught error. */
-    public String place() {
+    public String location() {
         return frame == null ? "@user_script:0" : frame.code.source + ":" + frame.line();
     }
 
@@ -257,7 +257,7 @@ public final class Machine {
         return new LuaError(memory.inLibrary() ? message : where(frame) + message);
     }
 
-    static String where(@Nullable Frame place) {
-        return place == null ? "" : place.code.chunk + ":" + place.line() + ": ";
+    static String where(@Nullable Frame location) {
+        return location == null ? "" : location.code.chunk + ":" + location.line() + ": ";
     }
 }

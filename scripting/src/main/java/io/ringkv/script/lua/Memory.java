@@ -13,19 +13,19 @@ import java.util.List;
  * fails if that is over three quarters of the limit. So the limit always holds, and marking passes are rare.
  */
 public final class Memory {
-    static final long REFERENCE = 8;
-    private static final long FRAME = 150;
+    static final long REFERENCE_BYTES = 8;
+    private static final long FRAME_BYTES = 150;
 
     private final long bytesMax;
-    private final Deque<Object> uncounted = new ArrayDeque<>();
-    private long sum;
+    private final Deque<Object> markStack = new ArrayDeque<>();
+    private long totalBytes;
     /** Bytes allocated by library functions that are still running, and so not yet reachable. */
-    private long unfinished;
+    private long libraryBytes;
 
     private boolean inLibrary;
-    private int numbers;
-    private int firstNumber;
-    private int counts;
+    private int lastId;
+    private int firstId;
+    private int markPass;
     private @Nullable Frame frame;
     /** The frames that wait for a coroutine, the innermost last. */
     private final List<@Nullable Frame> waiting = new ArrayList<>();
@@ -36,32 +36,32 @@ public final class Memory {
         this.bytesMax = bytesMax;
     }
 
-    int nextNumber() {
-        return ++numbers;
+    int nextId() {
+        return ++lastId;
     }
 
     /** Makes every run start its object ids from the current one, so that a script's result is deterministic. */
-    public void keepNumbers() {
-        firstNumber = numbers;
+    public void freezeBaseId() {
+        firstId = lastId;
     }
 
     /** Starts a run, in which only the globals are reachable. */
-    public void begin(Table of) {
-        numbers = firstNumber;
-        globals = of;
-        sum = 0;
-        unfinished = 0;
+    public void begin(Table globalsTable) {
+        lastId = firstId;
+        globals = globalsTable;
+        totalBytes = 0;
+        libraryBytes = 0;
         inLibrary = false;
         frame = null;
         waiting.clear();
     }
 
-    /** Registers the frame that resumes a coroutine as a root, until {@link #release}. */
-    void keep(@Nullable Frame resumer) {
+    /** Registers the frame that resumes a coroutine as a root, until {@link #removeRoot}. */
+    void addRoot(@Nullable Frame resumer) {
         waiting.add(resumer);
     }
 
-    void release() {
+    void removeRoot() {
         waiting.remove(waiting.size() - 1);
     }
 
@@ -71,15 +71,15 @@ public final class Memory {
 
     /** Returns the size of a closure with the given number of upvalues. */
     static long size(int upvalues) {
-        return FRAME + upvalues * FRAME;
+        return FRAME_BYTES + upvalues * FRAME_BYTES;
     }
 
     static long size(Frame made) {
-        return FRAME + (made.registers.length + made.extra.length) * REFERENCE;
+        return FRAME_BYTES + (made.registers.length + made.varargs.length) * REFERENCE_BYTES;
     }
 
-    long unfinished() {
-        return unfinished;
+    long libraryBytes() {
+        return libraryBytes;
     }
 
     boolean inLibrary() {
@@ -91,16 +91,16 @@ public final class Memory {
      */
     void enter(boolean library, long made) {
         inLibrary = library;
-        unfinished = made;
+        libraryBytes = made;
     }
 
     /** Charges bytes that are about to be allocated. */
     public void charge(long bytes) {
-        sum += bytes;
+        totalBytes += bytes;
         if (inLibrary) {
-            unfinished += bytes;
+            libraryBytes += bytes;
         }
-        if (sum > bytesMax) {
+        if (totalBytes > bytesMax) {
             count(bytes);
         }
     }
@@ -110,25 +110,25 @@ public final class Memory {
     }
 
     private void count(long added) {
-        long held = unfinished + (inLibrary ? 0 : added) + reachable();
+        long held = libraryBytes + (inLibrary ? 0 : added) + reachable();
         if (held > bytesMax - bytesMax / 4) {
             throw new LuaError("not enough memory");
         }
-        sum = held;
+        totalBytes = held;
     }
 
     private long reachable() {
-        counts++;
+        markPass++;
         long found = 0;
         if (globals != null) {
-            uncounted.add(globals);
+            markStack.add(globals);
         }
         found += countFrames(frame);
         for (Frame resumer : waiting) {
             found += countFrames(resumer);
         }
-        while (!uncounted.isEmpty()) {
-            found += count(uncounted.pop());
+        while (!markStack.isEmpty()) {
+            found += count(markStack.pop());
         }
         return found;
     }
@@ -136,22 +136,22 @@ public final class Memory {
     private long countFrames(@Nullable Frame innermost) {
         long found = 0;
         for (Frame each = innermost; each != null; each = each.caller) {
-            found += FRAME + addAll(each.registers) + addAll(each.extra);
-            uncounted.add(each.function);
+            found += FRAME_BYTES + addAll(each.registers) + addAll(each.varargs);
+            markStack.add(each.function);
         }
         return found;
     }
 
     private long count(Object value) {
-        if (value instanceof Text text && text.counted != counts) {
-            text.counted = counts;
+        if (value instanceof Text text && text.markedInPass != markPass) {
+            text.markedInPass = markPass;
             return Text.size(text.length());
         }
-        if (value instanceof Table table && table.counted != counts) {
-            table.counted = counts;
+        if (value instanceof Table table && table.markedInPass != markPass) {
+            table.markedInPass = markPass;
             Table metatable = table.metatable();
             if (metatable != null) {
-                uncounted.add(metatable);
+                markStack.add(metatable);
             }
             for (int i = table.next(0); i > 0; i = table.next(i)) {
                 add(table.keyAt(i));
@@ -159,30 +159,30 @@ public final class Memory {
             }
             return table.size();
         }
-        if (value instanceof Closure closure && closure.counted != counts) {
-            closure.counted = counts;
+        if (value instanceof Closure closure && closure.markedInPass != markPass) {
+            closure.markedInPass = markPass;
             for (Upvalue each : closure.upvalues) {
                 add(each.get());
             }
             return size(closure.upvalues.length) + count(closure.code);
         }
-        if (value instanceof Native function && function.counted != counts) {
-            function.counted = counts;
-            return FRAME + addAll(function.kept);
+        if (value instanceof Native function && function.markedInPass != markPass) {
+            function.markedInPass = markPass;
+            return FRAME_BYTES + addAll(function.captured);
         }
-        if (value instanceof Coroutine coroutine && coroutine.counted != counts) {
-            coroutine.counted = counts;
-            uncounted.add(coroutine.function);
-            return FRAME + countFrames(coroutine.stopped);
+        if (value instanceof Coroutine coroutine && coroutine.markedInPass != markPass) {
+            coroutine.markedInPass = markPass;
+            markStack.add(coroutine.function);
+            return FRAME_BYTES + countFrames(coroutine.suspendedFrame);
         }
         return 0;
     }
 
     private long count(Code code) {
-        if (code.counted == counts) {
+        if (code.markedInPass == markPass) {
             return 0;
         }
-        code.counted = counts;
+        code.markedInPass = markPass;
         return code.size;
     }
 
@@ -190,7 +190,7 @@ public final class Memory {
         for (Object each : values) {
             add(each);
         }
-        return values.length * REFERENCE;
+        return values.length * REFERENCE_BYTES;
     }
 
     private void add(@Nullable Object value) {
@@ -198,7 +198,7 @@ public final class Memory {
                 || value instanceof Table
                 || value instanceof Function
                 || value instanceof Coroutine) {
-            uncounted.push(value);
+            markStack.push(value);
         }
     }
 }

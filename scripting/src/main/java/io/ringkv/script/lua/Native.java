@@ -10,14 +10,14 @@ public final class Native extends Function {
 
     final Body body;
     /** The values that the body captures, so that {@link Memory} can count them. */
-    final Object[] kept;
+    final Object[] captured;
 
     /** The last marking pass of {@link Memory} that visited this function. */
-    int counted;
+    int markedInPass;
 
-    public Native(Memory memory, Body body, Object... kept) {
-        super(memory.nextNumber());
+    public Native(Memory memory, Body body, Object... captured) {
+        super(memory.nextId());
         this.body = body;
-        this.kept = kept;
+        this.captured = captured;
     }
 }

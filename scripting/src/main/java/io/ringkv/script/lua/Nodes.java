@@ -10,7 +10,7 @@ import java.util.Arrays;
  * iterating.
  */
 final class Nodes {
-    static final long ENTRY = 64;
+    static final long ENTRY_BYTES = 64;
     static final Nodes NONE = new Nodes(0);
 
     private final Object[] keys;
@@ -29,12 +29,12 @@ final class Nodes {
         lastFree = size;
     }
 
-    static Nodes ofSize(int least, Memory memory) {
-        if (least == 0) {
+    static Nodes ofSize(int minSize, Memory memory) {
+        if (minSize == 0) {
             return NONE;
         }
-        int size = least == 1 ? 1 : Integer.highestOneBit(least - 1) << 1;
-        memory.charge(size * ENTRY);
+        int size = minSize == 1 ? 1 : Integer.highestOneBit(minSize - 1) << 1;
+        memory.charge(size * ENTRY_BYTES);
         return new Nodes(size);
     }
 
@@ -91,30 +91,30 @@ final class Nodes {
         if (keys.length == 0) {
             return false;
         }
-        int place = mainPosition(key);
-        if (values[place] != NIL) {
+        int position = mainPosition(key);
+        if (values[position] != NIL) {
             int free = free();
             if (free < 0) {
                 return false;
             }
-            int other = mainPosition(keys[place]);
-            if (other == place) {
-                next[free] = next[place];
-                next[place] = free + 1;
-                place = free;
+            int other = mainPosition(keys[position]);
+            if (other == position) {
+                next[free] = next[position];
+                next[position] = free + 1;
+                position = free;
             } else {
-                while (next[other] != place + 1) {
+                while (next[other] != position + 1) {
                     other = next[other] - 1;
                 }
                 next[other] = free + 1;
-                keys[free] = keys[place];
-                values[free] = values[place];
-                next[free] = next[place];
-                next[place] = 0;
+                keys[free] = keys[position];
+                values[free] = values[position];
+                next[free] = next[position];
+                next[position] = 0;
             }
         }
-        keys[place] = key;
-        values[place] = value;
+        keys[position] = key;
+        values[position] = value;
         return true;
     }
 

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Formats and parses numbers exactly as C's printf and strtod do. */
 public final class Numbers {
-    private static final int SHOWN = 14;
+    private static final int TOSTRING_DIGITS = 14;
     private static final double EXACT_MAX = 1e14;
 
     // All quantifiers are possessive, so that long texts are scanned only once.
@@ -24,14 +24,14 @@ public final class Numbers {
 
     /** Formats a number as tostring does. */
     public static String text(double value) {
-        return general(value, SHOWN);
+        return general(value, TOSTRING_DIGITS);
     }
 
     /** As "%.{precision}g". */
     public static String general(double value, int precision) {
         if (Math.abs(value) < EXACT_MAX
                 && value == Math.rint(value)
-                && precision >= SHOWN
+                && precision >= TOSTRING_DIGITS
                 && (value != 0 || 1 / value > 0)) {
             return Long.toString((long) value);
         }
@@ -142,7 +142,7 @@ public final class Numbers {
         return other.group(1).equals("-") ? -value : value;
     }
 
-    public static double orNotANumber(String text) {
+    public static double parseOrNaN(String text) {
         Double number = parse(text);
         return number == null ? Double.NaN : number;
     }

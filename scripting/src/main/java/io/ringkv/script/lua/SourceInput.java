@@ -23,8 +23,8 @@ final class SourceInput extends InputStream {
         if (hidden.get(reads)) {
             reads++;
         }
-        int place = reads++;
-        return place < source.length ? source[place] & 0xff : -1;
+        int position = reads++;
+        return position < source.length ? source[position] & 0xff : -1;
     }
 
     @Override

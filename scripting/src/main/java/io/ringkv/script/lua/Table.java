@@ -13,32 +13,32 @@ import java.util.Arrays;
 public final class Table {
     private static final int ARRAY_BITS_MAX = 26;
     private static final Object[] NONE = {};
-    private static final long ARRAY_ENTRY = 24;
-    private static final long HEADERS = 64;
+    private static final long ARRAY_ENTRY_BYTES = 24;
+    private static final long OVERHEAD_BYTES = 64;
 
     private final Memory memory;
-    private final int number;
+    private final int id;
     private Object[] array = NONE;
     private Nodes nodes = Nodes.NONE;
     private @Nullable Table metatable;
     private boolean readOnly;
     /** The last marking pass of {@link Memory} that visited this table. */
-    int counted;
+    int markedInPass;
 
     public Table(Memory memory) {
         this(memory, 0, 0);
     }
 
-    public Table(Memory memory, int listSize, int otherSize) {
+    public Table(Memory memory, int arraySize, int hashSize) {
         this.memory = memory;
-        this.number = memory.nextNumber();
-        memory.charge(HEADERS);
-        resize(listSize, otherSize);
+        this.id = memory.nextId();
+        memory.charge(OVERHEAD_BYTES);
+        resize(arraySize, hashSize);
     }
 
     /** A deterministic substitute for the address that Redis would print. */
-    public int number() {
-        return number;
+    public int id() {
+        return id;
     }
 
     public @Nullable Table metatable() {
@@ -79,9 +79,9 @@ public final class Table {
     /** Sets a value, ignoring the metatable. The key must be neither nil nor NaN. */
     public void set(Object key, Object value) {
         if (key instanceof Double index) {
-            int place = (int) index.doubleValue();
-            if (place == index && place > 0 && place <= array.length) {
-                array[place - 1] = value;
+            int intKey = (int) index.doubleValue();
+            if (intKey == index && intKey > 0 && intKey <= array.length) {
+                array[intKey - 1] = value;
                 return;
             }
         }
@@ -148,9 +148,9 @@ public final class Table {
             return 0;
         }
         if (key instanceof Double index) {
-            int place = (int) index.doubleValue();
-            if (place == index && place > 0 && place <= array.length) {
-                return place;
+            int intKey = (int) index.doubleValue();
+            if (intKey == index && intKey > 0 && intKey <= array.length) {
+                return intKey;
             }
         }
         int node = nodes.find(key);
@@ -187,28 +187,28 @@ public final class Table {
     }
 
     /** Ensures that the array part has this length. */
-    public void reserve(int listSize) {
-        if (listSize > array.length) {
-            resize(listSize, nodes.size());
+    public void reserve(int arraySize) {
+        if (arraySize > array.length) {
+            resize(arraySize, nodes.size());
         }
     }
 
     long size() {
-        return HEADERS + array.length * ARRAY_ENTRY + nodes.size() * Nodes.ENTRY;
+        return OVERHEAD_BYTES + array.length * ARRAY_ENTRY_BYTES + nodes.size() * Nodes.ENTRY_BYTES;
     }
 
-    private void resize(int listSize, int otherSize) {
+    private void resize(int arraySize, int hashSize) {
         Object[] oldArray = array;
         Nodes oldNodes = nodes;
-        memory.charge(Math.max(0, listSize - oldArray.length) * ARRAY_ENTRY);
-        nodes = Nodes.ofSize(otherSize, memory);
-        if (listSize != oldArray.length) {
-            array = Arrays.copyOf(oldArray, listSize);
-            if (listSize > oldArray.length) {
-                Arrays.fill(array, oldArray.length, listSize, NIL);
+        memory.charge(Math.max(0, arraySize - oldArray.length) * ARRAY_ENTRY_BYTES);
+        nodes = Nodes.ofSize(hashSize, memory);
+        if (arraySize != oldArray.length) {
+            array = Arrays.copyOf(oldArray, arraySize);
+            if (arraySize > oldArray.length) {
+                Arrays.fill(array, oldArray.length, arraySize, NIL);
             }
         }
-        for (int i = listSize; i < oldArray.length; i++) {
+        for (int i = arraySize; i < oldArray.length; i++) {
             if (oldArray[i] != NIL) {
                 set(i + 1, oldArray[i]);
             }
@@ -248,9 +248,9 @@ public final class Table {
 
     private static void count(Object key, int[] counts) {
         if (key instanceof Double index) {
-            int place = (int) index.doubleValue();
-            if (place == index && place > 0 && place <= 1 << ARRAY_BITS_MAX) {
-                counts[32 - Integer.numberOfLeadingZeros(place - 1)]++;
+            int intKey = (int) index.doubleValue();
+            if (intKey == index && intKey > 0 && intKey <= 1 << ARRAY_BITS_MAX) {
+                counts[32 - Integer.numberOfLeadingZeros(intKey - 1)]++;
             }
         }
     }

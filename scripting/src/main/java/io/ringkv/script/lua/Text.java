@@ -5,14 +5,14 @@ import java.util.Arrays;
 
 /** A Lua string: arbitrary bytes. It uses Lua's hash function, because that determines a table's iteration order. */
 public final class Text implements Comparable<Text> {
-    private static final int HEADERS = 48;
+    private static final int OVERHEAD_BYTES = 48;
 
     public static final Text EMPTY = new Text(new byte[0]);
 
     private final byte[] bytes;
     private int hash;
     /** The last marking pass of {@link Memory} that visited this string. */
-    int counted;
+    int markedInPass;
 
     /** @param bytes are not copied, and must not change */
     public Text(byte[] bytes) {
@@ -36,7 +36,7 @@ public final class Text implements Comparable<Text> {
     }
 
     static long size(long length) {
-        return HEADERS + length;
+        return OVERHEAD_BYTES + length;
     }
 
     @Override

@@ -15,10 +15,10 @@ final class Tokens {
     private final LongConsumer work;
     private final BitSet hidden = new BitSet();
     /** The start, line and message of the first lexical error. */
-    private int wrongStart;
+    private int errorStart;
 
-    private int wrongLine;
-    private String wrong = "";
+    private int errorLine;
+    private String error = "";
 
     private int at;
     private int tokenStart;
@@ -28,15 +28,15 @@ final class Tokens {
     Tokens(byte[] source, LongConsumer work) {
         this.source = source;
         this.work = work;
-        while (wrong.isEmpty() && next()) {
+        while (error.isEmpty() && next()) {
             // Scan up to the first lexical error.
         }
     }
 
     /** Throws the first lexical error if it starts before {@code end}. */
     void check(String name, int end) {
-        if (!wrong.isEmpty() && wrongStart < end) {
-            throw new LuaError(name + ":" + wrongLine + ": " + wrong);
+        if (!error.isEmpty() && errorStart < end) {
+            throw new LuaError(name + ":" + errorLine + ": " + error);
         }
     }
 
@@ -104,7 +104,7 @@ final class Tokens {
         return at < source.length ? source[at] : -1;
     }
 
-    private int following() {
+    private int peek() {
         return at + 1 < source.length ? source[at + 1] : -1;
     }
 
@@ -119,7 +119,7 @@ final class Tokens {
         while (at < source.length) {
             if (source[at] >= 0 && source[at] <= ' ') {
                 advance();
-            } else if (current() == '-' && following() == '-') {
+            } else if (current() == '-' && peek() == '-') {
                 at += 2;
                 if (current() != '[' || !longText("unfinished long comment")) {
                     while (at < source.length && current() != '\n' && current() != '\r') {
@@ -138,7 +138,7 @@ final class Tokens {
         int first = current();
         if (isWord(first) && !isDigit(first)) {
             skipWord();
-        } else if (isDigit(first) || (first == '.' && isDigit(following()))) {
+        } else if (isDigit(first) || (first == '.' && isDigit(peek()))) {
             number(start);
         } else if (first == '"' || first == '\'') {
             string(start, first);
@@ -146,7 +146,7 @@ final class Tokens {
             return;
         } else if (first == '[' && current() == '=') {
             at++;
-            wrong("invalid long string delimiter", text(start, at));
+            error("invalid long string delimiter", text(start, at));
         } else {
             at = start + 1;
             if (first == '.') {
@@ -163,12 +163,12 @@ final class Tokens {
         while (isDigit(current()) || current() == '.') {
             at++;
         }
-        if ((current() == 'e' || current() == 'E') && (following() == '+' || following() == '-')) {
+        if ((current() == 'e' || current() == 'E') && (peek() == '+' || peek() == '-')) {
             at += 2;
         }
         skipWord();
         if (Numbers.parse(text(start, at)) == null) {
-            wrong("malformed number", text(start, at));
+            error("malformed number", text(start, at));
         }
     }
 
@@ -176,12 +176,12 @@ final class Tokens {
         at++;
         while (current() != quote) {
             if (at >= source.length - 1) {
-                wrong("unfinished string", END);
+                error("unfinished string", END);
                 at = source.length;
                 return;
             }
             if (current() == '\n' || current() == '\r') {
-                wrong("unfinished string", text(start, at));
+                error("unfinished string", text(start, at));
                 return;
             }
             if (current() == '\\') {
@@ -194,7 +194,7 @@ final class Tokens {
     }
 
     private void escape(int start) {
-        if (following() == 'x' || following() == 'z') {
+        if (peek() == 'x' || peek() == 'z') {
             hidden.set(at);
         }
         at++;
@@ -206,9 +206,9 @@ final class Tokens {
             at++;
         }
         if (code > 0xff) {
-            wrong("escape sequence too large", text(start, at - digits - 1));
+            error("escape sequence too large", text(start, at - digits - 1));
         } else if (digits == 0) {
-            boolean twoBytes = current() == '\r' && following() == '\n';
+            boolean twoBytes = current() == '\r' && peek() == '\n';
             advance();
             if (twoBytes) {
                 advance();
@@ -230,7 +230,7 @@ final class Tokens {
         String close = "]" + "=".repeat(at - start - 1) + "]";
         while (!closes(close)) {
             if (at >= source.length) {
-                wrong(unfinished, END);
+                error(unfinished, END);
                 return true;
             }
             advance();
@@ -248,11 +248,11 @@ final class Tokens {
         return true;
     }
 
-    private void wrong(String what, String near) {
-        if (wrong.isEmpty()) {
-            wrong = what + " near '" + near + "'";
-            wrongStart = tokenStart;
-            wrongLine = line;
+    private void error(String what, String near) {
+        if (error.isEmpty()) {
+            error = what + " near '" + near + "'";
+            errorStart = tokenStart;
+            errorLine = line;
         }
     }
 

@@ -16,7 +16,7 @@ public final class Values {
                 || ((left instanceof Text || left instanceof Boolean) && left.equals(right));
     }
 
-    static Object[] before(Object first, Object[] rest) {
+    static Object[] prepend(Object first, Object[] rest) {
         Object[] all = new Object[rest.length + 1];
         all[0] = first;
         System.arraycopy(rest, 0, all, 1, rest.length);
@@ -26,12 +26,12 @@ public final class Values {
     /** Returns the id that substitutes for the address of a table, function or coroutine. */
     public static int number(Object value) {
         if (value instanceof Table table) {
-            return table.number();
+            return table.id();
         }
         if (value instanceof Coroutine coroutine) {
-            return coroutine.number();
+            return coroutine.id();
         }
-        return value instanceof Function function ? function.number() : 0;
+        return value instanceof Function function ? function.id() : 0;
     }
 
     public static boolean isTrue(Object value) {
