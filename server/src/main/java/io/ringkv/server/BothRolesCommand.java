@@ -71,24 +71,24 @@ public final class BothRolesCommand implements ServerCommand {
     public void check(Problems problems) {
         List<Peer> all = coordinator.peers(problems, Port.COORDINATOR_BEHIND);
         problems.name("--id", id);
-        Peer listed = CoordinatorOptions.listed(problems, all, id);
+        Peer self = CoordinatorOptions.listed(problems, all, id);
         Listen process = listen.read(
                 problems,
-                listed == null ? new Address(Address.LOOPBACK, Address.FIRST_PORT) : listed.given(),
+                self == null ? new Address(Address.LOOPBACK, Address.FIRST_PORT) : self.given(),
                 "ringkv-" + id);
-        Listen beside = beside(problems, process, listed);
+        Listen coordinatorListen = coordinatorListen(problems, process, self);
         settings = new BothSettings(
                 process.dataDir(),
                 coordinator.read(
                         problems,
-                        new CoordinatorOptions.ProcessIdentity(id, all, process, beside, copies(all.size()))),
+                        new CoordinatorOptions.ProcessIdentity(id, all, process, coordinatorListen, replicaCount(all.size()))),
                 node.read(
                         problems,
                         id,
                         process.below("node", process.port(), process.advertise()),
-                        Nearest.of(beside, all, listed)));
-        if (node.needsRedisPort(beside.port())) {
-            problems.add("--redis-port=" + beside.port()
+                        CoordinatorOrder.of(coordinatorListen, all, self)));
+        if (node.needsRedisPort(coordinatorListen.port())) {
+            problems.add("--redis-port=" + coordinatorListen.port()
                     + " is also the --coordinator-port; choose another");
         }
     }
@@ -96,20 +96,20 @@ public final class BothRolesCommand implements ServerCommand {
     /**
      * Returns the initial replica count: the number of servers, up to three. Servers that join later do not change it.
      */
-    private static int copies(int servers) {
+    private static int replicaCount(int servers) {
         return Math.max(1, Math.min(REPLICAS_MAX, servers));
     }
 
     /** Returns where the coordinator of this process listens. */
-    private Listen beside(Problems problems, Listen process, @Nullable Peer listed) {
-        if (listed != null) {
-            listed.checkPort(problems, "--coordinator-port", coordinatorPort);
-            return process.below("coordinator", listed.coordinator().port(), listed.coordinator());
+    private Listen coordinatorListen(Problems problems, Listen process, @Nullable Peer self) {
+        if (self != null) {
+            self.checkPort(problems, "--coordinator-port", coordinatorPort);
+            return process.below("coordinator", self.coordinator().port(), self.coordinator());
         }
         int port = port(problems, process.port());
-        Address told = process.advertise();
+        Address advertised = process.advertise();
         return process.below(
-                "coordinator", port, told == null ? null : new Address(told.host(), port));
+                "coordinator", port, advertised == null ? null : new Address(advertised.host(), port));
     }
 
     private int port(Problems problems, int processPort) {
@@ -134,7 +134,7 @@ public final class BothRolesCommand implements ServerCommand {
         ServerDirectory.prepareForBoth(checked.dataDir());
         boolean needsSecret =
                 !listen.hasSecretFile() && checked.coordinator().peers().isEmpty();
-        Optional<Path> secret = needsSecret ? OwnSecret.in(checked.dataDir()) : Optional.empty();
+        Optional<Path> secret = needsSecret ? OwnSecret.loadOrCreate(checked.dataDir()) : Optional.empty();
         return BothRoles.start(secret.map(this::withSecret).orElse(checked), onFailure);
     }
 

@@ -24,7 +24,7 @@ final class OwnSecret {
      * Returns the secret file, which is created for a new directory. A directory of an earlier release gets none,
      * because nodes may have joined without a secret.
      */
-    static Optional<Path> in(Path dataDir) throws IOException {
+    static Optional<Path> loadOrCreate(Path dataDir) throws IOException {
         Path file = dataDir.resolve("secret");
         if (!ServerDirectory.isBegun(dataDir) && !Files.exists(file)) {
             byte[] random = new byte[BYTES];

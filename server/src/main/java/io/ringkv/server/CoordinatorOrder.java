@@ -14,25 +14,25 @@ import java.util.List;
  * Orders the coordinators for a node that shares its process with one of them. The local one comes first, because it
  * knows the leader.
  */
-final class Nearest {
+final class CoordinatorOrder {
 
-    private Nearest() {}
+    private CoordinatorOrder() {}
 
     /**
-     * @param beside where the local coordinator listens
-     * @param listed the local coordinator's entry in the peers, or null if it is the only one
+     * @param local where the local coordinator listens
+     * @param self the local coordinator's entry in the peers, or null if it is the only one
      */
-    static List<Endpoint> of(Listen beside, List<Peer> all, @Nullable Peer listed) {
-        List<Endpoint> nearest = new ArrayList<>();
-        nearest.add(new Endpoint(
-                Address.isWildcard(beside.host()) ? Address.LOOPBACK : beside.host(),
-                beside.port()));
+    static List<Endpoint> of(Listen local, List<Peer> all, @Nullable Peer self) {
+        List<Endpoint> ordered = new ArrayList<>();
+        ordered.add(new Endpoint(
+                Address.isWildcard(local.host()) ? Address.LOOPBACK : local.host(),
+                local.port()));
         for (Peer peer : all) {
-            if (!peer.equals(listed)) {
-                nearest.add(new Endpoint(
+            if (!peer.equals(self)) {
+                ordered.add(new Endpoint(
                         peer.coordinator().host(), peer.coordinator().port()));
             }
         }
-        return nearest;
+        return ordered;
     }
 }
