@@ -42,7 +42,7 @@ record Ban(String what, Predicate<Use> matches, String instead) {
      * Bans the overloads with at most this many parameters. The longer overloads let the caller pass what the short
      * ones choose nondeterministically.
      */
-    static Ban shortForms(String type, List<String> members, int parametersMax, String instead) {
+    static Ban shortOverloads(String type, List<String> members, int parametersMax, String instead) {
         return new Ban(
                 String.format(
                         Locale.ROOT,
@@ -60,15 +60,15 @@ record Ban(String what, Predicate<Use> matches, String instead) {
         return use.where() + ": " + what + " is banned here; use instead: " + instead;
     }
 
-    static List<Use> usesOf(JavaClass user) {
+    static List<Use> usesOf(JavaClass origin) {
         List<Use> uses = new ArrayList<>();
-        user.getDirectDependenciesFromSelf()
+        origin.getDirectDependenciesFromSelf()
                 .forEach(dependency -> uses.add(new Use(
                         dependency.getTargetClass().getBaseComponentType().getName(),
                         NO_MEMBER,
                         0,
                         dependency.getDescription())));
-        user.getAccessesFromSelf().forEach(access -> uses.add(use(access)));
+        origin.getAccessesFromSelf().forEach(access -> uses.add(use(access)));
         return uses;
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 final class CoreBans {
 
     private static final String NOW = "the time that the core is handed with each message and tick";
-    private static final String CHANCE =
+    private static final String RANDOMNESS =
             "the seeded generator that the core is handed at its creation";
     private static final String ORDERED_MAP = "TreeMap, LinkedHashMap or EnumMap";
     private static final String ORDERED_SET = "TreeSet, LinkedHashSet, EnumSet or List.of";
@@ -50,12 +50,12 @@ final class CoreBans {
             Ban.inPackage("java.io", PORT + "; for errors, an exception of ours"),
             Ban.inPackage("java.nio.file", PORT),
             Ban.inPackage("java.nio.channels", PORT),
-            Ban.members("java.lang.Math", List.of("random"), CHANCE),
-            Ban.type("java.util.Random", CHANCE),
-            Ban.type("java.security.SecureRandom", CHANCE),
-            Ban.shortForms("java.util.SplittableRandom", List.of("<init>"), 0, CHANCE),
-            Ban.members("java.util.UUID", List.of("randomUUID"), CHANCE),
-            Ban.members("java.util.Collections", List.of("shuffle"), CHANCE),
+            Ban.members("java.lang.Math", List.of("random"), RANDOMNESS),
+            Ban.type("java.util.Random", RANDOMNESS),
+            Ban.type("java.security.SecureRandom", RANDOMNESS),
+            Ban.shortOverloads("java.util.SplittableRandom", List.of("<init>"), 0, RANDOMNESS),
+            Ban.members("java.util.UUID", List.of("randomUUID"), RANDOMNESS),
+            Ban.members("java.util.Collections", List.of("shuffle"), RANDOMNESS),
             Ban.members("java.lang.System", List.of("identityHashCode"), "an id of its own"),
             Ban.members(
                     "java.lang.System",
@@ -77,8 +77,8 @@ final class CoreBans {
                             "toUnmodifiableMap",
                             "groupingByConcurrent"),
                     COLLECTED),
-            Ban.shortForms("java.util.stream.Collectors", List.of("toMap"), 3, COLLECTED),
-            Ban.shortForms("java.util.stream.Collectors", List.of("groupingBy"), 2, COLLECTED),
+            Ban.shortOverloads("java.util.stream.Collectors", List.of("toMap"), 3, COLLECTED),
+            Ban.shortOverloads("java.util.stream.Collectors", List.of("groupingBy"), 2, COLLECTED),
             Ban.inPackage("org.slf4j", "an event in the outbox; the module's main logs it"));
 
     static final ArchRule RULE = ArchRuleDefinition.classes()
@@ -91,11 +91,11 @@ final class CoreBans {
     private static ArchCondition<JavaClass> useNothingBanned() {
         return new ArchCondition<>("use no clock, thread, socket, file, chance or hash order") {
             @Override
-            public void check(JavaClass user, ConditionEvents events) {
-                for (Ban.Use use : Ban.usesOf(user)) {
+            public void check(JavaClass origin, ConditionEvents events) {
+                for (Ban.Use use : Ban.usesOf(origin)) {
                     for (Ban ban : BANS) {
                         if (ban.matches().test(use)) {
-                            events.add(SimpleConditionEvent.violated(user, ban.message(use)));
+                            events.add(SimpleConditionEvent.violated(origin, ban.message(use)));
                         }
                     }
                 }

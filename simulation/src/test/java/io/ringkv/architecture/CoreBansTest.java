@@ -19,7 +19,7 @@ class CoreBansTest {
     private static final List<String> REPORT = report(BreaksEveryBan.class);
 
     @Test
-    void no_core_touches_a_clock_a_thread_a_socket_a_file_chance_or_hash_order() {
+    void no_core_uses_a_clock_a_thread_a_socket_a_file_randomness_or_hash_order() {
         CoreBans.RULE.check(Modules.MAIN_CLASSES);
     }
 

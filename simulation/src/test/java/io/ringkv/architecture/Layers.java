@@ -28,17 +28,17 @@ final class Layers {
             resideInAPackage("io.netty.handler.codec.redis..").as("Netty's codec for Redis");
 
     static final List<ArchRule> RULES = List.of(
-            moduleSees("hashing"),
-            moduleSees("protocol", "hashing"),
-            moduleSees("redis", "hashing", "protocol"),
-            moduleSees("transport", "protocol", "redis"),
-            moduleSees("http", "protocol", "transport"),
-            moduleSees("coordinator", "hashing", "protocol", "transport", "http"),
-            moduleSees("script"),
-            moduleSees("node", "hashing", "protocol", "redis", "script", "transport", "http"),
-            moduleSees("client", "hashing", "protocol", "redis", "transport"),
-            moduleSees("grpc", "protocol", "transport", "client"),
-            moduleSees(
+            mayDependOn("hashing"),
+            mayDependOn("protocol", "hashing"),
+            mayDependOn("redis", "hashing", "protocol"),
+            mayDependOn("transport", "protocol", "redis"),
+            mayDependOn("http", "protocol", "transport"),
+            mayDependOn("coordinator", "hashing", "protocol", "transport", "http"),
+            mayDependOn("script"),
+            mayDependOn("node", "hashing", "protocol", "redis", "script", "transport", "http"),
+            mayDependOn("client", "hashing", "protocol", "redis", "transport"),
+            mayDependOn("grpc", "protocol", "transport", "client"),
+            mayDependOn(
                     "simulation",
                     "hashing",
                     "protocol",
@@ -46,7 +46,7 @@ final class Layers {
                     "coordinator",
                     "node",
                     "client"),
-            coresSeeNoSurroundings(),
+            coresUseNoIo(),
             onlyIn("io.ringkv.node.store..", resideInAPackage("org.rocksdb..")),
             onlyIn("io.ringkv.coordinator.log..", resideInAPackage("org.apache.ratis..")),
             onlyIn("io.ringkv.http..", resideInAPackage("io.prometheus..")),
@@ -65,8 +65,8 @@ final class Layers {
 
     private Layers() {}
 
-    private static ArchRule moduleSees(String module, String... others) {
-        String[] seen = Stream.concat(Stream.of(module), Stream.of(others))
+    private static ArchRule mayDependOn(String module, String... others) {
+        String[] allowed = Stream.concat(Stream.of(module), Stream.of(others))
                 .map(Layers::packagesOf)
                 .toArray(String[]::new);
         return noClasses()
@@ -74,11 +74,11 @@ final class Layers {
                 .resideInAPackage(packagesOf(module))
                 .should()
                 .dependOnClassesThat(
-                        resideInAPackage("io.ringkv..").and(not(resideInAnyPackage(seen))))
+                        resideInAPackage("io.ringkv..").and(not(resideInAnyPackage(allowed))))
                 .as(module + " sees of ours " + (others.length == 0 ? "nothing" : List.of(others)));
     }
 
-    private static ArchRule coresSeeNoSurroundings() {
+    private static ArchRule coresUseNoIo() {
         return noClasses()
                 .that()
                 .resideInAPackage("io.ringkv..core..")
@@ -89,17 +89,17 @@ final class Layers {
                 .as("cores see no transport, store, log, nor Netty beyond its buffers");
     }
 
-    private static ArchRule onlyIn(String place, DescribedPredicate<JavaClass> library) {
-        return onlyIn(List.of(place), library);
+    private static ArchRule onlyIn(String allowedPackage, DescribedPredicate<JavaClass> library) {
+        return onlyIn(List.of(allowedPackage), library);
     }
 
-    private static ArchRule onlyIn(List<String> places, DescribedPredicate<JavaClass> library) {
+    private static ArchRule onlyIn(List<String> allowedPackages, DescribedPredicate<JavaClass> library) {
         return noClasses()
                 .that()
-                .resideOutsideOfPackages(places.toArray(String[]::new))
+                .resideOutsideOfPackages(allowedPackages.toArray(String[]::new))
                 .should()
                 .dependOnClassesThat(library)
-                .as("only " + String.join(" and ", places) + " see " + library.getDescription());
+                .as("only " + String.join(" and ", allowedPackages) + " see " + library.getDescription());
     }
 
     private static String packagesOf(String module) {

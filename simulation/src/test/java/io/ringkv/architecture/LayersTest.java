@@ -37,13 +37,13 @@ class LayersTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    void every_module_sees_only_what_it_may(ArchRule rule) {
+    void every_module_has_only_allowed_dependencies(ArchRule rule) {
         rule.check(Modules.MAIN_CLASSES);
     }
 
     @ParameterizedTest
     @MethodSource("rules")
-    void a_class_that_sees_more_is_reported(ArchRule rule) {
+    void a_forbidden_dependency_is_reported(ArchRule rule) {
         assertThat(rule.evaluate(TRESPASSERS).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("Trespasser"));
     }
@@ -51,8 +51,8 @@ class LayersTest {
     static List<ArchRule> rules() {
         return Stream.of(
                         Layers.RULES.stream(),
-                        Rooms.ALL.stream().map(Rooms::ordered),
-                        Rooms.ALL.stream().map(Rooms::closed))
+                        PackageOrder.ALL.stream().map(PackageOrder::orderRule),
+                        PackageOrder.ALL.stream().map(PackageOrder::encapsulationRule))
                 .flatMap(rules -> rules)
                 .toList();
     }

@@ -9,7 +9,7 @@ final class Modules {
 
     static final JavaClasses MAIN_CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(place -> !place.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.ringkv");
 
     private Modules() {}

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  *
  * @param root the parent package
  * @param names the simple names of the subpackages
- * @param open the subpackages that other modules may use, in addition to the root
+ * @param exported the subpackages that other modules may use, in addition to the root
  */
-record Rooms(String root, List<String> names, List<String> open) {
-    static final List<Rooms> ALL = List.of(
-            new Rooms(
+record PackageOrder(String root, List<String> names, List<String> exported) {
+    static final List<PackageOrder> ALL = List.of(
+            new PackageOrder(
                     "io.ringkv.node.core",
                     List.of(
                             "config",
@@ -50,7 +50,7 @@ record Rooms(String root, List<String> names, List<String> open) {
                             "backup",
                             "follow"),
                     List.of("config", "gossip", "coordinator")),
-            new Rooms(
+            new PackageOrder(
                     "io.ringkv.coordinator.core",
                     List.of(
                             "metadata",
@@ -64,7 +64,7 @@ record Rooms(String root, List<String> names, List<String> open) {
                             "users",
                             "status"),
                     List.of("metadata")),
-            new Rooms(
+            new PackageOrder(
                     "io.ringkv.client.command",
                     List.of(
                             "output",
@@ -80,12 +80,12 @@ record Rooms(String root, List<String> names, List<String> open) {
                             "help",
                             "line"),
                     List.of("invocation")),
-            new Rooms(
+            new PackageOrder(
                     "io.ringkv.node",
                     List.of("port", "store", "directory", "core", "server"),
                     List.of("port", "store", "core", "server")),
-            new Rooms("io.ringkv.redis", List.of("wire", "command", "types", "session", "server", "upgrade"), List.of("wire", "command", "session", "upgrade")),
-            new Rooms("io.ringkv.simulation",
+            new PackageOrder("io.ringkv.redis", List.of("wire", "command", "types", "session", "server", "upgrade"), List.of("wire", "command", "session", "upgrade")),
+            new PackageOrder("io.ringkv.simulation",
                     List.of(
                             "settings",
                             "history",
@@ -103,42 +103,42 @@ record Rooms(String root, List<String> names, List<String> open) {
         return String.join(".", List.of(root.split("\\.")).subList(0, 3));
     }
 
-    ArchRule closed() {
-        String[] seen = Stream.concat(
-                        Stream.of(root), open.stream().map(name -> root + "." + name + ".."))
+    ArchRule encapsulationRule() {
+        String[] visible = Stream.concat(
+                        Stream.of(root), exported.stream().map(name -> root + "." + name + ".."))
                 .toArray(String[]::new);
         return ArchRuleDefinition.noClasses()
                 .that()
                 .resideOutsideOfPackage(module() + "..")
                 .should()
                 .dependOnClassesThat(
-                        resideInAPackage(root + "..").and(not(resideInAnyPackage(seen))))
-                .as("other modules see of " + root + " only itself and " + open);
+                        resideInAPackage(root + "..").and(not(resideInAnyPackage(visible))))
+                .as("other modules see of " + root + " only itself and " + exported);
     }
 
-    ArchRule ordered() {
+    ArchRule orderRule() {
         return ArchRuleDefinition.classes()
                 .that()
                 .resideInAPackage(root + "..")
-                .should(seeOnlyRoomsBefore())
+                .should(dependOnlyOnEarlierPackages())
                 .as("packages of " + root + " see only those before them in " + names);
     }
 
-    private ArchCondition<JavaClass> seeOnlyRoomsBefore() {
+    private ArchCondition<JavaClass> dependOnlyOnEarlierPackages() {
         return new ArchCondition<>("see only the packages before their own") {
             @Override
-            public void check(JavaClass user, ConditionEvents events) {
-                int place = place(user);
-                if (place < 0) {
+            public void check(JavaClass origin, ConditionEvents events) {
+                int rank = rank(origin);
+                if (rank < 0) {
                     events.add(SimpleConditionEvent.violated(
-                            user,
-                            user.getName() + " is in a package that has no place in the order"));
+                            origin,
+                            origin.getName() + " is in a package that has no place in the order"));
                 }
-                for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+                for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                     JavaClass used = dependency.getTargetClass().getBaseComponentType();
-                    if (isInside(used) && place(used) > place) {
+                    if (isInside(used) && rank(used) > rank) {
                         events.add(
-                                SimpleConditionEvent.violated(user, dependency.getDescription()));
+                                SimpleConditionEvent.violated(origin, dependency.getDescription()));
                     }
                 }
             }
@@ -153,8 +153,8 @@ record Rooms(String root, List<String> names, List<String> open) {
      * Returns the index of the class's package in the order; the number of packages for the root, or -1 if it is not
      * listed.
      */
-    private int place(JavaClass one) {
-        String below = one.getPackageName().substring(root.length());
+    private int rank(JavaClass type) {
+        String below = type.getPackageName().substring(root.length());
         return below.isEmpty() ? names.size() : names.indexOf(below.split("\\.", 3)[1]);
     }
 }
