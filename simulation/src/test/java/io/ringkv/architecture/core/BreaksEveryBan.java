@@ -79,7 +79,7 @@ public final class BreaksEveryBan {
                 Calendar.getInstance());
     }
 
-    private static List<Object> chances() {
+    private static List<Object> randomness() {
         List<Object> list = new ArrayList<>();
         Collections.shuffle(list, new Random(1));
         list.add(Math.random());
