@@ -17,12 +17,12 @@ import java.util.TreeMap;
 /** The state that a cluster must reach within {@link #boundNanos} after the last fault: all replicas are identical. */
 final class Convergence {
     private static final long SECOND = 1_000_000_000L;
-    private static final long BACK_NANOS_MAX = 8 * SECOND;
+    private static final long DOWNTIME_NANOS_MAX = 8 * SECOND;
     private static final long RESTART_WAIT_NANOS = 60 * SECOND;
     private static final long NODE_TIMEOUT_NANOS = 3 * SECOND;
-    private static final int PARTS = SlotSet.SLOTS / 512;
-    private static final long MOVES_NANOS = 2 * (2 * SECOND + PARTS * SECOND);
-    private static final long FIRST_JUDGEMENT_NANOS = NODE_TIMEOUT_NANOS + 2 * SECOND;
+    private static final int MOVE_BATCHES = SlotSet.SLOTS / 512;
+    private static final long MOVES_NANOS = 2 * (2 * SECOND + MOVE_BATCHES * SECOND);
+    private static final long GRACE_PERIOD_NANOS = NODE_TIMEOUT_NANOS + 2 * SECOND;
 
     private final SimSettings settings;
     private final SimCluster cluster;
@@ -46,13 +46,13 @@ final class Convergence {
                 * 21
                 * network.delayNanosMax()
                 * (network.slowNode() == 0 ? 1 : network.slowFactor());
-        return BACK_NANOS_MAX
+        return DOWNTIME_NANOS_MAX
                 + network.silentBreakNanos()
-                + FIRST_JUDGEMENT_NANOS
+                + GRACE_PERIOD_NANOS
                 + RESTART_WAIT_NANOS
                 + 2 * NODE_TIMEOUT_NANOS
                 + MOVES_NANOS
-                + (40 + 6 * PARTS) * roundTrip;
+                + (40 + 6 * MOVE_BATCHES) * roundTrip;
     }
 
     boolean everySlotServed() {
@@ -67,49 +67,49 @@ final class Convergence {
     boolean reached() {
         return everySlotServed()
                 && cluster.replicas().unequalSlot() < 0
-                && nothingInDoubt()
-                && nothingUnderWay()
+                && hasNoSuspectSlots()
+                && hasNoBacklog()
                 && cluster.coordinators().slotsToMove() == 0;
     }
 
-    private boolean nothingInDoubt() {
+    private boolean hasNoSuspectSlots() {
         return cluster.nodes().stream().allMatch(node -> cluster.core(node).doubtfulSlots() == 0);
     }
 
-    private boolean nothingUnderWay() {
+    private boolean hasNoBacklog() {
         return cluster.nodes().stream()
                 .allMatch(node -> cluster.core(node).backlog().isEmpty());
     }
 
     /** Thrown if two replicas of a slot are at the same log position in its term, but hold different data. */
-    static final class Differing extends RuntimeException {
+    static final class ReplicaMismatch extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Differing(String what) {
+        ReplicaMismatch(String what) {
             super("replicas differ: " + what);
         }
     }
 
-    /** Throws {@link Differing} if replicas differ. Replicas that are still catching up are ignored. */
+    /** Throws {@link ReplicaMismatch} if replicas differ. Replicas that are still catching up are ignored. */
     void requireEqualInSync() {
         int slot = cluster.replicas().differingSlot();
         if (slot >= 0) {
-            throw new Differing("slot " + slot + "; " + why());
+            throw new ReplicaMismatch("slot " + slot + "; " + diagnosis());
         }
     }
 
-    /** Throws {@link Differing} if a scrub repaired anything, because no injected fault corrupts rows silently. */
+    /** Throws {@link ReplicaMismatch} if a scrub repaired anything, because no injected fault corrupts rows silently. */
     void requireNothingRepaired() {
         if (cluster.differing() > 0) {
-            throw new Differing("scrubs found " + cluster.differing() + " replicas that differ");
+            throw new ReplicaMismatch("scrubs found " + cluster.differing() + " replicas that differ");
         }
     }
 
-    /** Throws {@link Differing} if two replicas of a slot differ in any byte. */
+    /** Throws {@link ReplicaMismatch} if two replicas of a slot differ in any byte. */
     void requireEqualBytes() {
         View view = cluster.view();
         for (RowSpace space : List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE)) {
-            Map<String, String> whole = new TreeMap<>();
+            Map<String, String> allRows = new TreeMap<>();
             for (SimHost node : cluster.nodes()) {
                 cluster.disks().rows(node, space).forEach((key, row) -> {
                     int slot = Integer.parseInt(key.substring(0, key.indexOf(' ')));
@@ -117,47 +117,47 @@ final class Convergence {
                     if (assignment == null || assignment.voter(node.name()) == null) {
                         return;
                     }
-                    String before = whole.putIfAbsent(key, row);
+                    String before = allRows.putIfAbsent(key, row);
                     if (before != null && !before.equals(row)) {
-                        throw differ(space, key, before, node.name() + " has " + row);
+                        throw mismatch(space, key, before, node.name() + " has " + row);
                     }
                 });
             }
-            requireEverywhere(space, whole);
+            requireEverywhere(space, allRows);
         }
     }
 
-    private void requireEverywhere(RowSpace space, Map<String, String> whole) {
+    private void requireEverywhere(RowSpace space, Map<String, String> allRows) {
         View view = cluster.view();
         for (SimHost node : cluster.nodes()) {
             Map<String, String> rows = cluster.disks().rows(node, space);
-            whole.forEach((key, row) -> {
+            allRows.forEach((key, row) -> {
                 int slot = Integer.parseInt(key.substring(0, key.indexOf(' ')));
                 Assignment assignment = view.assignment(slot);
                 boolean belongs = assignment != null && assignment.voter(node.name()) != null;
                 if (belongs && !rows.containsKey(key)) {
-                    throw differ(space, key, row, node.name() + " has nothing");
+                    throw mismatch(space, key, row, node.name() + " has nothing");
                 }
             });
         }
     }
 
-    private static Differing differ(RowSpace space, String key, String one, String other) {
-        return new Differing(
+    private static ReplicaMismatch mismatch(RowSpace space, String key, String one, String other) {
+        return new ReplicaMismatch(
                 "the " + space + " row of slot and key " + key + ": one has " + one + ", " + other);
     }
 
     /** Explains why the cluster has not converged, for traces. */
-    String why() {
+    String diagnosis() {
         View view = cluster.view();
-        StringBuilder why = new StringBuilder("the view has epoch " + view.epoch() + ", and "
+        StringBuilder diagnosis = new StringBuilder("the view has epoch " + view.epoch() + ", and "
                 + cluster.coordinators().slotsToMove() + " slots are to move");
         int slot = Math.max(0, cluster.replicas().unequalSlot());
         for (SimHost node : cluster.nodes()) {
-            why.append("\n    ").append(node.name());
+            diagnosis.append("\n    ").append(node.name());
             if (node.running()) {
                 NodeCore core = cluster.core(node);
-                why.append(" epoch ")
+                diagnosis.append(" epoch ")
                         .append(core.epoch())
                         .append(", recovering ")
                         .append(core.recovering())
@@ -170,9 +170,9 @@ final class Convergence {
                         .append(": ")
                         .append(core.describe(slot));
             } else {
-                why.append(" is down");
+                diagnosis.append(" is down");
             }
         }
-        return why.toString();
+        return diagnosis.toString();
     }
 }

@@ -15,50 +15,50 @@ import java.util.stream.Collectors;
  * The report of a failed run: its settings, the minimal settings that also fail, the last events, the problems, and the
  * command that replays it.
  *
- * @param least the run with minimal settings; the failed run itself if shrinking was skipped
+ * @param minimal the run with minimal settings; the failed run itself if shrinking was skipped
  */
-record Failure(Simulation.Outcome run, Simulation.Outcome least) {
+record Failure(Simulation.Outcome run, Simulation.Outcome minimal) {
     private static final int EVENTS_MAX = 40;
 
-    /** @param asItIs whether to keep the settings; otherwise a few dozen runs search for minimal settings that fail */
-    static Failure of(Simulation.Outcome failed, boolean asItIs) {
-        if (asItIs) {
+    /** @param skipShrinking whether to keep the settings; otherwise a few dozen runs search for minimal settings that fail */
+    static Failure of(Simulation.Outcome failed, boolean skipShrinking) {
+        if (skipShrinking) {
             return new Failure(failed, failed);
         }
-        SimSettings least = new Shrinking(
+        SimSettings minimal = new Shrinker(
                         settings -> failsLike(failed, new Simulation(settings).run()))
                 .shrink(failed.settings());
-        return new Failure(failed, new Simulation(least).run());
+        return new Failure(failed, new Simulation(minimal).run());
     }
 
     /** Whether two runs fail in the same way. A run that only timed out says nothing about a lost write. */
     static boolean failsLike(Simulation.Outcome failed, Simulation.Outcome other) {
-        return !other.passed() && other.damaged() == failed.damaged();
+        return !other.passed() && other.safetyViolated() == failed.safetyViolated();
     }
 
     void print(PrintStream out) {
         out.println(run.settings());
-        if (!least.settings().equals(run.settings())) {
+        if (!minimal.settings().equals(run.settings())) {
             out.println("  minimal settings that reproduce the failure:");
-            out.println(least.settings());
+            out.println(minimal.settings());
         }
-        List<String> trace = least.trace();
+        List<String> trace = minimal.trace();
         out.println("  last events:");
         trace.subList(Math.max(0, trace.size() - EVENTS_MAX), trace.size())
                 .forEach(event -> out.println("    " + event));
-        least.problems().forEach(problem -> out.println("  " + problem));
-        if (!run.problems().equals(least.problems())) {
+        minimal.problems().forEach(problem -> out.println("  " + problem));
+        if (!run.problems().equals(minimal.problems())) {
             out.println("  the seed itself failed with:");
             run.problems().forEach(problem -> out.println("  " + problem));
         }
-        out.println("  replay: " + String.join(" ", replay(least.settings())));
+        out.println("  replay: " + String.join(" ", replay(minimal.settings())));
     }
 
     /** Returns the output of {@link #print} for a failed run, with the minimal settings that reproduce the failure. */
-    static String told(Simulation.Outcome failed) {
-        ByteArrayOutputStream told = new ByteArrayOutputStream();
-        of(failed, false).print(new PrintStream(told, true, StandardCharsets.UTF_8));
-        return told.toString(StandardCharsets.UTF_8);
+    static String report(Simulation.Outcome failed) {
+        ByteArrayOutputStream report = new ByteArrayOutputStream();
+        of(failed, false).print(new PrintStream(report, true, StandardCharsets.UTF_8));
+        return report.toString(StandardCharsets.UTF_8);
     }
 
     /** Returns the command that runs these settings again. */

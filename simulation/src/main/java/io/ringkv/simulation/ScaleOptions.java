@@ -37,7 +37,7 @@ final class ScaleOptions {
                             + "node's death, and of heartbeats.")
     private boolean scale;
 
-    boolean asked() {
+    boolean isRequested() {
         if (gossip && scale) {
             throw new IllegalArgumentException(
                     "--gossip and --scale are two different measurements; give one of them");

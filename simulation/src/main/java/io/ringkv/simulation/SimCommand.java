@@ -156,12 +156,12 @@ public final class SimCommand implements Callable<Integer> {
         Plan plan;
         SimSettings first;
         try {
-            if (scale.asked()) {
+            if (scale.isRequested()) {
                 scale.run(seed, nodes, duration(), out);
                 return 0;
             }
             plan = plan();
-            first = drawn(plan.from, plan.rules);
+            first = settingsFor(plan.from, plan.rules);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(new CommandLine(this), String.valueOf(e.getMessage()), e);
         }
@@ -218,7 +218,7 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     /** Returns the settings derived from the seed, with the options applied. */
-    private SimSettings drawn(long number, Rules rules) {
+    private SimSettings settingsFor(long number, Rules rules) {
         SimSettings settings = SimSettings.draw(number, duration(), rules);
         if (nodes != null || replicas != null) {
             int newNodes = nodes == null
@@ -244,7 +244,7 @@ public final class SimCommand implements Callable<Integer> {
             settings = settings.clients((int) OptionNumber.parse("--clients", clients, 1, 100));
         }
         if (faults != null) {
-            settings = settings.faults(named(faults));
+            settings = settings.faults(faultsNamed(faults));
         }
         return settings;
     }
@@ -266,26 +266,26 @@ public final class SimCommand implements Callable<Integer> {
         return seconds == null ? 60 : OptionNumber.parse("--seconds", seconds, 1, 600_000);
     }
 
-    private static Set<Fault> named(String list) {
-        Set<Fault> named = EnumSet.noneOf(Fault.class);
+    private static Set<Fault> faultsNamed(String list) {
+        Set<Fault> faultsNamed = EnumSet.noneOf(Fault.class);
         if (!list.equals("none")) {
             for (String word : list.split(",", -1)) {
-                named.add(Fault.named(word));
+                faultsNamed.add(Fault.named(word));
             }
         }
-        return named;
+        return faultsNamed;
     }
 
     private int run(Plan plan) {
         int failed = 0;
         // The last seed may be Long.MAX_VALUE, so the loop compares offsets from the first seed.
         for (long number = plan.from; number - plan.from <= plan.to - plan.from; number++) {
-            long began = System.nanoTime();
-            Simulation.Outcome outcome = new Simulation(drawn(number, plan.rules)).run();
-            print(outcome, System.nanoTime() - began);
+            long startedAt = System.nanoTime();
+            Simulation.Outcome outcome = new Simulation(settingsFor(number, plan.rules)).run();
+            print(outcome, System.nanoTime() - startedAt);
             write(outcome);
             failed += outcome.passed() ? 0 : 1;
-            if (hunt != null && outcome.damaged()) {
+            if (hunt != null && outcome.safetyViolated()) {
                 out.println("rule " + hunt + " left out: damage shown by seed " + number);
                 return 0;
             }

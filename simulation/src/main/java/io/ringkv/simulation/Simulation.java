@@ -50,20 +50,20 @@ import java.util.SplittableRandom;
 public final class Simulation {
     private static final long SECOND = 1_000_000_000L;
     private static final int TRACE_MAX = 5_000;
-    private static final int LAST_TRIES = 5;
-    private static final int MOVERS = 3;
-    private static final int FIRST_MOVER = 100;
+    private static final int FINAL_ATTEMPTS = 5;
+    private static final int TRANSFER_CLIENTS = 3;
+    private static final int FIRST_TRANSFER_CLIENT_ID = 100;
 
     /**
      * The outcome of a run.
      *
-     * @param damaged whether an invariant was violated, including a node's internal ones, or the history is not
+     * @param safetyViolated whether an invariant was violated, including a node's internal ones, or the history is not
      *     linearizable; a run can also fail without a safety violation
      */
     public record Outcome(
             SimSettings settings,
             List<String> problems,
-            boolean damaged,
+            boolean safetyViolated,
             int operations,
             int overlapping,
             int unknown,
@@ -81,7 +81,7 @@ public final class Simulation {
                     ? new Outcome(
                             settings,
                             problems,
-                            damaged,
+                            safetyViolated,
                             operations,
                             overlapping,
                             unknown,
@@ -97,10 +97,10 @@ public final class Simulation {
     }
 
     /** A trace event that is formatted only when it is read, because most events never are. */
-    private record Traced(long at, Object what) {
+    private record TraceEvent(long at, Object subject) {
         @Override
         public String toString() {
-            return String.format(Locale.ROOT, "%10.4f  %s", at / 1e9, what);
+            return String.format(Locale.ROOT, "%10.4f  %s", at / 1e9, subject);
         }
     }
 
@@ -112,18 +112,18 @@ public final class Simulation {
     private final List<String> keys = new ArrayList<>();
     private final SimScanner scanner;
     private final SimExpirer expirer;
-    private final List<SimMover> movers = new ArrayList<>();
+    private final List<SimMover> transferClients = new ArrayList<>();
     private final SimLocker locker;
     private final @Nullable SimPair pair;
     private final SimBackup backup;
-    private final SimFollower follower;
+    private final SimFollower subscriber;
     private final List<Operation> history = new ArrayList<>();
     private final List<Addition> additions = new ArrayList<>();
-    private final Untold untold;
-    private final Deque<Traced> trace = new ArrayDeque<>();
+    private final InferredOperations inferred;
+    private final Deque<TraceEvent> trace = new ArrayDeque<>();
     private final List<String> problems = new ArrayList<>();
     private final FaultInjector faults;
-    private boolean damaged;
+    private boolean safetyViolated;
 
     public Simulation(SimSettings settings) {
         this.settings = settings;
@@ -136,7 +136,7 @@ public final class Simulation {
                 });
         boolean evicts = settings.cluster().storeLimit().eviction() != Eviction.NOEVICTION;
         long clockErrorMs = settings.cluster().clockErrorMs();
-        this.untold = new Untold(invariants.storedValues(), clockErrorMs, evicts);
+        this.inferred = new InferredOperations(invariants.storedValues(), clockErrorMs, evicts);
         if (!evicts) {
             invariants.add(new NoEarlyExpiry(
                     invariants.storedValues(),
@@ -152,13 +152,13 @@ public final class Simulation {
             SimHost host =
                     new SimHost(world, "client" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.workload().split();
-            Asker asker = i % 2 == 0
+            Asker sender = i % 2 == 0
                     ? new LibraryAsker(host, network, cluster, random.split())
                     : new RandomNodeAsker(
                             host, network, cluster, workload.againPercent(), random.split());
             SimClient client =
-                    new SimClient(i, world, asker, random, workload, this::record, this::record);
-            host.boot(asker);
+                    new SimClient(i, world, sender, random, workload, this::record, this::record);
+            host.boot(sender);
             clients.add(client);
         }
         for (int i = 0; keys.size() < workload.keys(); i++) {
@@ -167,51 +167,51 @@ public final class Simulation {
                 keys.add(key);
             }
         }
-        SimHost scanning = new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
-        Asker anyNode = new RandomNodeAsker(scanning, network, cluster, 0, world.stream("asker"));
+        SimHost scannerHost = new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
+        Asker anyNode = new RandomNodeAsker(scannerHost, network, cluster, 0, world.stream("asker"));
         scanner = new SimScanner(world, anyNode, keys, this::record);
-        scanning.boot(anyNode);
-        SimHost expiring = new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
-        Asker library = new LibraryAsker(expiring, network, cluster, world.stream("library"));
+        scannerHost.boot(anyNode);
+        SimHost expirerHost = new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
+        Asker library = new LibraryAsker(expirerHost, network, cluster, world.stream("library"));
         expirer = new SimExpirer(world, library, keys, this::record);
-        expiring.boot(library);
-        SimHost locking = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
-        Asker locks = new RandomNodeAsker(locking, network, cluster, 0, world.stream("locks"));
-        locker = new SimLocker(world, locks, keys.get(0), this::record);
-        locking.boot(locks);
-        SimHost counting = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
-        Asker counts = new RandomNodeAsker(counting, network, cluster, 0, world.stream("pair"));
-        pair = evicts ? null : new SimPair(world, counts, cluster.coordinators().slots());
-        counting.boot(counts);
-        SimHost saving = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
+        expirerHost.boot(library);
+        SimHost lockerHost = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
+        Asker lockSender = new RandomNodeAsker(lockerHost, network, cluster, 0, world.stream("locks"));
+        locker = new SimLocker(world, lockSender, keys.get(0), this::record);
+        lockerHost.boot(lockSender);
+        SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
+        Asker counterSender = new RandomNodeAsker(counterHost, network, cluster, 0, world.stream("pair"));
+        pair = evicts ? null : new SimPair(world, counterSender, cluster.coordinators().slots());
+        counterHost.boot(counterSender);
+        SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup =
-                new SimBackup(world, network.of(saving), cluster.nodes(), keys, pair, this::record);
-        saving.boot(backup);
+                new SimBackup(world, network.of(backupHost), cluster.nodes(), keys, pair, this::record);
+        backupHost.boot(backup);
         int database = world.stream("databases").nextInt(2);
-        SimHost following = new SimHost(world, "follower", 1, settings.cluster().driftPpm());
-        follower = new SimFollower(
+        SimHost subscriberHost = new SimHost(world, "follower", 1, settings.cluster().driftPpm());
+        subscriber = new SimFollower(
                 world,
-                network.of(following),
+                network.of(subscriberHost),
                 cluster,
                 invariants,
                 world.stream("followed").nextInt(4) == 0 ? database : 0);
-        following.boot(follower);
-        for (int i = 0; i < MOVERS && !evicts; i++) {
+        subscriberHost.boot(subscriber);
+        for (int i = 0; i < TRANSFER_CLIENTS && !evicts; i++) {
             SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.stream("moves" + i);
-            Asker asker = switch (i % 3) {
+            Asker sender = switch (i % 3) {
                 case 0 -> new LibraryAsker(host, network, cluster, random);
                 case 1 -> new RandomNodeAsker(host, network, cluster, workload.againPercent(), random);
                 default -> new RespAsker(host, network, cluster.nodes(), random);
             };
-            movers.add(new SimMover(
-                    FIRST_MOVER + i, world, asker, keys.get(0), database, this::record));
-            host.boot(asker);
+            transferClients.add(new SimMover(
+                    FIRST_TRANSFER_CLIENT_ID + i, world, sender, keys.get(0), database, this::record));
+            host.boot(sender);
         }
     }
 
-    private void trace(Object what) {
-        trace.add(new Traced(world.now(), what));
+    private void trace(Object subject) {
+        trace.add(new TraceEvent(world.now(), subject));
         if (trace.size() > TRACE_MAX) {
             trace.remove();
         }
@@ -236,13 +236,13 @@ public final class Simulation {
         try {
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
-            waitFor("the follower to begin", 30 * SECOND, follower::hasBegun);
+            waitFor("the follower to begin", 30 * SECOND, subscriber::hasBegun);
             faults.start();
             long end = world.now() + settings.seconds() * SECOND;
             workload(end);
             scanner.scanUntil(end);
             expirer.expireUntil(end);
-            movers.forEach(mover -> mover.moveUntil(end));
+            transferClients.forEach(transferClient -> transferClient.moveUntil(end));
             locker.lockUntil(end);
             if (pair != null) {
                 pair.countUntil(end);
@@ -250,32 +250,32 @@ public final class Simulation {
             backup.saveUntil(end);
             world.runUntil(end);
             heal();
-        } catch (Invariant.Broken | Convergence.Differing e) {
-            damaged = true;
+        } catch (Invariant.Broken | Convergence.ReplicaMismatch e) {
+            safetyViolated = true;
             problems.add(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            damaged = e instanceof InvariantViolation;
+            safetyViolated = e instanceof InvariantViolation;
             problems.add("an exception: " + e);
             java.io.StringWriter stack = new java.io.StringWriter();
             e.printStackTrace(new java.io.PrintWriter(stack));
             trace(stack.toString());
         }
         clients.forEach(SimClient::abandon);
-        movers.forEach(SimMover::abandon);
+        transferClients.forEach(SimMover::abandon);
         locker.abandon();
-        List<Operation> whole = new ArrayList<>(history);
-        whole.addAll(untold.operations(additions));
-        judge(whole);
+        List<Operation> fullHistory = new ArrayList<>(history);
+        fullHistory.addAll(inferred.operations(additions));
+        checkLinearizability(fullHistory);
         return new Outcome(
                 settings,
                 problems,
-                damaged,
+                safetyViolated,
                 history.size(),
                 overlapping(),
                 unknown(),
                 world.fingerprint(),
-                List.copyOf(whole),
-                trace.stream().map(Traced::toString).toList());
+                List.copyOf(fullHistory),
+                trace.stream().map(TraceEvent::toString).toList());
     }
 
     /**
@@ -308,7 +308,7 @@ public final class Simulation {
                         && expirer.idle()
                         && locker.idle()
                         && (pair == null || pair.idle())
-                        && movers.stream().allMatch(SimMover::idle));
+                        && transferClients.stream().allMatch(SimMover::idle));
         waitFor(
                 "every slot to be served by replicas in sync, and nothing under way",
                 convergence.boundNanos(),
@@ -317,21 +317,21 @@ public final class Simulation {
         convergence.requireNothingRepaired();
         for (String key : keys) {
             for (SimClient client : clients.subList(0, Math.min(2, clients.size()))) {
-                requireAnswer(client, "the last read of " + key, () -> client.read(key));
-                requireAnswer(client, "a write of " + key, () -> client.write(key));
+                requireReply(client, "the last read of " + key, () -> client.read(key));
+                requireReply(client, "a write of " + key, () -> client.write(key));
             }
         }
-        follower.settle();
+        subscriber.settle();
         waitFor(
                 "the follower to have every change",
                 convergence.boundNanos(),
-                follower::hasEverything);
+                subscriber::hasEverything);
         requireUsersEverywhere();
     }
 
     /** Requires that a change of the user list reaches every node. */
     private void requireUsersEverywhere() {
-        for (int tries = 0; tries < LAST_TRIES && !usersAreEverywhere(); tries++) {
+        for (int tries = 0; tries < FINAL_ATTEMPTS && !usersAreEverywhere(); tries++) {
             cluster.makeUser(cluster.nodes().get(tries % cluster.nodes().size()));
             long until = world.now() + 5 * SECOND;
             waitFor(
@@ -354,46 +354,46 @@ public final class Simulation {
      * Requires a successful reply from the healed cluster. It may take several attempts, because the network still
      * loses packets, and connections may break.
      */
-    private void requireAnswer(SimClient client, String what, Runnable asks) {
-        for (int tries = 0; tries < LAST_TRIES; tries++) {
-            asks.run();
-            waitFor(what, 20 * SECOND, client::idle);
+    private void requireReply(SimClient client, String subject, Runnable sendRequest) {
+        for (int tries = 0; tries < FINAL_ATTEMPTS; tries++) {
+            sendRequest.run();
+            waitFor(subject, 20 * SECOND, client::idle);
             Operation.Status status = history.get(history.size() - 1).status();
             if (status == Operation.Status.OK || status == Operation.Status.CONFLICT) {
                 return;
             }
         }
         throw new IllegalStateException(
-                what + " failed after all faults were healed; " + convergence.why());
+                subject + " failed after all faults were healed; " + convergence.diagnosis());
     }
 
-    private void waitFor(String what, long limit, java.util.function.BooleanSupplier condition) {
+    private void waitFor(String subject, long limit, java.util.function.BooleanSupplier condition) {
         long until = world.now() + limit;
         while (!condition.getAsBoolean()) {
             if (world.now() >= until) {
                 convergence.requireEqualInSync();
                 throw new IllegalStateException(
-                        "waited too long for " + what + "; " + convergence.why() + waiting());
+                        "waited too long for " + subject + "; " + convergence.diagnosis() + describeWaiting());
             }
             world.runUntil(world.now() + 50_000_000L);
         }
     }
 
-    private String waiting() {
-        StringBuilder waiting = new StringBuilder();
-        if (!follower.hasEverything()) {
-            waiting.append("\n    ").append(follower);
+    private String describeWaiting() {
+        StringBuilder describeWaiting = new StringBuilder();
+        if (!subscriber.hasEverything()) {
+            describeWaiting.append("\n    ").append(subscriber);
         }
         clients.stream()
                 .filter(client -> !client.idle())
-                .forEach(client -> waiting.append("\n    ").append(client));
-        return waiting.toString();
+                .forEach(client -> describeWaiting.append("\n    ").append(client));
+        return describeWaiting.toString();
     }
 
-    private void judge(List<Operation> whole) {
+    private void checkLinearizability(List<Operation> fullHistory) {
         try {
-            for (Linearizability.Violation violation : Linearizability.check(whole)) {
-                damaged = true;
+            for (Linearizability.Violation violation : Linearizability.check(fullHistory)) {
+                safetyViolated = true;
                 problems.add(violation.toString());
             }
         } catch (GaveUpException e) {

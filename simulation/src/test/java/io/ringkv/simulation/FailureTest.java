@@ -41,7 +41,7 @@ class FailureTest {
     @Test
     void the_command_that_is_printed_shows_the_least_that_fails_again() {
         SimSettings drawn = SimSettings.draw(1, 10, Rules.without(Rule.W2));
-        String told = Failure.told(new Simulation(drawn).run());
+        String told = Failure.report(new Simulation(drawn).run());
         String[] parts = told.split(
                 "  (minimal settings that reproduce the failure|the seed itself failed with|replay):\\s");
         assertThat(parts[0]).isEqualTo(drawn + "\n");

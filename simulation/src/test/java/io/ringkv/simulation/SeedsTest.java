@@ -55,7 +55,7 @@ class SeedsTest {
         System.out.printf(
                 "seeds %d to %d: %d operations, %d%% overlap another on their key%n",
                 first, first + count - 1, operations, 100 * overlapping / operations);
-        assertThat(outcomes.stream().filter(outcome -> !outcome.passed()).map(Failure::told))
+        assertThat(outcomes.stream().filter(outcome -> !outcome.passed()).map(Failure::report))
                 .isEmpty();
         assertThat(100 * overlapping / operations).isGreaterThanOrEqualTo(30);
     }
@@ -109,7 +109,7 @@ class SeedsTest {
     void random_seeds_find_each_rule_that_is_left_out(Rule rule) {
         for (long seed = 1; seed <= 500; seed++) {
             SimSettings settings = SimSettings.draw(seed, SECONDS, Rules.without(rule));
-            if (new Simulation(settings).run().damaged()) {
+            if (new Simulation(settings).run().safetyViolated()) {
                 return;
             }
         }

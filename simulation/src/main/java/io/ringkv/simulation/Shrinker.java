@@ -10,32 +10,32 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Searches for minimal settings that still fail: fewer kinds of faults, less time, fewer clients. */
-final class Shrinking {
+final class Shrinker {
     private final Predicate<SimSettings> fails;
 
     /** @param fails runs the settings, and returns whether the run fails */
-    Shrinking(Predicate<SimSettings> fails) {
+    Shrinker(Predicate<SimSettings> fails) {
         this.fails = fails;
     }
 
     /** Makes a few dozen runs, each of which drops one setting that the failure may not need. */
     SimSettings shrink(SimSettings failing) {
-        SimSettings least = withoutFaults(failing);
-        for (long seconds = least.seconds() / 2; seconds >= 5; seconds /= 2) {
-            SimSettings shorter = least.seconds(seconds);
+        SimSettings minimal = withoutFaults(failing);
+        for (long seconds = minimal.seconds() / 2; seconds >= 5; seconds /= 2) {
+            SimSettings shorter = minimal.seconds(seconds);
             if (!fails.test(shorter)) {
                 break;
             }
-            least = shorter;
+            minimal = shorter;
         }
-        for (int clients = least.workload().clients() - 1; clients >= 1; clients--) {
-            SimSettings fewer = least.clients(clients);
+        for (int clients = minimal.workload().clients() - 1; clients >= 1; clients--) {
+            SimSettings fewer = minimal.clients(clients);
             if (!fails.test(fewer)) {
                 break;
             }
-            least = fewer;
+            minimal = fewer;
         }
-        return withoutFaults(least);
+        return withoutFaults(minimal);
     }
 
     private SimSettings withoutFaults(SimSettings failing) {

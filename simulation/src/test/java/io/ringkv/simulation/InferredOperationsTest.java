@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Which histories with expiries, evictions, increments and appends are linearizable. Times are in milliseconds. */
-class UntoldTest {
+class InferredOperationsTest {
     private static final String EXPIRING = "key1";
     private static final String LASTING = "key0";
     private static final long CLOCK_ERROR_MS = 5;
@@ -94,7 +94,7 @@ class UntoldTest {
 
     private boolean isExplained() {
         List<Operation> whole = new ArrayList<>(history);
-        whole.addAll(new Untold(invariants.storedValues(), CLOCK_ERROR_MS, evicts)
+        whole.addAll(new InferredOperations(invariants.storedValues(), CLOCK_ERROR_MS, evicts)
                 .operations(additions));
         return Linearizability.check(whole).isEmpty();
     }

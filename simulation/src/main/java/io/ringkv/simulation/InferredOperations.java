@@ -31,7 +31,7 @@ import java.util.TreeMap;
  * stored value that it may have produced yields a compare-and-set of unknown outcome. That is almost always one value
  * at most, because the clients add random numbers.
  */
-final class Untold {
+final class InferredOperations {
     /** Expiries and evictions belong to no client. */
     private static final int NO_CLIENT = -1;
 
@@ -43,7 +43,7 @@ final class Untold {
      * @param clockErrorMs how far the clock that checks a deadline may be ahead
      * @param evicts whether nodes evict keys when they reach their store limit
      */
-    Untold(StoredValues stored, long clockErrorMs, boolean evicts) {
+    InferredOperations(StoredValues stored, long clockErrorMs, boolean evicts) {
         this.stored = stored;
         this.clockErrorMs = clockErrorMs;
         this.evicts = evicts;
@@ -58,7 +58,7 @@ final class Untold {
             if (evicts) {
                 stored.deleted(key)
                         .forEach(value -> operations.add(
-                                exchange(NO_CLIENT, key, value.value(), null, 0, Long.MAX_VALUE)));
+                                compareAndSet(NO_CLIENT, key, value.value(), null, 0, Long.MAX_VALUE)));
             }
         }
         additions.forEach(addition -> add(addition, operations));
@@ -69,7 +69,7 @@ final class Untold {
         for (Stored value : stored.of(key)) {
             if (value.expiryMs() != Row.NEVER) {
                 long from = Math.max(0, value.expiryMs() - clockErrorMs) * 1_000_000;
-                to.add(exchange(NO_CLIENT, key, value.value(), null, from, Long.MAX_VALUE));
+                to.add(compareAndSet(NO_CLIENT, key, value.value(), null, from, Long.MAX_VALUE));
             }
         }
     }
@@ -77,35 +77,35 @@ final class Untold {
     private void add(Addition addition, List<Operation> to) {
         String key = addition.key();
         if (addition.version() != null) {
-            Stored left = stored.of(key, addition.version());
-            String before = left == null ? null : addition.before(left.value());
-            if (left == null || before == null) {
+            Stored result = stored.of(key, addition.version());
+            String before = result == null ? null : addition.before(result.value());
+            if (result == null || before == null) {
                 throw new IllegalStateException(
-                        addition + " was acknowledged, and its version holds " + left);
+                        addition + " was acknowledged, and its version holds " + result);
             }
-            to.add(exchange(addition, before, left.value()));
+            to.add(compareAndSet(addition, before, result.value()));
             return;
         }
         Set<String> values = new HashSet<>();
         stored.of(key).forEach(one -> values.add(one.value()));
-        Map<String, String> beforeEach = new TreeMap<>();
+        Map<String, String> previousValues = new TreeMap<>();
         for (String value : values) {
             String before = addition.before(value);
             if (before != null && (before.isEmpty() || values.contains(before))) {
-                beforeEach.put(value, before);
+                previousValues.put(value, before);
             }
         }
-        beforeEach.forEach((value, before) -> {
+        previousValues.forEach((value, before) -> {
             // If the same request also produced the previous value, it was applied twice: a bug
             // that must not be explained away.
-            if (!beforeEach.containsKey(before)) {
-                to.add(exchange(addition, before, value));
+            if (!previousValues.containsKey(before)) {
+                to.add(compareAndSet(addition, before, value));
             }
         });
     }
 
-    private static Operation exchange(Addition addition, String before, String after) {
-        return exchange(
+    private static Operation compareAndSet(Addition addition, String before, String after) {
+        return compareAndSet(
                 addition.client(),
                 addition.key(),
                 before.isEmpty() ? null : before,
@@ -114,7 +114,7 @@ final class Untold {
                 addition.returned());
     }
 
-    private static Operation exchange(
+    private static Operation compareAndSet(
             int client,
             String key,
             @Nullable String before,
