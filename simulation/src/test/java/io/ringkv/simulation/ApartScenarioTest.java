@@ -9,22 +9,22 @@ import org.junit.jupiter.api.Test;
 
 /** A network partition between nodes, all of which still reach the coordinator. */
 class ApartScenarioTest extends Scenario {
-    private final SimHost apart = list.get(0);
+    private final SimHost isolated = replicas.get(0);
 
     private void cutOffFromTheOtherNodes() {
-        script.cut(apart, list.get(1));
-        script.cut(apart, list.get(2));
+        script.cut(isolated, replicas.get(1));
+        script.cut(isolated, replicas.get(2));
     }
 
     @Test
     void others_serve_the_slots_of_a_node_that_reaches_no_other_and_hand_them_back() {
-        script.put(apart, KEY, "first");
+        script.put(isolated, KEY, "first");
         cutOffFromTheOtherNodes();
         double cut = script.now();
-        script.waitFor("a write", () -> script.put(list.get(1), KEY, "second").isOk());
+        script.waitFor("a write", () -> script.put(replicas.get(1), KEY, "second").isOk());
         assertThat(script.now() - cut).isLessThan(5);
         assertThat(value()).isEqualTo("second");
-        assertThat(script.memberOf(apart).state()).isEqualTo(MemberState.UP);
+        assertThat(script.memberOf(isolated).state()).isEqualTo(MemberState.UP);
 
         script.seconds(10);
         long epoch = script.cluster().view().epoch();
@@ -32,7 +32,7 @@ class ApartScenarioTest extends Scenario {
         assertThat(script.cluster().view().epoch()).as("all is settled").isEqualTo(epoch);
 
         script.heal();
-        script.waitFor("the preferred primary", () -> script.primaryOf(KEY) == apart);
+        script.waitFor("the preferred primary", () -> script.primaryOf(KEY) == isolated);
         assertThat(value()).isEqualTo("second");
         assertThat(script.violations()).isEmpty();
     }

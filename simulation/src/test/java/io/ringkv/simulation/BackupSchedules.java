@@ -26,11 +26,11 @@ final class BackupSchedules {
      * One primary has taken its snapshot, and the request reaches another primary much later. Meanwhile a client writes
      * to the first, and then to the second.
      */
-    static void aPrimaryFreezesItsRowsLate(Stage stage) {
+    static void aPrimaryTakesItsSnapshotLate(Stage stage) {
         Script script = stage.script;
         String late = script.keyOf(stage.third);
         for (int i = 0; i < TRIES; i++) {
-            Supplier<@Nullable Reply> begun = script.begin(
+            Supplier<@Nullable Reply> pendingBackup = script.begin(
                     stage.primary,
                     Request.builder(Verb.BACKUP).argument("BEGIN").build());
             script.seconds(i * 0.0001);
@@ -41,8 +41,8 @@ final class BackupSchedules {
             Supplier<@Nullable Reply> second = script.begin(stage.third, put(late, value));
             script.seconds(0.1);
             script.heal();
-            script.waitFor("both answers", () -> begun.get() != null && second.get() != null);
-            Reply backup = begun.get();
+            script.waitFor("both answers", () -> pendingBackup.get() != null && second.get() != null);
+            Reply backup = pendingBackup.get();
             if (backup != null && !backup.isError()) {
                 Map<String, String> values = read(script, backup);
                 if (value.equals(values.get(late)) && !value.equals(values.get(Stage.KEY))) {
@@ -68,7 +68,7 @@ final class BackupSchedules {
                     .orElseThrow();
             Reply page = Reply.ok();
             for (int number = 0; page.field("last") == null; number++) {
-                page = script.ask(
+                page = script.call(
                         node,
                         Request.builder(Verb.BACKUP)
                                 .option(Option.POS, number)

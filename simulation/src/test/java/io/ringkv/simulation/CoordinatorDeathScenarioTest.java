@@ -46,8 +46,8 @@ class CoordinatorDeathScenarioTest {
         A_NODE_JOINS(
                 cluster -> cluster.startNode(cluster.addNode(), StoreHealth.EMPTY),
                 view -> isOn("n5", view)),
-        A_NODE_IS_DRAINED(ask(Verb.DRAIN, "n1"), view -> !isOn("n1", view)),
-        A_NODE_IS_REMOVED(ask(Verb.REMOVE_NODE, "n1"), view -> !isOn("n1", view)),
+        A_NODE_IS_DRAINED(operatorRequest(Verb.DRAIN, "n1"), view -> !isOn("n1", view)),
+        A_NODE_IS_REMOVED(operatorRequest(Verb.REMOVE_NODE, "n1"), view -> !isOn("n1", view)),
         A_DISK_IS_REPLACED(
                 cluster -> {
                     SimHost node = cluster.nodes().get(0);
@@ -56,23 +56,23 @@ class CoordinatorDeathScenarioTest {
                     cluster.startNode(node, StoreHealth.EMPTY);
                 },
                 view -> isOn("n1", view)),
-        ONE_COPY_MORE_IS_KEPT(ask(Verb.SET_REPLICAS, "4"), view -> copies(view, 4)),
-        ONE_COPY_LESS_IS_KEPT(ask(Verb.SET_REPLICAS, "2"), view -> copies(view, 2));
+        ONE_COPY_MORE_IS_KEPT(operatorRequest(Verb.SET_REPLICAS, "4"), view -> hasReplicaCount(view, 4)),
+        ONE_COPY_LESS_IS_KEPT(operatorRequest(Verb.SET_REPLICAS, "2"), view -> hasReplicaCount(view, 2));
 
         private final Consumer<SimCluster> begin;
-        private final Predicate<View> isMade;
+        private final Predicate<View> isComplete;
 
-        Change(Consumer<SimCluster> begin, Predicate<View> isMade) {
+        Change(Consumer<SimCluster> begin, Predicate<View> isComplete) {
             this.begin = begin;
-            this.isMade = isMade;
+            this.isComplete = isComplete;
         }
 
-        private static Consumer<SimCluster> ask(Verb verb, String argument) {
+        private static Consumer<SimCluster> operatorRequest(Verb verb, String argument) {
             Request request = Request.builder(verb).argument(argument).build();
             return cluster -> cluster.coordinators().ask(cluster.coordinators().first(), request);
         }
 
-        private static boolean copies(View view, int count) {
+        private static boolean hasReplicaCount(View view, int count) {
             return view.shares().stream()
                     .allMatch(share -> share.assignment().voters().size() == count);
         }
@@ -85,7 +85,7 @@ class CoordinatorDeathScenarioTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    void a_change_is_made_after_whichever_of_its_entries_the_coordinator_dies(Change change) {
+    void a_change_completes_after_a_coordinator_crash_at_any_of_its_entries(Change change) {
         int entries = make(change, 0, false);
         assertThat(entries).isGreaterThan(10);
         for (int last = 1; last <= entries; last++) {
@@ -96,7 +96,7 @@ class CoordinatorDeathScenarioTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_change_is_made_although_the_coordinator_dies_in_its_middle(Change change) {
+    void a_change_completes_after_a_coordinator_crash_in_its_middle(Change change) {
         assertThat(make(change, 7, change.ordinal() % 2 == 0)).isGreaterThan(7);
     }
 
@@ -104,9 +104,9 @@ class CoordinatorDeathScenarioTest {
      * Makes the change, and returns how many log entries it took.
      *
      * @param last the number of the entry after which the coordinator crashes; 0 for no crash
-     * @param heard whether the coordinator still learns that this entry is committed, and notifies others
+     * @param seesCommit whether the coordinator still learns that this entry is committed, and notifies others
      */
-    private static int make(Change change, int last, boolean heard) {
+    private static int make(Change change, int last, boolean seesCommit) {
         Script script = new Script(FOUR_NODES);
         SimCluster cluster = script.cluster();
         SimCoordinators coordinators = cluster.coordinators();
@@ -114,34 +114,34 @@ class CoordinatorDeathScenarioTest {
                 .mapToObj(i -> "k" + i)
                 .filter(key -> coordinators.slots().contains(Slots.of(key.getBytes(UTF_8))))
                 .toList();
-        SimHost door = cluster.nodes().get(1);
-        keys.forEach(key -> assertThat(script.put(door, key, key).isOk()).isTrue());
+        SimHost entryNode = cluster.nodes().get(1);
+        keys.forEach(key -> assertThat(script.put(entryNode, key, key).isOk()).isTrue());
 
         SimLog log = coordinators.log();
-        World world = door.world();
+        World world = entryNode.world();
         int before = log.size();
-        Runnable dies = () -> {
+        Runnable crash = () -> {
             coordinators.kill();
             world.after(100 * MS, coordinators::start);
         };
         log.whenCommitted(size -> {
-            if (size == before + last && heard) {
-                world.after(MS, dies);
+            if (size == before + last && seesCommit) {
+                world.after(MS, crash);
             } else if (size == before + last) {
-                dies.run();
+                crash.run();
             }
         });
         change.begin.accept(cluster);
         Convergence convergence = new Convergence(FOUR_NODES, cluster);
-        BooleanSupplier atRest = () -> change.isMade.test(cluster.view()) && convergence.reached();
+        BooleanSupplier converged = () -> change.isComplete.test(cluster.view()) && convergence.reached();
         String what = change + " with a death after entry " + last;
-        script.waitFor(what, atRest);
+        script.waitFor(what, converged);
         // The last entries are only cleanup, and the coordinator may crash after these as well.
         script.seconds(1);
-        script.waitFor(what, atRest);
+        script.waitFor(what, converged);
         convergence.requireEqualBytes();
         for (String key : keys) {
-            assertThat(script.get(door, key).status()).isEqualTo(Status.VALUE);
+            assertThat(script.get(entryNode, key).status()).isEqualTo(Status.VALUE);
         }
         assertThat(script.violations()).isEmpty();
         return log.size() - before;

@@ -65,14 +65,14 @@ class CoreCoverageTest {
 
     /** The compiled classes of a core, from its folder or its jar. */
     private static Set<String> classesOf(Class<?> core) throws IOException, URISyntaxException {
-        URI place = core.getProtectionDomain().getCodeSource().getLocation().toURI();
+        URI location = core.getProtectionDomain().getCodeSource().getLocation().toURI();
         String folder = core.getPackageName().replace('.', '/');
-        if (place.getPath().endsWith(".jar")) {
-            try (FileSystem jar = FileSystems.newFileSystem(Path.of(place), Map.of())) {
+        if (location.getPath().endsWith(".jar")) {
+            try (FileSystem jar = FileSystems.newFileSystem(Path.of(location), Map.of())) {
                 return classesIn(jar.getPath(folder), core.getPackageName());
             }
         }
-        return classesIn(Path.of(place).resolve(folder), core.getPackageName());
+        return classesIn(Path.of(location).resolve(folder), core.getPackageName());
     }
 
     /** Returns the classes of the package and of all its subpackages. */

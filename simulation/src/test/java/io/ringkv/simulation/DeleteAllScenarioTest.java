@@ -20,11 +20,11 @@ class DeleteAllScenarioTest {
     void without_a_majority_it_does_not_claim_that_nothing_was_deleted() {
         Script script = new Script(SimSettings.quiet(7, Rules.ALL));
         List<SimHost> nodes = script.cluster().nodes();
-        SimHost asked = nodes.get(0);
-        assertThat(script.put(asked, script.keyOf(asked), "v").isOk()).isTrue();
+        SimHost node = nodes.get(0);
+        assertThat(script.put(node, script.keyOf(node), "v").isOk()).isTrue();
         nodes.subList(1, nodes.size()).forEach(script.cluster()::pause);
-        Reply reply = script.ask(
-                asked,
+        Reply reply = script.call(
+                node,
                 Request.builder(Verb.DELETE_ALL).option(Option.TIMEOUT, "1s").build());
         assertThat(reply.errorClass()).as("%s", reply).isEqualTo(ErrorClass.UNKNOWN);
     }

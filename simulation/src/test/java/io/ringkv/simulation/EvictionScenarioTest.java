@@ -60,7 +60,7 @@ class EvictionScenarioTest {
         Request.Builder put = Request.builder(Verb.PUT)
                 .argument(key)
                 .value(value.getBytes(StandardCharsets.UTF_8));
-        return script.ask(
+        return script.call(
                 nodes().get(0), (ttl.isEmpty() ? put : put.option(Option.TTL, ttl)).build());
     }
 
@@ -71,7 +71,7 @@ class EvictionScenarioTest {
     }
 
     private @Nullable String value(String key) {
-        Reply reply = script.ask(
+        Reply reply = script.call(
                 nodes().get(0), Request.builder(Verb.GET).argument(key).build());
         assertThat(reply.isError()).isFalse();
         byte[] block = reply.block();
@@ -86,34 +86,34 @@ class EvictionScenarioTest {
                 / 2;
     }
 
-    private long left(String round) {
-        long left = 0;
+    private long remaining(String round) {
+        long remaining = 0;
         for (int i = 0; i < KEYS; i++) {
             String value = value("key" + i);
             assertThat(value).isIn(null, round + FILLING);
-            left += value == null ? 0 : 1;
+            remaining += value == null ? 0 : 1;
         }
-        return left;
+        return remaining;
     }
 
     @Test
-    void the_limit_holds_while_a_node_is_away_and_no_old_value_comes_back() {
+    void the_limit_holds_while_a_node_is_down_and_no_old_value_reappears() {
         fill("first");
         assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
-        assertThat(left("first")).isBetween(KEYS / 5L, KEYS / 2L);
-        SimHost away = nodes().get(2);
-        script.cluster().kill(away);
+        assertThat(remaining("first")).isBetween(KEYS / 5L, KEYS / 2L);
+        SimHost downNode = nodes().get(2);
+        script.cluster().kill(downNode);
         fill("second");
         assertThat(nodes().subList(0, 2)).allMatch(node -> bytes(node) < LIMIT);
-        script.cluster().startNode(away, StoreHealth.WHOLE);
-        script.waitFor("it to serve", () -> script.serves(away));
+        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.waitFor("it to serve", () -> script.serves(downNode));
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
-        assertThat(left("second")).isBetween(KEYS / 5L, KEYS / 2L);
+        assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
         assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
     }
 
     @Test
-    void room_for_a_large_value_is_made_at_once() {
+    void a_large_value_triggers_eviction_at_once() {
         fill("first");
         assertThat(put("large", "x".repeat(LIMIT / 4), "").isOk()).isTrue();
         script.seconds(0.003);
@@ -131,7 +131,7 @@ class EvictionScenarioTest {
 
     /** Each primary evicts only from its own slots, so only keys of one primary can be compared. */
     @Test
-    void a_database_loses_as_many_of_its_keys_as_the_slots_of_others() {
+    void database_1_and_database_0_lose_a_similar_share_of_keys() {
         int database = 1;
         script = script(Eviction.ALLKEYS_LRU, 15 * LIMIT, ClusterSettings.SLOTS_MIN);
         String primary = Objects.requireNonNull(
@@ -146,12 +146,12 @@ class EvictionScenarioTest {
                 .toList();
         for (String tag : tags) {
             Request puts = ofHundredKeys(tag, Verb.PUT);
-            assertThat(script.ask(nodes().get(0), puts).isOk()).isTrue();
-            assertThat(script.ask(nodes().get(0), puts.in(database)).isOk()).isTrue();
+            assertThat(script.call(nodes().get(0), puts).isOk()).isTrue();
+            assertThat(script.call(nodes().get(0), puts.in(database)).isOk()).isTrue();
         }
-        long left = left(tags, 0);
-        assertThat(left).isGreaterThan(500);
-        assertThat(left(tags, database)).isBetween(left * 3 / 4, left * 4 / 3);
+        long remaining = remaining(tags, 0);
+        assertThat(remaining).isGreaterThan(500);
+        assertThat(remaining(tags, database)).isBetween(remaining * 3 / 4, remaining * 4 / 3);
     }
 
     private static Request ofHundredKeys(String tag, Verb verb) {
@@ -164,10 +164,10 @@ class EvictionScenarioTest {
         return Request.builder(Verb.BATCH).parts(parts).build();
     }
 
-    private long left(List<String> tags, int database) {
+    private long remaining(List<String> tags, int database) {
         return tags.stream()
                 .map(tag -> ofHundredKeys(tag, Verb.EXISTS).in(database))
-                .flatMap(exists -> script.ask(nodes().get(0), exists).items().stream())
+                .flatMap(exists -> script.call(nodes().get(0), exists).items().stream())
                 .filter(item -> item.word(0).equals("OK"))
                 .count();
     }
@@ -185,13 +185,13 @@ class EvictionScenarioTest {
         assertThat(stored).isBetween(KEYS / 5, KEYS / 2);
         for (int i = 0; i < stored; i++) {
             Request delete = Request.builder(Verb.DELETE).argument("key" + i).build();
-            assertThat(script.ask(nodes().get(0), delete).isOk()).isTrue();
+            assertThat(script.call(nodes().get(0), delete).isOk()).isTrue();
         }
         script.waitFor("room", () -> put("again", FILLING, "").isOk());
     }
 
     @Test
-    void only_values_that_expire_leave_the_next_ones_first() {
+    void volatile_ttl_evicts_only_expiring_keys_and_the_soonest_first() {
         script = script(Eviction.VOLATILE_TTL);
         put("later", FILLING, "2h");
         put("lasting", FILLING, "");
@@ -203,7 +203,7 @@ class EvictionScenarioTest {
     }
 
     @Test
-    void where_no_value_expires_puts_are_refused_near_the_limit() {
+    void volatile_lru_without_expiring_keys_rejects_puts_near_the_limit() {
         script = script(Eviction.VOLATILE_LRU);
         int stored = 0;
         while (stored < KEYS && put("key" + stored, FILLING, "").isOk()) {

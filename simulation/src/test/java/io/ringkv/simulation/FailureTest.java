@@ -28,7 +28,7 @@ class FailureTest {
     }
 
     @Test
-    void a_run_that_only_takes_too_long_does_not_stand_for_one_that_lost_a_write() {
+    void a_timeout_does_not_reproduce_a_lost_write() {
         Simulation.Outcome lost = outcome(List.of("a write is lost"), true);
         Simulation.Outcome slow = outcome(List.of("waited too long"), false);
         assertThat(Failure.failsLike(lost, slow)).isFalse();
@@ -39,19 +39,19 @@ class FailureTest {
 
     /** With this rule disabled, nearly every seed fails, even with minimal settings. */
     @Test
-    void the_command_that_is_printed_shows_the_least_that_fails_again() {
+    void the_printed_command_replays_the_minimal_failing_settings() {
         SimSettings drawn = SimSettings.draw(1, 10, Rules.without(Rule.W2));
-        String told = Failure.report(new Simulation(drawn).run());
-        String[] parts = told.split(
+        String report = Failure.report(new Simulation(drawn).run());
+        String[] parts = report.split(
                 "  (minimal settings that reproduce the failure|the seed itself failed with|replay):\\s");
         assertThat(parts[0]).isEqualTo(drawn + "\n");
-        String least = parts[1];
-        assertThat(least)
+        String minimal = parts[1];
+        assertThat(minimal)
                 .startsWith("seed 1, ")
                 .contains("1 clients", "faults: none", "last events:", "acknowledged version");
         List<String> command = List.of(parts[parts.length - 1].strip().split(" "));
         assertThat(command).startsWith("bin/kv", "sim", "--seed", "1");
         Ran again = Ran.of(SimCommand::commandLine, command.subList(2, command.size()));
-        assertThat(again.said()).contains(least);
+        assertThat(again.said()).contains(minimal);
     }
 }

@@ -15,24 +15,24 @@ final class FollowSchedules {
      * A client writes to the primary of a key, which no longer reaches the replicas. Another client is subscribed at
      * that primary.
      */
-    static void aFollowerIsAtAPrimaryThatIsCutOff(Stage stage) {
+    static void aSubscriberIsAtAPartitionedPrimary(Stage stage) {
         Script script = stage.script;
-        Script.Connection follower = script.connect(stage.primary);
-        follower.send(Request.of(Verb.FOLLOW));
-        script.waitFor("it to follow", () -> !follower.replies.isEmpty());
+        Script.Connection subscriber = script.connect(stage.primary);
+        subscriber.send(Request.of(Verb.FOLLOW));
+        script.waitFor("it to follow", () -> !subscriber.replies.isEmpty());
         stage.put(stage.primary, "first");
-        script.waitFor("the change", () -> values(follower).contains("first"));
+        script.waitFor("the change", () -> values(subscriber).contains("first"));
         stage.cutOff(stage.primary);
-        script.leavePut(stage.primary, Stage.KEY, "second");
+        script.putAndForget(stage.primary, Stage.KEY, "second");
         script.seconds(0.1);
-        stage.readByNext(stage.primary);
-        if (values(follower).contains("second")) {
+        stage.readAfterFailover(stage.primary);
+        if (values(subscriber).contains("second")) {
             script.violated("a follower was shown a value that nobody can read");
         }
     }
 
-    private static List<String> values(Script.Connection follower) {
-        return follower.pushes.stream()
+    private static List<String> values(Script.Connection subscriber) {
+        return subscriber.pushes.stream()
                 .filter(push -> push.event().equals("CHANGED"))
                 .map(Push::block)
                 .map(value -> value == null ? "" : new String(value, StandardCharsets.UTF_8))

@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Test;
 
 /** What nodes learn by gossip without a coordinator, and how a coordinator uses their suspicions. */
 class GossipScenarioTest extends Scenario {
-    private final SimHost a = list.get(0);
-    private final SimHost b = list.get(1);
-    private final SimHost c = list.get(2);
+    private final SimHost a = replicas.get(0);
+    private final SimHost b = replicas.get(1);
+    private final SimHost c = replicas.get(2);
 
-    private Item lineOf(SimHost teller, SimHost about) {
-        return script.ask(teller, Request.of(Verb.GOSSIP)).items().stream()
+    private Item gossipEntry(SimHost observer, SimHost about) {
+        return script.call(observer, Request.of(Verb.GOSSIP)).items().stream()
                 .filter(item -> item.word(0).equals(about.name()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private boolean suspects(SimHost teller, SimHost about) {
-        return "suspect".equals(lineOf(teller, about).field("state"));
+    private boolean suspects(SimHost observer, SimHost about) {
+        return "suspect".equals(gossipEntry(observer, about).field("state"));
     }
 
     private MemberState stateOf(SimHost node) {
@@ -44,12 +44,12 @@ class GossipScenarioTest extends Scenario {
     }
 
     @Test
-    void whoever_is_told_that_it_is_suspected_contradicts() {
+    void a_suspected_node_refutes_the_suspicion() {
         script.cluster().pause(c);
         script.waitFor("a suspicion", () -> suspects(a, c) || suspects(b, c));
         script.cluster().resume(c);
         script.waitFor("the end of it", () -> !suspects(a, c) && !suspects(b, c));
-        assertThat(lineOf(a, c).longField("inc", 0)).isPositive();
+        assertThat(gossipEntry(a, c).longField("inc", 0)).isPositive();
     }
 
     @Test
@@ -62,25 +62,25 @@ class GossipScenarioTest extends Scenario {
     }
 
     @Test
-    void with_the_coordinator_away_the_others_know_of_a_node_that_died() {
+    void nodes_detect_a_dead_node_without_the_coordinator() {
         script.cluster().coordinators().kill();
         script.cluster().kill(c);
         script.waitFor("both to know it", () -> suspects(a, c) && suspects(b, c));
-        assertThat(lineOf(a, c).field("by")).isNotNull();
+        assertThat(gossipEntry(a, c).field("by")).isNotNull();
         assertThat(suspects(a, b)).isFalse();
     }
 
     @Test
-    void a_machine_without_power_is_down_before_the_node_timeout_where_the_others_say_so() {
+    void gossip_gets_a_machine_without_power_declared_down_before_the_node_timeout() {
         script.seconds(10);
-        double began = script.now();
+        double startedAt = script.now();
         script.cluster().powerCut(c);
         script.waitFor("its end", () -> stateOf(c) == MemberState.DOWN);
-        assertThat(script.now() - began).isBetween(1.0, 2.5);
+        assertThat(script.now() - startedAt).isBetween(1.0, 2.5);
     }
 
     @Test
-    void a_node_that_starts_again_is_not_suspected_for_the_start_before() {
+    void a_restarted_node_is_not_suspected_for_its_previous_incarnation() {
         script.cluster().kill(c);
         script.waitFor("its end", () -> stateOf(c) == MemberState.DOWN);
         script.cluster().startNode(c, StoreHealth.WHOLE);

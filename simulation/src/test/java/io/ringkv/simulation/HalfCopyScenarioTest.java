@@ -51,8 +51,8 @@ class HalfCopyScenarioTest extends Scenario {
     }
 
     /** Polls more often than {@code waitFor}, because the awaited state lasts less than a millisecond. */
-    private void until(String what, BooleanSupplier isSo) {
-        for (int i = 0; !isSo.getAsBoolean(); i++) {
+    private void until(String what, BooleanSupplier condition) {
+        for (int i = 0; !condition.getAsBoolean(); i++) {
             assertThat(i).as(what).isLessThan(200_000);
             script.seconds(0.0001);
         }
@@ -67,9 +67,9 @@ class HalfCopyScenarioTest extends Scenario {
      * The follower is unreachable while many keys are written, followed by {@code others}. It then restarts and
      * receives the first chunk.
      */
-    private void missesMuch(SimHost follower, Script.Connection client, Request... others) {
+    private void startTransferAfterMissedWrites(SimHost follower, Script.Connection client, Request... others) {
         script.seconds(0.05);
-        script.cut(list.get(0), follower);
+        script.cut(replicas.get(0), follower);
         for (int i = 10; i < 70; i++) {
             client.send(put("{" + KEY + "}" + i, "x".repeat(1_000)).build());
         }
@@ -84,8 +84,8 @@ class HalfCopyScenarioTest extends Scenario {
     }
 
     /** The primary loses its disk, and the follower is the most up-to-date replica left. */
-    private void goesOnWithHalfACopy(SimHost follower, SimHost third) {
-        SimHost primary = list.get(0);
+    private void failOverDuringTransfer(SimHost follower, SimHost third) {
+        SimHost primary = replicas.get(0);
         assertThat(row(follower, "{" + KEY + "}69")).as("half a copy").isEmpty();
         script.cluster().kill(primary);
         script.cluster().disks().wipe(primary);
@@ -97,42 +97,42 @@ class HalfCopyScenarioTest extends Scenario {
     }
 
     @Test
-    void a_repetition_is_recognised_though_its_key_was_written_between_two_pieces() {
-        SimHost follower = list.get(1);
-        SimHost third = list.get(2);
+    void a_retry_is_recognised_although_its_key_was_written_between_two_chunks() {
+        SimHost follower = replicas.get(1);
+        SimHost third = replicas.get(2);
         script.cluster().kill(third);
         script.seconds(1);
         Request first = withId(put(LAST, "first"), 1);
-        Reply applied = script.ask(list.get(0), first);
+        Reply applied = script.call(replicas.get(0), first);
         assertThat(applied.isOk()).isTrue();
-        Script.Connection client = script.connect(list.get(0));
-        missesMuch(follower, client, put(LAST, "second").build());
+        Script.Connection client = script.connect(replicas.get(0));
+        startTransferAfterMissedWrites(follower, client, put(LAST, "second").build());
         client.send(put(LAST, "third").build());
         script.seconds(0.0005);
-        goesOnWithHalfACopy(follower, third);
-        Reply again = script.ask(script.primaryOf(LAST), first);
+        failOverDuringTransfer(follower, third);
+        Reply again = script.call(script.primaryOf(LAST), first);
         assertThat(again.field("v")).isEqualTo(applied.field("v"));
     }
 
     /** The transferred row is from the second write, and the first write's request id is in a separate row. */
     @Test
-    void a_write_that_was_overwritten_before_the_copy_is_not_applied_on_top_of_it() {
-        SimHost follower = list.get(1);
-        SimHost third = list.get(2);
+    void a_write_that_was_overwritten_before_the_transfer_is_not_applied_again() {
+        SimHost follower = replicas.get(1);
+        SimHost third = replicas.get(2);
         script.cluster().kill(third);
         script.seconds(1);
         // The follower must be ahead of the third node. Otherwise recovery would prefer the third,
         // which has no partial transfer.
-        assertThat(script.put(list.get(0), LAST, "before").isOk()).isTrue();
+        assertThat(script.put(replicas.get(0), LAST, "before").isOk()).isTrue();
         Request first = withId(put(EARLY, "first"), 1);
-        missesMuch(
+        startTransferAfterMissedWrites(
                 follower,
-                script.connect(list.get(0)),
+                script.connect(replicas.get(0)),
                 first,
                 put(EARLY, "second").build());
-        goesOnWithHalfACopy(follower, third);
-        assertThat(script.ask(script.primaryOf(LAST), first).isOk()).isTrue();
-        Reply value = script.ask(
+        failOverDuringTransfer(follower, third);
+        assertThat(script.call(script.primaryOf(LAST), first).isOk()).isTrue();
+        Reply value = script.call(
                 script.primaryOf(LAST),
                 Request.builder(Verb.GET).argument(EARLY).build());
         assertThat(value.block()).asString(StandardCharsets.UTF_8).isEqualTo("second");

@@ -21,12 +21,12 @@ import java.util.function.Supplier;
 /** A node hands off its primary roles and gets them back, and no request fails. */
 class HandOverScenarioTest extends Scenario {
     /** An interval so short that each put starts before the previous one has its reply. */
-    private static final double CLOSE = 0.0005;
+    private static final double OVERLAPPING_INTERVAL = 0.0005;
 
     /** Sends puts through the nodes round-robin, this many seconds apart. */
-    private List<Reply> putsWhile(BooleanSupplier goesOn, double seconds, SimHost... through) {
+    private List<Reply> putsWhile(BooleanSupplier condition, double seconds, SimHost... through) {
         List<Supplier<Reply>> puts = new ArrayList<>();
-        while (goesOn.getAsBoolean()) {
+        while (condition.getAsBoolean()) {
             SimHost node = through[puts.size() % through.length];
             puts.add(script.begin(node, put("v" + puts.size()).build()));
             script.seconds(seconds);
@@ -36,18 +36,18 @@ class HandOverScenarioTest extends Scenario {
     }
 
     @Test
-    void a_node_that_is_told_to_stop_hands_over_and_no_request_notices() {
-        SimHost leaver = list.get(0);
+    void a_stopping_node_hands_off_and_no_request_fails() {
+        SimHost leaver = replicas.get(0);
         script.cluster().stop(leaver);
-        List<Reply> puts = putsWhile(leaver::running, CLOSE, list.get(1), list.get(2));
+        List<Reply> puts = putsWhile(leaver::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
         assertThat(puts).hasSizeGreaterThan(20).allMatch(Reply::isOk);
         assertThat(script.primaryOf(KEY)).isNotEqualTo(leaver);
     }
 
     @Test
-    void requests_of_one_connection_take_effect_in_order_through_a_hand_over() {
-        SimHost leaver = list.get(0);
-        List<Script.Connection> connections = list.stream().map(script::connect).toList();
+    void requests_of_one_connection_take_effect_in_order_during_a_handoff() {
+        SimHost leaver = replicas.get(0);
+        List<Script.Connection> connections = replicas.stream().map(script::connect).toList();
         script.cluster().stop(leaver);
         int sent = 0;
         while (leaver.running()) {
@@ -75,51 +75,51 @@ class HandOverScenarioTest extends Scenario {
     }
 
     @Test
-    void a_node_alone_is_told_to_stop_and_leaves_all_the_same() {
-        list.subList(1, 3).forEach(script.cluster()::kill);
+    void the_last_node_stops_although_it_cannot_hand_off() {
+        replicas.subList(1, 3).forEach(script.cluster()::kill);
         script.cluster().coordinators().kill();
-        script.cluster().stop(list.get(0));
-        script.waitFor("the end of the last node", () -> !list.get(0).running());
+        script.cluster().stop(replicas.get(0));
+        script.waitFor("the end of the last node", () -> !replicas.get(0).running());
     }
 
     @Test
-    void roles_return_to_a_restarted_node_and_no_request_notices() {
-        SimHost restarted = list.get(0);
+    void primary_roles_return_to_a_restarted_node_and_no_request_fails() {
+        SimHost restarted = replicas.get(0);
         script.cluster().kill(restarted);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != restarted);
         script.cluster().startNode(restarted, StoreHealth.WHOLE);
         List<Reply> puts = putsWhile(
                 () -> script.primaryOf(KEY) != restarted || !script.serves(restarted),
                 0.011,
-                list.get(1),
-                list.get(2));
+                replicas.get(1),
+                replicas.get(2));
         assertThat(puts).hasSizeGreaterThan(20).allMatch(Reply::isOk);
     }
 
     @Test
-    void reads_of_slots_that_stay_are_not_held_up_while_others_return() {
-        SimHost restarted = list.get(0);
-        SimHost stays = list.get(1);
+    void reads_of_other_slots_are_not_delayed_by_a_handoff() {
+        SimHost restarted = replicas.get(0);
+        SimHost stays = replicas.get(1);
         String key = script.keyOf(stays);
         script.cluster().kill(restarted);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != restarted);
         script.cluster().startNode(restarted, StoreHealth.WHOLE);
         double longest = 0;
         while (script.primaryOf(KEY) != restarted || !script.serves(restarted)) {
-            double began = script.now();
+            double startedAt = script.now();
             assertThat(script.get(stays, key).status()).isEqualTo(Status.NOT_FOUND);
-            longest = Math.max(longest, script.now() - began);
+            longest = Math.max(longest, script.now() - startedAt);
         }
         assertThat(longest).isLessThan(0.1);
     }
 
     @Test
     void primaries_move_away_from_a_disk_that_hangs_though_the_node_lives() {
-        SimHost hanging = list.get(0);
+        SimHost hanging = replicas.get(0);
         script.put(hanging, KEY, "first");
         script.cluster().hang(hanging);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != hanging);
-        assertThat(script.put(list.get(1), KEY, "second").isOk()).isTrue();
+        assertThat(script.put(replicas.get(1), KEY, "second").isOk()).isTrue();
         assertThat(value()).isEqualTo("second");
         script.seconds(10);
         assertThat(script.cluster().view().member(hanging.name()).state())
@@ -134,7 +134,7 @@ class HandOverScenarioTest extends Scenario {
 
     @Test
     void primaries_move_away_from_a_full_disk_and_return_when_it_has_space() {
-        SimHost full = list.get(0);
+        SimHost full = replicas.get(0);
         script.cluster().core(full).diskFull(true);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != full);
         assertThat(ask(put("first")).status()).isEqualTo(Status.OK);
@@ -144,11 +144,11 @@ class HandOverScenarioTest extends Scenario {
     }
 
     @Test
-    void a_hand_over_that_is_refused_leaves_the_role_where_it_is() {
-        list.forEach(node -> script.cluster().core(node).diskFull(true));
+    void a_rejected_handoff_leaves_the_primary_unchanged() {
+        replicas.forEach(node -> script.cluster().core(node).diskFull(true));
         script.seconds(5);
-        assertThat(script.primaryOf(KEY)).isEqualTo(list.get(0));
-        list.forEach(node -> script.cluster().core(node).diskFull(false));
+        assertThat(script.primaryOf(KEY)).isEqualTo(replicas.get(0));
+        replicas.forEach(node -> script.cluster().core(node).diskFull(false));
         script.waitFor("puts to be taken again", () -> ask(put("first")).isOk());
     }
 }

@@ -92,7 +92,7 @@ class InferredOperationsTest {
                 (at + 1) * 1_000_000));
     }
 
-    private boolean isExplained() {
+    private boolean isLinearizable() {
         List<Operation> whole = new ArrayList<>(history);
         whole.addAll(new InferredOperations(invariants.storedValues(), CLOCK_ERROR_MS, evicts)
                 .operations(additions));
@@ -105,34 +105,34 @@ class InferredOperationsTest {
         put(EXPIRING, "1", 0, 100);
         get(EXPIRING, "1", 110);
         get(EXPIRING, null, 120);
-        assertThat(isExplained()).isTrue();
+        assertThat(isLinearizable()).isTrue();
         get(EXPIRING, "1", 130);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 
     @Test
     void a_value_does_not_expire_before_its_time() {
         put(EXPIRING, "1", 0, 100);
         get(EXPIRING, null, 97);
-        assertThat(isExplained()).as("within the error of the clocks").isTrue();
+        assertThat(isLinearizable()).as("within the error of the clocks").isTrue();
         get(EXPIRING, null, 90);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 
     @Test
-    void an_expiry_takes_only_its_own_value() {
+    void an_expiry_deletes_only_its_own_value() {
         put(EXPIRING, "1", 0, 100);
         put(EXPIRING, "2", 50, Row.NEVER);
         get(EXPIRING, null, 120);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 
     @Test
-    void a_key_that_no_client_lets_expire_must_last() {
+    void a_key_that_clients_give_no_ttl_must_not_expire() {
         assertThat(SimClient.mayExpire(LASTING)).isFalse();
         put(LASTING, "1", 0, 100);
         get(LASTING, null, 120);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 
     @Test
@@ -140,21 +140,21 @@ class InferredOperationsTest {
         put(LASTING, "1", 0, Row.NEVER);
         evict(LASTING);
         get(LASTING, null, 10);
-        assertThat(isExplained()).as("in a store without a limit").isFalse();
+        assertThat(isLinearizable()).as("in a store without a limit").isFalse();
         evicts = true;
-        assertThat(isExplained()).isTrue();
+        assertThat(isLinearizable()).isTrue();
         get(LASTING, "1", 20);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 
     @Test
-    void an_eviction_takes_only_the_value_that_it_deleted() {
+    void an_eviction_does_not_explain_the_loss_of_a_later_value() {
         evicts = true;
         put(LASTING, "1", 0, Row.NEVER);
         evict(LASTING);
         put(LASTING, "2", 10, Row.NEVER);
         get(LASTING, null, 20);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 
     @Test
@@ -164,34 +164,34 @@ class InferredOperationsTest {
         additions.add(
                 new Addition(1, LASTING, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
         add(Kind.CAS, LASTING, "111", "11", null, 20);
-        assertThat(isExplained()).isTrue();
+        assertThat(isLinearizable()).isTrue();
         add(Kind.CAS, LASTING, "1011", "11", null, 30);
-        assertThat(isExplained()).as("111 was lost").isFalse();
+        assertThat(isLinearizable()).as("111 was lost").isFalse();
     }
 
     @Test
-    void an_increment_of_unknown_outcome_explains_only_what_it_can_have_left() {
+    void an_increment_of_unknown_outcome_explains_only_values_that_it_can_have_produced() {
         put(LASTING, "1", 0, Row.NEVER);
         additions.add(new Addition(1, LASTING, "10", true, null, 10_000_000, NEVER));
         get(LASTING, "1", 20);
-        assertThat(isExplained()).as("nobody stored it").isTrue();
+        assertThat(isLinearizable()).as("nobody stored it").isTrue();
         stored(LASTING, "11", Row.NEVER);
         get(LASTING, "11", 30);
-        assertThat(isExplained()).isTrue();
+        assertThat(isLinearizable()).isTrue();
         stored(LASTING, "21", Row.NEVER);
         get(LASTING, "21", 40);
-        assertThat(isExplained()).as("it was applied twice").isFalse();
+        assertThat(isLinearizable()).as("it was applied twice").isFalse();
     }
 
     @Test
-    void appended_text_is_behind_the_old_value() {
+    void appended_text_follows_the_old_value() {
         put(LASTING, "1", 0, Row.NEVER);
         stored(LASTING, "1777", Row.NEVER);
         additions.add(
                 new Addition(1, LASTING, "777", false, new Version(5, 2), 10_000_000, 11_000_000));
         get(LASTING, "1777", 20);
-        assertThat(isExplained()).isTrue();
+        assertThat(isLinearizable()).isTrue();
         get(LASTING, "1", 30);
-        assertThat(isExplained()).isFalse();
+        assertThat(isLinearizable()).isFalse();
     }
 }

@@ -35,10 +35,10 @@ class KeptCopyScenarioTest {
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));
     private static final int KEYS = 8;
 
-    private final Stage stage = new Stage(inShortPieces());
+    private final Stage stage = new Stage(withSmallChunks());
     private final Script script = stage.script;
 
-    private static SimSettings inShortPieces() {
+    private static SimSettings withSmallChunks() {
         SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
         ClusterSettings usual = quiet.cluster();
         return quiet.cluster(new ClusterSettings(
@@ -72,26 +72,26 @@ class KeptCopyScenarioTest {
     }
 
     @BeforeEach
-    void theHeirComesBack() {
+    void restartLaggingSuccessor() {
         script.cut(stage.primary, stage.third);
-        assertThat(script.ask(stage.primary, all("1")).isOk()).isTrue();
-        stage.cluster().kill(stage.heir);
+        assertThat(script.call(stage.primary, all("1")).isOk()).isTrue();
+        stage.cluster().kill(stage.successor);
         script.begin(stage.primary, all("2"));
         script.seconds(0.1);
-        stage.cluster().startNode(stage.heir, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
     }
 
-    private int kept(SimHost node) {
+    private int stagedRows(SimHost node) {
         return stage.cluster().disks().rows(node, RowSpace.COPY).size();
     }
 
-    private boolean isReplaced() {
-        return stage.cluster().core(stage.heir).syncedTerm(SLOT) == 0;
+    private boolean isInstalling() {
+        return stage.cluster().core(stage.successor).syncedTerm(SLOT) == 0;
     }
 
     /** Polls more often than {@code waitFor}, because the awaited state lasts less than a millisecond. */
-    private void until(String what, BooleanSupplier isSo) {
-        for (int i = 0; !isSo.getAsBoolean(); i++) {
+    private void until(String what, BooleanSupplier condition) {
+        for (int i = 0; !condition.getAsBoolean(); i++) {
             assertThat(i).as(what).isLessThan(200_000);
             script.seconds(0.000_05);
         }
@@ -103,7 +103,7 @@ class KeptCopyScenarioTest {
     }
 
     private String values() {
-        Reply reply = script.ask(
+        Reply reply = script.call(
                 script.primaryOf(KEY), batch(key -> Request.builder(Verb.GET).argument(key)));
         StringBuilder values = new StringBuilder();
         for (Item item : reply.items()) {
@@ -114,45 +114,45 @@ class KeptCopyScenarioTest {
     }
 
     @AfterEach
-    void nothingIsLeft() {
+    void noStagedRowsRemain() {
         script.heal();
         script.seconds(2);
         assertThat(script.broken()).isEmpty();
-        assertThat(List.of(stage.heir, stage.third)).allMatch(node -> kept(node) == 0);
+        assertThat(List.of(stage.successor, stage.third)).allMatch(node -> stagedRows(node) == 0);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 7})
-    void half_a_copy_is_not_found(int pieces) {
-        until("some pieces", () -> kept(stage.heir) >= pieces);
+    void a_partial_transfer_is_not_visible(int chunks) {
+        until("some pieces", () -> stagedRows(stage.successor) >= chunks);
         thePrimaryDies();
         assertThat(values()).isEqualTo("1".repeat(KEYS));
     }
 
     @Test
-    void a_complete_copy_is_found_though_it_is_still_replacing_the_old_content() {
-        until("the last piece", this::isReplaced);
+    void a_complete_transfer_is_visible_although_it_is_still_being_installed() {
+        until("the last piece", this::isInstalling);
         thePrimaryDies();
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }
 
     @Test
-    void a_replica_goes_on_replacing_after_a_restart() {
-        until("the last piece", this::isReplaced);
-        until("a part to be replaced", () -> kept(stage.heir) < KEYS / 2);
-        stage.cluster().kill(stage.heir);
+    void a_replica_resumes_the_installation_after_a_restart() {
+        until("the last piece", this::isInstalling);
+        until("a part to be replaced", () -> stagedRows(stage.successor) < KEYS / 2);
+        stage.cluster().kill(stage.successor);
         stage.cluster().kill(stage.primary);
-        stage.cluster().startNode(stage.heir, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
         stage.waitForPrimaryOtherThan(stage.primary);
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }
 
     @Test
     void the_replica_is_in_sync_afterwards() {
-        script.waitFor("the copy", () -> kept(stage.heir) > 0);
+        script.waitFor("the copy", () -> stagedRows(stage.successor) > 0);
         script.waitFor(
                 "the same content",
-                () -> stage.cluster().core(stage.heir).digest(SLOT)
+                () -> stage.cluster().core(stage.successor).digest(SLOT)
                         == stage.cluster().core(stage.primary).digest(SLOT));
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }

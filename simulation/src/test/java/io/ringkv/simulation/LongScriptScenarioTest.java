@@ -55,11 +55,11 @@ class LongScriptScenarioTest extends Scenario {
 
     @Test
     void other_slots_are_served_meanwhile_and_its_own_slot_waits() {
-        SimHost primary = list.get(0);
+        SimHost primary = replicas.get(0);
         String elsewhere = script.keyOf(primary);
         Supplier<@Nullable Reply> running = script.begin(primary, eval(BOTH));
         script.seconds(0.005);
-        Supplier<Reply> waiting = script.beginGet(list.get(1), KEY);
+        Supplier<Reply> waiting = script.beginGet(replicas.get(1), KEY);
         assertThat(script.put(primary, elsewhere, "1").status()).isEqualTo(Status.OK);
         assertThat(running.get()).isNull();
         assertThat(waiting.get().block()).asString().isEqualTo("x");
@@ -70,18 +70,18 @@ class LongScriptScenarioTest extends Scenario {
     void a_long_script_is_compiled_while_others_are_served_and_can_be_run_at_once() {
         byte[] source = ("--" + "x".repeat(500_000) + "\nreturn 7").getBytes(UTF_8);
         byte[] broken = ("--" + "x".repeat(500_000) + "\nreturn (").getBytes(UTF_8);
-        SimHost node = list.get(0);
+        SimHost node = replicas.get(0);
         Supplier<@Nullable Reply> loading = script.begin(node, load(source));
         script.seconds(0.002);
         assertThat(script.put(node, script.keyOf(node), "1").status()).isEqualTo(Status.OK);
         assertThat(loading.get()).isNull();
-        assertThat(script.ask(node, evalSha(source)).block()).asString().isEqualTo(":7\r\n");
+        assertThat(script.call(node, evalSha(source)).block()).asString().isEqualTo(":7\r\n");
         script.waitFor("the digest", () -> loading.get() != null);
         assertThat(Objects.requireNonNull(loading.get()).field("sha1"))
                 .isEqualTo(io.ringkv.script.Script.digest(source));
-        assertThat(script.ask(list.get(1), evalSha(source)).block()).asString().isEqualTo(":7\r\n");
-        assertThat(script.ask(node, load(broken)).text()).contains("ERR Error compiling script");
-        assertThat(script.ask(node, evalSha(broken)).isError(ErrorCode.NO_SCRIPT))
+        assertThat(script.call(replicas.get(1), evalSha(source)).block()).asString().isEqualTo(":7\r\n");
+        assertThat(script.call(node, load(broken)).text()).contains("ERR Error compiling script");
+        assertThat(script.call(node, evalSha(broken)).isError(ErrorCode.NO_SCRIPT))
                 .isTrue();
     }
 
@@ -99,60 +99,60 @@ class LongScriptScenarioTest extends Scenario {
     }
 
     @Test
-    void it_is_whole_or_nothing_when_its_primary_dies() {
+    void a_script_is_atomic_when_its_primary_dies() {
         int done = 0;
         for (int round = 0; round < 12; round++) {
             SimHost primary = script.primaryOf(KEY);
-            SimHost door =
-                    list.stream().filter(node -> node != primary).findFirst().orElseThrow();
-            Supplier<@Nullable Reply> running = script.begin(door, eval(BOTH));
+            SimHost entryNode =
+                    replicas.stream().filter(node -> node != primary).findFirst().orElseThrow();
+            Supplier<@Nullable Reply> running = script.begin(entryNode, eval(BOTH));
             script.seconds(0.06 * round);
             script.cluster().kill(primary);
             script.waitFor("an answer", () -> running.get() != null);
-            Reply answer = running.get();
-            String now = read(door, KEY);
-            assertThat(read(door, OTHER)).as("after round " + round).isEqualTo(now);
+            Reply result = running.get();
+            String now = read(entryNode, KEY);
+            assertThat(read(entryNode, OTHER)).as("after round " + round).isEqualTo(now);
             int before = done;
             done = now == null ? 0 : now.length();
-            if (answer != null && answer.errorClass() != ErrorClass.UNKNOWN) {
-                assertThat(done).isEqualTo(before + (answer.isOk() ? 1 : 0));
+            if (result != null && result.errorClass() != ErrorClass.UNKNOWN) {
+                assertThat(done).isEqualTo(before + (result.isOk() ? 1 : 0));
             }
             script.cluster().startNode(primary, StoreHealth.WHOLE);
-            script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+            script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         }
         assertThat(done).isPositive();
     }
 
     @Test
-    void it_goes_to_the_next_primary_when_its_node_stops() {
-        SimHost primary = list.get(0);
-        Supplier<@Nullable Reply> running = script.begin(list.get(1), eval(BOTH));
+    void a_script_is_forwarded_to_the_next_primary_when_its_node_stops() {
+        SimHost primary = replicas.get(0);
+        Supplier<@Nullable Reply> running = script.begin(replicas.get(1), eval(BOTH));
         script.seconds(0.02);
         script.cluster().stop(primary);
         script.waitFor("an answer", () -> running.get() != null);
         assertThat(running.get()).matches(reply -> reply != null && reply.isOk());
         assertThat(script.primaryOf(KEY)).isNotEqualTo(primary);
-        assertThat(read(list.get(2), OTHER)).isEqualTo("x");
+        assertThat(read(replicas.get(2), OTHER)).isEqualTo("x");
     }
 
     @Test
-    void any_node_ends_a_script_that_never_would() {
+    void script_kill_at_any_node_stops_an_endless_script() {
         Request endless = eval("redis.call('set', KEYS[1], 'x') while true do end");
-        Supplier<@Nullable Reply> running = script.begin(list.get(0), endless);
+        Supplier<@Nullable Reply> running = script.begin(replicas.get(0), endless);
         script.seconds(0.05);
         Request kill = Request.builder(Verb.SCRIPT).argument("KILL").build();
-        assertThat(script.ask(list.get(2), kill).field("ended")).isEqualTo("1");
+        assertThat(script.call(replicas.get(2), kill).field("ended")).isEqualTo("1");
         script.waitFor("an answer", () -> running.get() != null);
         assertThat(running.get())
                 .matches(reply -> reply != null && reply.isError(ErrorCode.TOO_LARGE));
-        assertThat(script.ask(list.get(2), kill).field("ended")).isEqualTo("0");
-        assertThat(read(list.get(2), KEY)).isNull();
+        assertThat(script.call(replicas.get(2), kill).field("ended")).isEqualTo("0");
+        assertThat(read(replicas.get(2), KEY)).isNull();
     }
 
     @Test
-    void a_node_refuses_more_than_it_can_keep_waiting_and_answers_all() {
-        SimHost node = list.get(0);
-        List<Supplier<@Nullable Reply>> asked = IntStream.range(0, 1_000)
+    void a_node_rejects_scripts_beyond_its_queue_limit_and_replies_to_all() {
+        SimHost node = replicas.get(0);
+        List<Supplier<@Nullable Reply>> pending = IntStream.range(0, 1_000)
                 .mapToObj(number -> "key" + number)
                 .filter(key -> script.primaryOf(key) == node)
                 .limit(70)
@@ -160,10 +160,10 @@ class LongScriptScenarioTest extends Scenario {
                 .toList();
         script.seconds(0.01);
         List<Reply> refused =
-                asked.stream().map(Supplier::get).filter(Objects::nonNull).toList();
+                pending.stream().map(Supplier::get).filter(Objects::nonNull).toList();
         assertThat(refused).hasSize(70 - 64).allMatch(reply -> reply.isError(ErrorCode.OVERLOADED));
-        script.waitFor("every answer", () -> asked.stream().allMatch(each -> each.get() != null));
-        assertThat(asked)
+        script.waitFor("every answer", () -> pending.stream().allMatch(each -> each.get() != null));
+        assertThat(pending)
                 .extracting(Supplier::get)
                 .allMatch(reply -> reply != null && reply.text().contains("nothing was"));
     }

@@ -20,15 +20,15 @@ import java.util.function.Supplier;
 class LostDiskScenarioTest extends Scenario {
     @Test
     void a_wiped_disk_is_filled_again_before_it_counts() {
-        script.put(list.get(0), KEY, "first");
-        SimHost wiped = list.get(1);
+        script.put(replicas.get(0), KEY, "first");
+        SimHost wiped = replicas.get(1);
         script.cluster().kill(wiped);
         script.cluster().disks().wipe(wiped);
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
         script.waitFor("its replacement", () -> script.cluster().replicas().unequalSlot() < 0);
-        script.cluster().kill(list.get(2));
+        script.cluster().kill(replicas.get(2));
         script.waitFor(
-                "the two to serve", () -> script.serves(list.get(0)) && script.serves(wiped));
+                "the two to serve", () -> script.serves(replicas.get(0)) && script.serves(wiped));
         assertThat(value()).isEqualTo("first");
     }
 
@@ -39,55 +39,55 @@ class LostDiskScenarioTest extends Scenario {
 
     private Reply acceptLoss() {
         SimHost coordinator = script.cluster().coordinators().first();
-        String epoch = script.ask(coordinator, Request.of(Verb.STATUS)).field("epoch");
-        return script.ask(
+        String epoch = script.call(coordinator, Request.of(Verb.STATUS)).field("epoch");
+        return script.call(
                 coordinator, Request.builder(Verb.ACCEPT_LOSS).argument(epoch).build());
     }
 
     @Test
-    void where_a_majority_of_disks_is_gone_the_one_that_is_left_is_what_goes_on() {
-        script.put(list.get(0), KEY, "first");
-        SimHost left = list.get(2);
+    void after_losing_a_majority_of_disks_the_slots_continue_from_the_surviving_one() {
+        script.put(replicas.get(0), KEY, "first");
+        SimHost survivor = replicas.get(2);
         script.waitFor("it to be everywhere", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(acceptLoss().text()).contains("no slot has lost a majority");
-        list.forEach(script.cluster()::kill);
-        startWiped(list.get(0));
-        startWiped(list.get(1));
+        replicas.forEach(script.cluster()::kill);
+        startWiped(replicas.get(0));
+        startWiped(replicas.get(1));
         script.seconds(8);
-        assertThat(acceptLoss().text()).contains(left.name() + " may still have the lost writes");
-        script.cluster().startNode(left, StoreHealth.WHOLE);
+        assertThat(acceptLoss().text()).contains(survivor.name() + " may still have the lost writes");
+        script.cluster().startNode(survivor, StoreHealth.WHOLE);
         script.seconds(8);
-        assertThat(script.get(left, KEY).isError())
+        assertThat(script.get(survivor, KEY).isError())
                 .as("nothing decides this by itself")
                 .isTrue();
-        script.cut(left, list.get(0));
-        script.cut(left, list.get(1));
+        script.cut(survivor, replicas.get(0));
+        script.cut(survivor, replicas.get(1));
         assertThat(acceptLoss().field("slots")).isEqualTo(Integer.toString(SlotSet.SLOTS));
-        script.cluster().kill(left);
+        script.cluster().kill(survivor);
         script.seconds(8);
-        assertThat(list.subList(0, 2))
+        assertThat(replicas.subList(0, 2))
                 .as("empty, and not to go on alone")
                 .noneMatch(script::serves);
         script.heal();
-        script.cluster().startNode(left, StoreHealth.WHOLE);
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.cluster().startNode(survivor, StoreHealth.WHOLE);
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor(
                 "it to be everywhere again", () -> script.cluster().replicas().unequalSlot() < 0);
-        script.cluster().kill(left);
-        script.waitFor("the two to serve", () -> script.serves(list.get(0)));
+        script.cluster().kill(survivor);
+        script.waitFor("the two to serve", () -> script.serves(replicas.get(0)));
         assertThat(value()).isEqualTo("first");
     }
 
     @Test
-    void where_every_disk_is_gone_the_cluster_goes_on_empty_once_a_person_says_so() {
-        script.put(list.get(0), KEY, "first");
-        list.forEach(script.cluster()::kill);
-        list.forEach(this::startWiped);
+    void after_losing_every_disk_the_cluster_continues_empty_once_the_loss_is_accepted() {
+        script.put(replicas.get(0), KEY, "first");
+        replicas.forEach(script.cluster()::kill);
+        replicas.forEach(this::startWiped);
         script.seconds(8);
         assertThat(acceptLoss().isOk()).isTrue();
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
-        assertThat(script.ask(
-                                list.get(1),
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        assertThat(script.call(
+                                replicas.get(1),
                                 Request.builder(Verb.GET).argument(KEY).build())
                         .status())
                 .isEqualTo(Status.NOT_FOUND);
@@ -97,7 +97,7 @@ class LostDiskScenarioTest extends Scenario {
                 .allSatisfy(
                         lost -> assertThat(lost).hasMessageContaining("NoAcknowledgedWriteLost"));
         script.broken().clear();
-        assertThat(script.ask(script.cluster().coordinators().first(), Request.of(Verb.STATUS))
+        assertThat(script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS))
                         .items())
                 .filteredOn(note -> note.line().text().contains("acknowledge-loss"))
                 .singleElement()
@@ -108,7 +108,7 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(node);
         SimDisks.DiskCopy copy = script.cluster().disks().copy(node);
         script.cluster().startNode(node, StoreHealth.WHOLE);
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         return copy;
     }
@@ -116,11 +116,11 @@ class LostDiskScenarioTest extends Scenario {
     /** The only other replica with the last write is down, and the remaining replica never had it. */
     @Test
     void an_old_copy_of_a_disk_cannot_outvote_what_was_acknowledged_after_it() {
-        SimHost copied = list.get(1);
-        script.put(list.get(0), KEY, "first");
+        SimHost copied = replicas.get(1);
+        script.put(replicas.get(0), KEY, "first");
         SimDisks.DiskCopy copy = copyFromBeforeItsLastStart(copied);
         SimHost primary = script.primaryOf(KEY);
-        SimHost other = primary == list.get(0) ? list.get(2) : list.get(0);
+        SimHost other = primary == replicas.get(0) ? replicas.get(2) : replicas.get(0);
         script.cluster().kill(other);
         script.waitFor(
                 "an acknowledged write",
@@ -132,19 +132,19 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().startNode(copied, StoreHealth.WHOLE);
         script.seconds(10);
         script.cluster().startNode(primary, StoreHealth.WHOLE);
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
 
     /** In between, the node ran with an empty disk, so the coordinator has recorded another data id. */
     @Test
     void an_old_copy_that_returns_after_another_disk_cannot_outvote_either() {
-        SimHost copied = list.get(1);
-        script.put(list.get(0), KEY, "first");
+        SimHost copied = replicas.get(1);
+        script.put(replicas.get(0), KEY, "first");
         SimDisks.DiskCopy copy = copyFromBeforeItsLastStart(copied);
-        SimHost primary = list.get(0);
-        SimHost away = list.get(2);
-        script.cluster().kill(away);
+        SimHost primary = replicas.get(0);
+        SimHost downNode = replicas.get(2);
+        script.cluster().kill(downNode);
         script.waitFor(
                 "an acknowledged write",
                 () -> script.put(primary, KEY, "second").isOk());
@@ -156,10 +156,10 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(copied);
         script.cluster().disks().restore(copied, copy);
         script.cluster().startNode(copied, StoreHealth.WHOLE);
-        script.cluster().startNode(away, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.WHOLE);
         script.seconds(10);
         script.cluster().startNode(primary, StoreHealth.WHOLE);
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
 
@@ -170,15 +170,15 @@ class LostDiskScenarioTest extends Scenario {
      * @return one of the two nodes that have the write; the other is down, and the third, which lacks the write, is
      *     restarted
      */
-    private SimHost putBackAnOldCopyOfTheLog(long lostLeap, long copysLeap) {
-        SimHost behind = list.get(0);
+    private SimHost restoreOldCopyOfTheLog(long lostEpochSkip, long restoredEpochSkip) {
+        SimHost behind = replicas.get(0);
         script.put(behind, KEY, "first");
         script.cluster().coordinators().kill();
         SimLogMember.Copy copy = script.cluster()
                 .coordinators()
                 .member(script.cluster().coordinators().first())
                 .copy();
-        script.cluster().coordinators().leapBy(lostLeap);
+        script.cluster().coordinators().leapBy(lostEpochSkip);
         script.cluster().coordinators().start();
         script.seconds(3);
         script.cluster().kill(behind);
@@ -186,48 +186,48 @@ class LostDiskScenarioTest extends Scenario {
         SimHost next = script.primaryOf(KEY);
         script.waitFor(
                 "an acknowledged write", () -> script.put(next, KEY, "second").isOk());
-        SimHost away = next == list.get(1) ? list.get(2) : list.get(1);
+        SimHost downNode = next == replicas.get(1) ? replicas.get(2) : replicas.get(1);
         script.cluster().coordinators().kill();
-        script.cluster().kill(away);
+        script.cluster().kill(downNode);
         script.cluster()
                 .coordinators()
                 .member(script.cluster().coordinators().first())
                 .restore(copy);
-        script.cluster().coordinators().leapBy(copysLeap);
+        script.cluster().coordinators().leapBy(restoredEpochSkip);
         script.cluster().coordinators().start();
         script.cluster().startNode(behind, StoreHealth.WHOLE);
         return next;
     }
 
     @Test
-    void an_old_copy_of_the_coordinators_disk_that_comes_out_above_is_not_taken_for_the_cluster() {
-        SimHost has = putBackAnOldCopyOfTheLog(2_000, 5_000);
-        SimHost behind = list.get(0);
+    void a_restored_coordinator_with_a_higher_epoch_is_not_followed() {
+        SimHost upToDate = restoreOldCopyOfTheLog(2_000, 5_000);
+        SimHost behind = replicas.get(0);
         Supplier<Reply> third = script.begin(behind, put("third").build());
         script.seconds(20);
         assertThat(third.get()).as("a majority knows better").matches(reply -> !reply.isOk());
         assertThat(script.cluster().view().epoch()).isGreaterThan(5_000);
-        assertThat(script.cluster().core(has).epoch()).isBetween(2_000L, 5_000L);
+        assertThat(script.cluster().core(upToDate).epoch()).isBetween(2_000L, 5_000L);
         script.cluster().coordinators().kill();
-        list.stream()
-                .filter(node -> node != has && node != behind)
-                .forEach(away -> script.cluster().startNode(away, StoreHealth.WHOLE));
+        replicas.stream()
+                .filter(node -> node != upToDate && node != behind)
+                .forEach(downNode -> script.cluster().startNode(downNode, StoreHealth.WHOLE));
         script.cluster().coordinators().rebuild();
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
 
     @Test
-    void an_old_copy_of_the_coordinators_disk_that_comes_out_below_is_refused_for_good() {
-        SimHost has = putBackAnOldCopyOfTheLog(5_000, 2_000);
+    void a_restored_coordinator_with_a_lower_epoch_is_rejected_permanently() {
+        SimHost upToDate = restoreOldCopyOfTheLog(5_000, 2_000);
         script.seconds(10);
-        assertThat(script.cluster().core(has).epoch()).isGreaterThan(5_000);
-        script.cluster().kill(has);
-        script.cluster().startNode(has, StoreHealth.WHOLE);
+        assertThat(script.cluster().core(upToDate).epoch()).isGreaterThan(5_000);
+        script.cluster().kill(upToDate);
+        script.cluster().startNode(upToDate, StoreHealth.WHOLE);
         script.seconds(5);
-        assertThat(has.running()).isFalse();
-        assertThat(script.told())
-                .anyMatch(line -> line.startsWith(has.name() + " ends: ")
+        assertThat(upToDate.running()).isFalse();
+        assertThat(script.logged())
+                .anyMatch(line -> line.startsWith(upToDate.name() + " ends: ")
                         && line.contains("data directory is an older copy"));
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The measurements of large clusters are deterministic for a seed, and within the bounds that the design assumes. */
 class MeasuresTest {
     @Test
-    void gossip_of_a_seed_is_the_same_each_time() {
+    void gossip_is_deterministic_for_a_seed() {
         assertThat(GossipMeasure.take(3, 20, 5, 10)).isEqualTo(GossipMeasure.take(3, 20, 5, 10));
     }
 

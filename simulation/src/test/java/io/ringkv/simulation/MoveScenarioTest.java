@@ -34,14 +34,14 @@ class MoveScenarioTest extends Scenario {
     @BeforeEach
     void data() {
         for (int i = 0; i < KEYS; i++) {
-            assertThat(script.put(list.get(0), "k" + i, "v" + i).status()).isEqualTo(Status.OK);
+            assertThat(script.put(replicas.get(0), "k" + i, "v" + i).status()).isEqualTo(Status.OK);
         }
         script.seconds(1);
     }
 
-    private void everythingIsThere(SimHost door) {
+    private void assertAllKeysReadable(SimHost entryNode) {
         for (int i = 0; i < KEYS; i++) {
-            Reply reply = script.get(door, "k" + i);
+            Reply reply = script.get(entryNode, "k" + i);
             assertThat(new String(Objects.requireNonNull(reply.block()), StandardCharsets.UTF_8))
                     .isEqualTo("v" + i);
         }
@@ -63,7 +63,7 @@ class MoveScenarioTest extends Scenario {
                 .sum();
     }
 
-    private boolean atRest() {
+    private boolean isBalanced() {
         return script.cluster().replicas().unequalSlot() < 0
                 && "0".equals(rebalance("STATUS").field("copies"));
     }
@@ -73,7 +73,7 @@ class MoveScenarioTest extends Scenario {
     }
 
     private Reply ask(Verb verb, String argument) {
-        return script.ask(
+        return script.call(
                 script.cluster().coordinators().first(),
                 Request.builder(verb).argument(argument).build());
     }
@@ -82,7 +82,7 @@ class MoveScenarioTest extends Scenario {
         SimHost fourth = script.cluster().addNode();
         script.cluster().startNode(fourth, StoreHealth.EMPTY);
         script.waitFor("a share of the slots", () -> slotsOn(fourth) > 0);
-        script.waitFor("everything to have moved", this::atRest);
+        script.waitFor("everything to have moved", this::isBalanced);
         return fourth;
     }
 
@@ -97,11 +97,11 @@ class MoveScenarioTest extends Scenario {
         });
         // Wait until the placement uses the new weight and zone.
         script.seconds(3);
-        script.waitFor("everything to have moved", this::atRest);
+        script.waitFor("everything to have moved", this::isBalanced);
     }
 
     @Test
-    void a_node_that_comes_back_with_twice_the_weight_is_to_lead_about_twice_the_slots_of_others() {
+    void a_node_restarted_with_twice_the_weight_is_preferred_for_about_twice_as_many_slots() {
         joined();
         SimHost fifth = joined();
         long before = slotsOn(fifth);
@@ -110,18 +110,18 @@ class MoveScenarioTest extends Scenario {
             assertThat((double) preferredOn(fifth) / preferredOn(other)).isBetween(1.7, 2.5);
         }
         assertThat(slotsOn(fifth)).isGreaterThan(before * 5 / 4);
-        everythingIsThere(fifth);
+        assertAllKeysReadable(fifth);
     }
 
     @Test
     @Tag("slow")
-    void nodes_that_come_back_in_zones_have_the_copies_of_each_slot_in_distinct_ones() {
+    void after_restarts_with_zones_each_slots_replicas_are_in_distinct_zones() {
         for (int i = 0; i < 3; i++) {
             script.cluster().startNode(script.cluster().addNode(), StoreHealth.EMPTY);
         }
         List<SimHost> nodes = script.cluster().nodes();
         script.waitFor("a share of the slots", () -> slotsOn(nodes.get(5)) > 0);
-        script.waitFor("everything to have moved", this::atRest);
+        script.waitFor("everything to have moved", this::isBalanced);
         for (int i = 0; i < 6; i++) {
             relocate(nodes.get(i), 1, List.of("a", "a", "b", "b", "c", "c").get(i));
         }
@@ -131,25 +131,25 @@ class MoveScenarioTest extends Scenario {
                             script.cluster().view().member(voter.node()).zone())
                     .containsExactlyInAnyOrder("a", "b", "c");
         }
-        everythingIsThere(nodes.get(5));
+        assertAllKeysReadable(nodes.get(5));
     }
 
     @Test
-    void a_fourth_node_gets_its_share_and_what_moved_is_dropped_where_it_was() {
+    void a_fourth_node_gets_its_share_and_the_sources_drop_the_moved_slots() {
         SimHost fourth = joined();
         assertThat(slotsOn(fourth))
                 .isBetween(3 * SlotSet.SLOTS / 4 * 9L / 10, 3 * SlotSet.SLOTS / 4 * 11L / 10);
-        everythingIsThere(fourth);
+        assertAllKeysReadable(fourth);
         script.waitFor(
                 "leftovers to be dropped",
                 () -> script.cluster().nodes().stream()
                         .allMatch(node -> held(node) == slotsOn(node)));
-        everythingIsThere(list.get(0));
+        assertAllKeysReadable(replicas.get(0));
     }
 
     /** Each of the three primaries moves slots for the first time, and so starts with a small batch. */
     @Test
-    void the_first_slots_that_change_hands_are_few() {
+    void the_first_batch_of_moves_is_small() {
         SimHost fourth = script.cluster().addNode();
         script.cluster().startNode(fourth, StoreHealth.EMPTY);
         script.waitFor("the first slots", () -> slotsOn(fourth) > 0);
@@ -167,18 +167,18 @@ class MoveScenarioTest extends Scenario {
     @Test
     void a_node_that_is_drained_holds_nothing_and_can_be_removed() {
         SimHost fourth = joined();
-        SimHost leaves = list.get(0);
-        assertThat(ask(Verb.DRAIN, leaves.name()).isOk()).isTrue();
-        assertThat(script.memberOf(leaves).state()).isEqualTo(MemberState.DRAINING);
-        script.waitFor("it to be empty", () -> slotsOn(leaves) == 0 && atRest());
-        everythingIsThere(leaves);
-        assertThat(ask(Verb.REMOVE_NODE, leaves.name()).isOk()).isTrue();
+        SimHost drained = replicas.get(0);
+        assertThat(ask(Verb.DRAIN, drained.name()).isOk()).isTrue();
+        assertThat(script.memberOf(drained).state()).isEqualTo(MemberState.DRAINING);
+        script.waitFor("it to be empty", () -> slotsOn(drained) == 0 && isBalanced());
+        assertAllKeysReadable(drained);
+        assertThat(ask(Verb.REMOVE_NODE, drained.name()).isOk()).isTrue();
         script.waitFor(
-                "it to be removed", () -> script.memberOf(leaves).state() == MemberState.REMOVED);
-        everythingIsThere(fourth);
+                "it to be removed", () -> script.memberOf(drained).state() == MemberState.REMOVED);
+        assertAllKeysReadable(fourth);
     }
 
-    private boolean isAtRest(SimHost joined) {
+    private boolean isBalancedWith(SimHost joined) {
         return slotsOn(joined) > 0
                 && script.cluster().coordinators().slotsToMove() == 0
                 && script.cluster().replicas().unequalSlot() < 0;
@@ -186,41 +186,41 @@ class MoveScenarioTest extends Scenario {
 
     /** Kills the source, the target, and the other replicas in turn, each during the migration. */
     @Test
-    void a_node_that_dies_meanwhile_only_slows_it_down() {
+    void a_node_crash_only_delays_the_migration() {
         SimHost fourth = script.cluster().addNode();
         for (int round = 0; round < 4; round++) {
-            SimHost dies = script.cluster().nodes().get(round);
+            SimHost victim = script.cluster().nodes().get(round);
             script.cluster().startNode(fourth, round == 0 ? StoreHealth.EMPTY : StoreHealth.WHOLE);
             script.seconds(2.5 + 0.3 * round);
-            script.cluster().kill(dies);
+            script.cluster().kill(victim);
             script.seconds(1);
-            if (dies != fourth) {
-                script.cluster().startNode(dies, StoreHealth.WHOLE);
+            if (victim != fourth) {
+                script.cluster().startNode(victim, StoreHealth.WHOLE);
                 script.cluster().kill(fourth);
             }
             script.seconds(1);
         }
         script.cluster().startNode(fourth, StoreHealth.WHOLE);
-        script.waitFor("everything to have moved", () -> isAtRest(fourth));
-        everythingIsThere(list.get(0));
+        script.waitFor("everything to have moved", () -> isBalancedWith(fourth));
+        assertAllKeysReadable(replicas.get(0));
     }
 
     @Test
     void a_node_that_cannot_be_spared_is_not_drained() {
-        Reply refusal = ask(Verb.DRAIN, list.get(0).name());
+        Reply refusal = ask(Verb.DRAIN, replicas.get(0).name());
         assertThat(refusal.isError()).isTrue();
         assertThat(refusal.text()).contains("2 nodes for 3 copies", "kv set-replicas 2");
-        assertThat(script.memberOf(list.get(0)).state()).isEqualTo(MemberState.UP);
+        assertThat(script.memberOf(replicas.get(0)).state()).isEqualTo(MemberState.UP);
     }
 
     @Test
-    void there_are_as_many_copies_as_somebody_wants() {
+    void the_replica_count_can_be_lowered_and_raised() {
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
-        script.waitFor("two copies", () -> atRest() && copies() == 2L * SlotSet.SLOTS);
-        everythingIsThere(list.get(0));
+        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * SlotSet.SLOTS);
+        assertAllKeysReadable(replicas.get(0));
         assertThat(ask(Verb.SET_REPLICAS, "3").isOk()).isTrue();
-        script.waitFor("three copies", () -> atRest() && copies() == 3L * SlotSet.SLOTS);
-        everythingIsThere(list.get(1));
+        script.waitFor("three copies", () -> isBalanced() && copies() == 3L * SlotSet.SLOTS);
+        assertAllKeysReadable(replicas.get(1));
     }
 
     @Test
@@ -231,8 +231,8 @@ class MoveScenarioTest extends Scenario {
         assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
         assertThat(script.cluster().view().shares())
                 .allMatch(share -> share.assignment().term() >= wanted);
-        script.waitFor("two copies", () -> atRest() && copies() == 2L * SlotSet.SLOTS);
-        everythingIsThere(list.get(0));
+        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * SlotSet.SLOTS);
+        assertAllKeysReadable(replicas.get(0));
     }
 
     private long copies() {
@@ -240,13 +240,13 @@ class MoveScenarioTest extends Scenario {
     }
 
     @Test
-    void what_is_paused_waits_and_what_is_cancelled_is_given_up() {
+    void moves_can_be_paused_and_cancelled() {
         assertThat(rebalance("PAUSE").isOk()).isTrue();
         SimHost fourth = script.cluster().addNode();
         script.cluster().startNode(fourth, StoreHealth.EMPTY);
         script.seconds(10);
         assertThat(slotsOn(fourth)).isZero();
-        Reply slow = script.ask(
+        Reply slow = script.call(
                 script.cluster().coordinators().first(),
                 Request.builder(Verb.REBALANCE)
                         .option(Option.THROTTLE, 100)
@@ -254,20 +254,20 @@ class MoveScenarioTest extends Scenario {
                         .build());
         assertThat(slow.isOk()).isTrue();
         script.waitFor("something to move", () -> slotsOn(fourth) > 0);
-        assertThat(atRest()).isFalse();
+        assertThat(isBalanced()).isFalse();
         assertThat(rebalance("CANCEL").isOk()).isTrue();
         script.seconds(5);
         long kept = slotsOn(fourth);
         assertThat(script.cluster().replicas().unequalSlot()).isNegative();
         script.seconds(5);
         assertThat(slotsOn(fourth)).isEqualTo(kept);
-        everythingIsThere(fourth);
+        assertAllKeysReadable(fourth);
     }
 
     /**
      * Returns the nodes that were in one earlier replica set of this key's slot, and are no longer in the current one.
      */
-    private List<SimHost> leftBy(String key) {
+    private List<SimHost> formerReplicas(String key) {
         Assignment assignment = Objects.requireNonNull(
                 script.cluster().view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8))));
         return assignment.priorLists().stream()
@@ -285,31 +285,31 @@ class MoveScenarioTest extends Scenario {
      */
     @Test
     @Tag("slow")
-    void a_coordinator_that_lost_its_disk_does_not_wait_for_disks_that_had_given_everything_away() {
+    void a_rebuilt_coordinator_does_not_wait_for_former_replicas() {
         script.cluster().startNode(script.cluster().addNode(), StoreHealth.EMPTY);
         SimHost fifth = script.cluster().addNode();
         script.cluster().startNode(fifth, StoreHealth.EMPTY);
-        script.waitFor("everything to have moved", () -> isAtRest(fifth));
+        script.waitFor("everything to have moved", () -> isBalancedWith(fifth));
         String key = IntStream.range(0, KEYS)
                 .mapToObj(i -> "k" + i)
-                .filter(one -> !leftBy(one).isEmpty())
+                .filter(one -> !formerReplicas(one).isEmpty())
                 .findFirst()
                 .orElseThrow();
-        List<SimHost> left = leftBy(key);
+        List<SimHost> left = formerReplicas(key);
         for (SimHost node : left) {
             script.cluster().kill(node);
             script.cluster().disks().wipe(node);
             script.cluster().startNode(node, StoreHealth.EMPTY);
             script.seconds(5);
-            script.waitFor("it to be filled again", () -> isAtRest(fifth));
+            script.waitFor("it to be filled again", () -> isBalancedWith(fifth));
         }
-        assertThat(leftBy(key)).isEqualTo(left);
+        assertThat(formerReplicas(key)).isEqualTo(left);
         SimHost primary = script.primaryOf(key);
         script.cluster().coordinators().kill();
         script.cluster().kill(primary);
         script.cluster().coordinators().rebuild();
         script.cluster().startNode(primary, StoreHealth.WHOLE);
-        script.waitFor("every key to be served", () -> isAtRest(fifth));
-        everythingIsThere(fifth);
+        script.waitFor("every key to be served", () -> isBalancedWith(fifth));
+        assertAllKeysReadable(fifth);
     }
 }

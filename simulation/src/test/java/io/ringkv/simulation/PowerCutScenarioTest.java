@@ -25,38 +25,38 @@ import java.util.stream.IntStream;
  * stores together, establish what was written.
  */
 class PowerCutScenarioTest extends Scenario {
-    private boolean writesGoOn(String key) {
-        return script.put(list.get(0), key, "after").status() == Status.OK;
+    private boolean acceptsWrite(String key) {
+        return script.put(replicas.get(0), key, "after").status() == Status.OK;
     }
 
     @Test
-    void after_a_power_cut_of_all_writes_go_on_whichever_node_comes_back_last() {
-        List<String> keys = list.stream().map(script::keyOf).toList();
+    void after_a_total_power_cut_writes_resume_whichever_node_restarts_last() {
+        List<String> keys = replicas.stream().map(script::keyOf).toList();
         for (int i = 0; i < 15; i++) {
-            SimHost last = list.get(i % 3);
-            list.forEach(script.cluster()::powerCut);
+            SimHost last = replicas.get(i % 3);
+            replicas.forEach(script.cluster()::powerCut);
             script.cluster().coordinators().kill();
             script.seconds(1);
             script.cluster().coordinators().start();
-            for (SimHost node : list) {
+            for (SimHost node : replicas) {
                 if (node != last) {
                     script.cluster().startNode(node, StoreHealth.DOUBTFUL);
                 }
             }
             script.seconds(0.04 * i);
             script.cluster().startNode(last, StoreHealth.DOUBTFUL);
-            script.waitFor("writes to go on", () -> keys.stream().allMatch(this::writesGoOn));
+            script.waitFor("writes to go on", () -> keys.stream().allMatch(this::acceptsWrite));
         }
     }
 
     @Test
-    void a_store_beyond_doubt_is_waited_for_though_the_coordinator_has_not_heard_of_it_yet() {
-        SimHost whole = list.get(1);
+    void a_trusted_store_is_awaited_although_it_has_not_reached_the_coordinator_yet() {
+        SimHost trusted = replicas.get(1);
         for (int i = 0; i < 50; i++) {
-            script.put(list.get(0), KEY, "v" + i);
+            script.put(replicas.get(0), KEY, "v" + i);
         }
-        script.cut(whole, script.cluster().coordinators().first());
-        List<SimHost> others = List.of(list.get(0), list.get(2));
+        script.cut(trusted, script.cluster().coordinators().first());
+        List<SimHost> others = List.of(replicas.get(0), replicas.get(2));
         others.forEach(script.cluster()::powerCut);
         script.cluster().coordinators().kill();
         script.seconds(0.1);
@@ -64,13 +64,13 @@ class PowerCutScenarioTest extends Scenario {
         others.forEach(node -> script.cluster().startNode(node, StoreHealth.DOUBTFUL));
         script.seconds(8);
         script.heal();
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");
     }
 
     /** The previous replicas had synced the data long ago, but are no longer consulted. */
     @Test
-    void what_has_moved_outlives_a_power_cut_of_everybody_who_got_it() {
+    void moved_data_survives_a_power_cut_of_all_its_new_replicas() {
         SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
         Script moved =
                 new Script(quiet.cluster(quiet.cluster().withSlots(ClusterSettings.SLOTS_MIN)));
@@ -86,23 +86,23 @@ class PowerCutScenarioTest extends Scenario {
 
         List<SimHost> joined = List.of(cluster.addNode(), cluster.addNode(), cluster.addNode());
         joined.forEach(node -> cluster.startNode(node, StoreHealth.EMPTY));
-        List<String> onlyThere = new ArrayList<>();
+        List<String> movedKeys = new ArrayList<>();
         moved.waitFor("keys that only those have who joined", () -> {
             keys.stream()
-                    .filter(key -> joined.containsAll(moved.listOf(key)))
-                    .forEach(onlyThere::add);
-            return !onlyThere.isEmpty();
+                    .filter(key -> joined.containsAll(moved.replicasOf(key)))
+                    .forEach(movedKeys::add);
+            return !movedKeys.isEmpty();
         });
         // Until the new term is active, the previous replicas are consulted as well.
         moved.seconds(1);
         joined.forEach(node -> cluster.disks().of(node).loseUnsynced());
-        List<StoreHealth> left = joined.stream().map(cluster::powerCut).toList();
+        List<StoreHealth> healths = joined.stream().map(cluster::powerCut).toList();
         moved.seconds(1);
         for (int i = 0; i < joined.size(); i++) {
-            cluster.startNode(joined.get(i), left.get(i));
+            cluster.startNode(joined.get(i), healths.get(i));
         }
         moved.waitFor("everybody to serve", () -> cluster.nodes().stream().allMatch(moved::serves));
-        for (String key : onlyThere) {
+        for (String key : movedKeys) {
             assertThat(moved.get(joined.get(0), key).status()).as(key).isEqualTo(Status.VALUE);
         }
         assertThat(moved.violations()).isEmpty();
@@ -116,7 +116,7 @@ class PowerCutScenarioTest extends Scenario {
                         .coordinators()
                         .slots()
                         .contains(Slots.of(key.getBytes(UTF_8))))
-                .filter(key -> script.listOf(key).containsAll(nodes))
+                .filter(key -> script.replicasOf(key).containsAll(nodes))
                 .findFirst()
                 .orElseThrow();
     }
@@ -126,62 +126,62 @@ class PowerCutScenarioTest extends Scenario {
      * sync again, and count like any store: for writes, for reads, and when the primary is lost with its disk.
      */
     @Test
-    void a_store_in_doubt_counts_in_each_slot_that_it_holds_in_sync_again() {
+    void a_suspect_store_counts_in_each_slot_in_which_it_is_in_sync_again() {
         SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
         Script four =
                 new Script(quiet.cluster(quiet.cluster().withSlots(ClusterSettings.SLOTS_MIN)));
         SimCluster cluster = four.cluster();
-        SimHost away = cluster.addNode();
-        cluster.startNode(away, StoreHealth.EMPTY);
+        SimHost downNode = cluster.addNode();
+        cluster.startNode(downNode, StoreHealth.EMPTY);
         SimHost primary = cluster.nodes().get(0);
-        List<SimHost> doubtful = List.of(cluster.nodes().get(1), cluster.nodes().get(2));
-        List<SimHost> waiting = List.of(doubtful.get(0), doubtful.get(1), away);
-        List<SimHost> served = List.of(primary, doubtful.get(0), doubtful.get(1));
+        List<SimHost> suspect = List.of(cluster.nodes().get(1), cluster.nodes().get(2));
+        List<SimHost> waiting = List.of(suspect.get(0), suspect.get(1), downNode);
+        List<SimHost> served = List.of(primary, suspect.get(0), suspect.get(1));
         four.waitFor(
                 "the fourth node to have its share",
                 () -> cluster.view().shares().stream()
                         .allMatch(share -> share.assignment().next().isEmpty()
                                 && share.assignment().voters().size() == 3
-                                && cluster.core(away).epoch() == cluster.view().epoch()));
+                                && cluster.core(downNode).epoch() == cluster.view().epoch()));
         four.seconds(2);
         String key = keyOn(four, served);
         String stuck = keyOn(four, waiting);
 
-        cluster.kill(away);
-        doubtful.forEach(cluster::powerCut);
+        cluster.kill(downNode);
+        suspect.forEach(cluster::powerCut);
         four.seconds(1);
-        doubtful.forEach(node -> cluster.startNode(node, StoreHealth.DOUBTFUL));
+        suspect.forEach(node -> cluster.startNode(node, StoreHealth.DOUBTFUL));
         four.seconds(5);
-        assertThat(cluster.core(doubtful.get(0)).doubtfulSlots()).isPositive();
+        assertThat(cluster.core(suspect.get(0)).doubtfulSlots()).isPositive();
         assertThat(four.get(primary, stuck).isError()).isTrue();
 
         assertThat(four.put(primary, key, "kept").status()).isEqualTo(Status.OK);
         assertThat(four.get(primary, key).status()).isEqualTo(Status.VALUE);
         cluster.kill(primary);
         four.seconds(5);
-        assertThat(four.get(doubtful.get(0), key).block()).isEqualTo("kept".getBytes(UTF_8));
+        assertThat(four.get(suspect.get(0), key).block()).isEqualTo("kept".getBytes(UTF_8));
         assertThat(four.violations()).isEmpty();
     }
 
     @Test
-    void a_doubt_that_was_accepted_says_nothing_about_the_next_power_cut_of_one() {
-        list.forEach(script.cluster()::powerCut);
+    void a_store_is_suspect_again_after_its_next_power_cut() {
+        replicas.forEach(script.cluster()::powerCut);
         script.seconds(1);
-        list.forEach(node -> script.cluster().startNode(node, StoreHealth.DOUBTFUL));
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.DOUBTFUL));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         for (int i = 0; i < 50; i++) {
-            assertThat(script.put(list.get(0), KEY, "v" + i).status()).isEqualTo(Status.OK);
+            assertThat(script.put(replicas.get(0), KEY, "v" + i).status()).isEqualTo(Status.OK);
         }
-        SimHost cut = list.get(1);
+        SimHost cut = replicas.get(1);
         script.cluster().powerCut(cut);
-        List<SimHost> others = List.of(list.get(0), list.get(2));
+        List<SimHost> others = List.of(replicas.get(0), replicas.get(2));
         others.forEach(script.cluster()::kill);
         script.seconds(10);
         script.cluster().startNode(cut, StoreHealth.DOUBTFUL);
         script.seconds(10);
         assertThat(script.cluster().core(cut).doubtfulSlots()).isEqualTo(SlotSet.SLOTS);
         others.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");
     }
 }

@@ -22,11 +22,11 @@ class PurgeScenarioTest extends Scenario {
     }
 
     @Test
-    void a_tombstone_goes_once_every_replica_has_it() {
+    void a_tombstone_is_purged_once_every_replica_has_it() {
         ask(put("first"));
         ask(delete());
-        assertThat(list).allMatch(node -> rows(node) == 1);
-        script.waitFor("it to go", () -> list.stream().allMatch(node -> rows(node) == 0));
+        assertThat(replicas).allMatch(node -> rows(node) == 1);
+        script.waitFor("it to go", () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(value()).isEqualTo("NOT_FOUND");
         assertThat(script.cluster().replicas().unequalSlot()).isNegative();
         ask(put("second"));
@@ -34,42 +34,42 @@ class PurgeScenarioTest extends Scenario {
     }
 
     @Test
-    void while_a_replica_is_away_it_stays_and_what_was_deleted_does_not_come_back() {
+    void a_tombstone_stays_while_a_replica_is_down_and_the_key_does_not_reappear() {
         ask(put("first"));
-        SimHost away = list.get(2);
-        script.cluster().kill(away);
+        SimHost downNode = replicas.get(2);
+        script.cluster().kill(downNode);
         ask(delete());
         script.seconds(30);
-        assertThat(rows(list.get(0))).isEqualTo(1);
-        script.cluster().startNode(away, StoreHealth.WHOLE);
-        script.waitFor("it to go", () -> list.stream().allMatch(node -> rows(node) == 0));
-        assertThat(script.get(away, KEY).status().name()).isEqualTo("NOT_FOUND");
+        assertThat(rows(replicas.get(0))).isEqualTo(1);
+        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.waitFor("it to go", () -> replicas.stream().allMatch(node -> rows(node) == 0));
+        assertThat(script.get(downNode, KEY).status().name()).isEqualTo("NOT_FOUND");
     }
 
     @Test
-    void a_repeated_delete_is_recognised_although_its_tombstone_could_go() {
+    void a_retried_delete_is_recognised_although_its_tombstone_could_be_purged() {
         String id = script.session() + "-a-1";
         ask(put("first"));
         assertThat(ask(delete().option(Option.REQUEST_ID, id)).field("existed")).isEqualTo("1");
         script.seconds(8);
         assertThat(ask(delete().option(Option.REQUEST_ID, id)).field("existed")).isEqualTo("1");
-        script.waitFor("it to go", () -> list.stream().allMatch(node -> rows(node) == 0));
+        script.waitFor("it to go", () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(ask(delete().option(Option.REQUEST_ID, id)).errorCode()).isEqualTo("TOO_OLD");
     }
 
     @Test
-    void the_next_primary_and_a_restart_of_all_know_the_mark() {
+    void the_purge_watermark_survives_a_failover_and_a_full_restart() {
         ask(put("first"));
         ask(delete());
-        script.waitFor("it to go", () -> list.stream().allMatch(node -> rows(node) == 0));
-        script.cluster().kill(list.get(0));
-        script.waitFor("another primary", () -> script.primaryOf(KEY) != list.get(0));
+        script.waitFor("it to go", () -> replicas.stream().allMatch(node -> rows(node) == 0));
+        script.cluster().kill(replicas.get(0));
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
         assertThat(value()).isEqualTo("NOT_FOUND");
-        script.cluster().startNode(list.get(0), StoreHealth.WHOLE);
+        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
-        list.forEach(script.cluster()::kill);
+        replicas.forEach(script.cluster()::kill);
         script.seconds(1);
-        list.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(value()).isEqualTo("NOT_FOUND");
     }

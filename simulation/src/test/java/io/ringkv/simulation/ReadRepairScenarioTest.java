@@ -23,17 +23,17 @@ class ReadRepairScenarioTest extends Scenario {
     private static final byte[] KEY_BYTES = KEY.getBytes(UTF_8);
     private static final int SLOT = Slots.of(KEY_BYTES);
 
-    private final SimHost primary = list.get(0);
-    private final SimHost replica = list.get(2);
+    private final SimHost primary = replicas.get(0);
+    private final SimHost replica = replicas.get(2);
 
     @BeforeEach
     void theKeyIsEverywhere() {
         script.put(primary, KEY, "first");
-        script.waitFor("it to be everywhere", () -> isWhole(list.get(1)) && isWhole(replica));
+        script.waitFor("it to be everywhere", () -> matchesPrimary(replicas.get(1)) && matchesPrimary(replica));
     }
 
     private void read(SimHost node, Verb verb, String level) {
-        Reply reply = script.ask(
+        Reply reply = script.call(
                 node,
                 Request.builder(verb).option(Option.LEVEL, level).argument(KEY).build());
         assertThat(reply.status()).isEqualTo(verb == Verb.GET ? Status.VALUE : Status.OK);
@@ -43,67 +43,67 @@ class ReadRepairScenarioTest extends Scenario {
         return script.cluster().disks().rows(node, RowSpace.DATA);
     }
 
-    private boolean isWhole(SimHost node) {
+    private boolean matchesPrimary(SimHost node) {
         return rows(node).equals(rows(primary));
     }
 
-    private void assertCounted(int match, int repaired, int neither) {
+    private void assertCounted(int match, int repaired, int notComparable) {
         Request status = Request.builder(Verb.REPAIR).argument("STATUS").build();
-        Reply reply = script.ask(primary, status);
+        Reply reply = script.call(primary, status);
         assertThat(reply.longField("read-match", -1)).isEqualTo(match);
         assertThat(reply.longField("read-repaired", -1)).isEqualTo(repaired);
-        assertThat(reply.longField("read-not-comparable", -1)).isEqualTo(neither);
+        assertThat(reply.longField("read-not-comparable", -1)).isEqualTo(notComparable);
     }
 
     @Test
-    void what_is_whole_matches_at_every_replica() {
-        read(list.get(1), Verb.GET, "all");
+    void intact_data_matches_at_every_replica() {
+        read(replicas.get(1), Verb.GET, "all");
         script.seconds(1);
         assertCounted(2, 0, 0);
     }
 
     @Test
-    void a_bit_that_flipped_at_a_replica_is_mended_within_a_second() {
+    void a_flipped_bit_at_a_replica_is_repaired_within_a_second() {
         script.cluster().disks().of(replica).flipBit(SLOT, KEY_BYTES, 8 * 20);
-        read(list.get(1), Verb.GET, "all");
+        read(replicas.get(1), Verb.GET, "all");
         script.seconds(1);
-        assertThat(isWhole(replica)).isTrue();
+        assertThat(matchesPrimary(replica)).isTrue();
         script.seconds(1);
         assertCounted(1, 1, 0);
     }
 
     @Test
-    void a_row_that_vanished_at_a_replica_is_there_again_though_writes_go_on() {
+    void a_row_lost_at_a_replica_is_restored_during_writes() {
         script.cluster().disks().of(replica).loseRow(SLOT, KEY_BYTES);
         read(replica, Verb.EXISTS, "all");
         for (int i = 0; i < 50; i++) {
-            script.put(list.get(i % 3), "{" + KEY + "}:" + i, "v" + i);
+            script.put(replicas.get(i % 3), "{" + KEY + "}:" + i, "v" + i);
         }
-        script.waitFor("it to be there again", () -> isWhole(replica));
+        script.waitFor("it to be there again", () -> matchesPrimary(replica));
         script.cluster().kill(primary);
-        script.cluster().kill(list.get(1));
+        script.cluster().kill(replicas.get(1));
         assertThat(rows(replica)).hasSize(51);
     }
 
     @Test
-    void a_read_at_quorum_looks_at_no_disk_but_its_primarys() {
+    void a_quorum_read_reads_only_the_primarys_disk() {
         script.cluster().disks().of(replica).flipBit(SLOT, KEY_BYTES, 8 * 20);
-        read(list.get(1), Verb.GET, "quorum");
-        script.get(list.get(1), KEY);
+        read(replicas.get(1), Verb.GET, "quorum");
+        script.get(replicas.get(1), KEY);
         script.seconds(10);
-        assertThat(isWhole(replica)).isFalse();
+        assertThat(matchesPrimary(replica)).isFalse();
         assertCounted(0, 0, 0);
     }
 
     @Test
-    void a_second_read_finds_what_became_of_the_disk_after_the_first() {
+    void a_second_read_detects_damage_since_the_first() {
         for (int round = 1; round <= 2; round++) {
             script.cluster().disks().of(replica).loseRow(SLOT, KEY_BYTES);
             read(primary, Verb.GET, "all");
             script.seconds(0.2);
         }
         script.seconds(2);
-        assertThat(isWhole(replica)).isTrue();
+        assertThat(matchesPrimary(replica)).isTrue();
         assertCounted(2, 2, 0);
     }
 
@@ -111,7 +111,7 @@ class ReadRepairScenarioTest extends Scenario {
     void a_replica_that_is_cut_off_is_not_comparable_and_never_a_match() {
         script.cut(primary, replica);
         script.seconds(3);
-        read(list.get(1), Verb.GET, "all");
+        read(replicas.get(1), Verb.GET, "all");
         script.seconds(7);
         assertCounted(1, 0, 1);
         script.heal();
@@ -119,7 +119,7 @@ class ReadRepairScenarioTest extends Scenario {
 
     /** The replicas are intact, and the corruption does not spread to them. */
     @Test
-    void a_primary_that_lost_a_row_ends_and_others_serve() {
+    void a_primary_that_lost_a_row_exits_and_others_serve() {
         script.cluster().disks().of(primary).loseRow(SLOT, KEY_BYTES);
         script.begin(
                 primary,
@@ -129,7 +129,7 @@ class ReadRepairScenarioTest extends Scenario {
                         .build());
         script.waitFor("it to end", () -> !primary.running());
         script.waitFor("others to serve", () -> script.primaryOf(KEY) != primary);
-        script.waitFor("it to be served", () -> script.serves(list.get(1)));
+        script.waitFor("it to be served", () -> script.serves(replicas.get(1)));
         assertThat(value()).isEqualTo("first");
     }
 }

@@ -73,9 +73,9 @@ class RedisRepliesScenarioTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {2, 4})
-    void a_command_about_many_keys_is_refused_only_if_it_changed_none(int away) {
+    void a_multi_key_command_is_reported_as_rejected_only_if_it_changed_no_key(int pausedCount) {
         List<String> commands = List.of("MSET" + pairs("new"), "DEL " + String.join(" ", KEYS));
-        List<SimHost> paused = nodes.subList(5 - away, 5);
+        List<SimHost> paused = nodes.subList(5 - pausedCount, 5);
         for (String command : commands) {
             assertThat(redis(nodes.get(0), "MSET" + pairs("old"))).isEqualTo("+OK\r\n");
             String before = values();
@@ -84,8 +84,8 @@ class RedisRepliesScenarioTest {
             String reply = redis(nodes.get(0), command);
             paused.forEach(script.cluster()::resume);
             script.seconds(5);
-            assertThat(reply).startsWith(away == 2 ? "-UNKNOWN" : "-CLUSTERDOWN");
-            assertThat(values().equals(before)).as(reply).isEqualTo(away == 4);
+            assertThat(reply).startsWith(pausedCount == 2 ? "-UNKNOWN" : "-CLUSTERDOWN");
+            assertThat(values().equals(before)).as(reply).isEqualTo(pausedCount == 4);
         }
         assertThat(script.broken()).isEmpty();
     }
@@ -93,18 +93,18 @@ class RedisRepliesScenarioTest {
     @Test
     void a_request_that_waits_for_a_failover_is_dropped_when_its_client_leaves() {
         SimHost primary = script.primaryOf("counter");
-        SimHost asked = script.listOf("counter").get(1);
+        SimHost replica = script.replicasOf("counter").get(1);
         Request increment = Request.builder(Verb.INCR).argument("counter").build();
         script.cluster().coordinators().all().forEach(SimHost::pause);
         script.cluster().kill(primary);
         script.seconds(0.5);
-        Script.Connection leaves = script.connect(asked);
-        leaves.send(increment);
+        Script.Connection abandoned = script.connect(replica);
+        abandoned.send(increment);
         script.seconds(0.5);
-        leaves.close();
+        abandoned.close();
         script.seconds(0.5);
         script.cluster().coordinators().all().forEach(SimHost::resume);
-        assertThat(redis(asked, "INCR counter")).isEqualTo(":1\r\n");
+        assertThat(redis(replica, "INCR counter")).isEqualTo(":1\r\n");
     }
 
     @Test
@@ -116,12 +116,12 @@ class RedisRepliesScenarioTest {
                     .option(Option.REQUEST_ID, session + i)
                     .argument("INCR")
                     .argument("{t}" + i);
-            Reply reply = script.ask(node, (i == 1 ? call : call.option(Option.SETTLED, i - 1)).build());
+            Reply reply = script.call(node, (i == 1 ? call : call.option(Option.SETTLED, i - 1)).build());
             assertThat(reply.block()).asString().isEqualTo(":1\r\n");
         }
         script.seconds(1);
         int slot = Slots.of("{t}".getBytes(StandardCharsets.US_ASCII));
-        assertThat(script.listOf("{t}")).allSatisfy(replica -> assertThat(script.cluster().core(replica).requestIds(slot)).isEqualTo(1));
+        assertThat(script.replicasOf("{t}")).allSatisfy(replica -> assertThat(script.cluster().core(replica).requestIds(slot)).isEqualTo(1));
         assertThat(script.broken()).isEmpty();
     }
 }

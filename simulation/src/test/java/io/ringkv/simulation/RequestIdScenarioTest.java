@@ -30,9 +30,9 @@ class RequestIdScenarioTest extends Scenario {
     void a_repeated_request_id_is_recognised_by_the_next_primary() {
         Reply first = ask(put("first").option(Option.REQUEST_ID, "1-a-1"));
         ask(put("second"));
-        script.cluster().kill(list.get(0));
-        script.waitFor("another primary", () -> script.primaryOf(KEY) != list.get(0));
-        Reply again = script.ask(
+        script.cluster().kill(replicas.get(0));
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
+        Reply again = script.call(
                 script.primaryOf(KEY),
                 put("first").option(Option.REQUEST_ID, "1-a-1").build());
         assertThat(again.field("v")).isEqualTo(first.field("v"));
@@ -40,48 +40,48 @@ class RequestIdScenarioTest extends Scenario {
     }
 
     @Test
-    void an_id_of_an_old_session_is_too_old_for_every_primary_and_its_rows_go() {
+    void an_id_of_an_expired_session_is_too_old_for_every_primary_and_its_rows_are_purged() {
         String old = script.session() + "-a-1";
         ask(put("first").option(Option.REQUEST_ID, old));
         ask(put("second"));
-        assertThat(list).allMatch(node -> requestIdRows(node) == 1);
+        assertThat(replicas).allMatch(node -> requestIdRows(node) == 1);
         script.seconds(30);
         assertThat(ask(put("first").option(Option.REQUEST_ID, old)).errorCode())
                 .isEqualTo("TOO_OLD");
-        assertThat(list).allMatch(node -> requestIdRows(node) == 0);
+        assertThat(replicas).allMatch(node -> requestIdRows(node) == 0);
         assertThat(script.cluster().replicas().unequalSlot()).isNegative();
-        script.cluster().kill(list.get(0));
-        script.waitFor("another primary", () -> script.primaryOf(KEY) != list.get(0));
+        script.cluster().kill(replicas.get(0));
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
         SimHost next = script.primaryOf(KEY);
         Request again = put("first").option(Option.REQUEST_ID, old).build();
-        assertThat(script.ask(next, again).errorCode()).isEqualTo("TOO_OLD");
+        assertThat(script.call(next, again).errorCode()).isEqualTo("TOO_OLD");
         assertThat(value()).isEqualTo("second");
     }
 
     @Test
-    void a_replica_that_was_away_when_the_floor_rose_drops_the_same_rows() {
+    void a_replica_that_was_down_when_a_session_expired_drops_the_same_rows() {
         ask(put("first").option(Option.REQUEST_ID, script.session() + "-a-1"));
         ask(put("second"));
-        SimHost away = list.get(2);
-        script.cluster().kill(away);
+        SimHost downNode = replicas.get(2);
+        script.cluster().kill(downNode);
         script.seconds(30);
         ask(put("third"));
-        script.cluster().startNode(away, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.WHOLE);
         script.waitFor(
                 "the replica to catch up", () -> script.cluster().replicas().unequalSlot() < 0);
-        assertThat(requestIdRows(away)).isZero();
+        assertThat(requestIdRows(downNode)).isZero();
     }
 
     @Test
-    void the_floor_survives_the_death_of_all_processes() {
+    void the_session_watermark_survives_the_death_of_all_processes() {
         String old = script.session() + "-a-1";
         ask(put("first").option(Option.REQUEST_ID, old));
         ask(put("second"));
         script.seconds(30);
-        list.forEach(script.cluster()::kill);
+        replicas.forEach(script.cluster()::kill);
         script.seconds(1);
-        list.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(ask(put("first").option(Option.REQUEST_ID, old)).errorCode())
                 .isEqualTo("TOO_OLD");
     }
@@ -95,14 +95,14 @@ class RequestIdScenarioTest extends Scenario {
                 .argument(key)
                 .value(new byte[] {1})
                 .build();
-        Reply applied = script.ask(ahead, first);
+        Reply applied = script.call(ahead, first);
         script.put(ahead, key, "second");
         script.seconds(10);
-        assertThat(script.ask(ahead, first).field("v")).isEqualTo(applied.field("v"));
+        assertThat(script.call(ahead, first).field("v")).isEqualTo(applied.field("v"));
     }
 
     @Test
-    void a_delayed_repetition_cannot_take_effect_after_a_negative_answer() {
+    void a_delayed_duplicate_cannot_take_effect_after_a_negative_reply() {
         Request.Builder delete =
                 Request.builder(Verb.DELETE).option(Option.REQUEST_ID, "1-a-1").argument(KEY);
         assertThat(ask(delete).field("existed")).isEqualTo("0");
@@ -130,10 +130,10 @@ class RequestIdScenarioTest extends Scenario {
         assertThat(ask(stale).field("v")).isEqualTo(holder);
         assertThat(ask(late).field("v")).isEqualTo(holder);
         ask(put("C"));
-        script.cluster().kill(list.get(0));
-        script.waitFor("another primary", () -> script.primaryOf(KEY) != list.get(0));
+        script.cluster().kill(replicas.get(0));
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
         for (Request.Builder refused : List.of(late, stale)) {
-            Reply again = script.ask(script.primaryOf(KEY), refused.build());
+            Reply again = script.call(script.primaryOf(KEY), refused.build());
             assertThat(again.status()).isEqualTo(Status.CONFLICT);
             assertThat(again.field("v")).isEqualTo(holder);
         }
@@ -152,7 +152,7 @@ class RequestIdScenarioTest extends Scenario {
     }
 
     @Test
-    void a_request_id_that_is_none_is_refused_and_nothing_is_written() {
+    void a_malformed_request_id_is_rejected_and_nothing_is_written() {
         assertThat(ask(put("first").option(Option.REQUEST_ID, "nonsense")).errorCode())
                 .isEqualTo("BAD_ARGUMENT");
         assertThat(value()).isEqualTo("NOT_FOUND");

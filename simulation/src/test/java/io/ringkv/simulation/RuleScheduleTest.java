@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 class RuleScheduleTest {
     private static final String KEY = Stage.KEY;
     /** Another key of the same slot. */
-    private static final String BESIDE = "{" + KEY + "}:beside";
+    private static final String SAME_SLOT_KEY = "{" + KEY + "}:beside";
 
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));
 
@@ -44,17 +44,17 @@ class RuleScheduleTest {
     Stream<DynamicTest> a_rule_is_needed() {
         return Arrays.stream(Rule.values())
                 .flatMap(rule -> Stream.of(true, false)
-                        .map(kept -> DynamicTest.dynamicTest(
-                                rule + (kept ? ": " : " left out: ") + rule.meaning(),
-                                () -> show(rule, kept))));
+                        .map(enabled -> DynamicTest.dynamicTest(
+                                rule + (enabled ? ": " : " left out: ") + rule.meaning(),
+                                () -> runSchedule(rule, enabled))));
     }
 
-    private static void show(Rule rule, boolean kept) {
-        Stage stage = new Stage(settings(rule, kept ? Rules.ALL : Rules.without(rule)));
+    private static void runSchedule(Rule rule, boolean enabled) {
+        Stage stage = new Stage(settings(rule, enabled ? Rules.ALL : Rules.without(rule)));
         switch (rule) {
-            case E2 -> aPrimaryRestartsAndCountsFromTheBeginning(stage);
+            case E2 -> aPrimaryRestartsAndReusesLogPositions(stage);
             case E3 -> aReplicaForgetsWhatItPromised(stage);
-            case E4 -> aReplicaOfANewerTermIsAskedByTheOldPrimary(stage);
+            case E4 -> theOldPrimaryWritesToAReplicaInANewerTerm(stage);
             case E6 -> aPrimaryReadsByALeaseAndIsCutOff(stage);
             case T1 -> aNewPrimaryMissedAWrite(stage);
             case T2 -> aLongerTailOfAnOlderTermComesBack(stage);
@@ -62,25 +62,25 @@ class RuleScheduleTest {
             case T8 -> aWriteThatNoRecoveryFoundIsLeftOnADisk(stage);
             case W0 -> aReplicaIsWrittenToBeforeItIsInSync(stage);
             case W2 -> aPrimaryIsAloneWithAWrite(stage);
-            case W3 -> aWriteIsGivenUpAndArrivesLater(stage);
-            case Q1 -> aPrimaryIsCutOffAndAsked(stage);
-            case Q1_LEFT -> aReplicaIsAskedByAPrimaryThatKnowsLess(stage);
+            case W3 -> aWriteTimesOutAndArrivesLater(stage);
+            case Q1 -> aPartitionedPrimaryGetsARead(stage);
+            case Q1_LEFT -> aStalePrimaryConfirmsAReadAtAReplica(stage);
             case Q1_OWN -> aReadWaitsWhileItsTermEnds(stage);
-            case I1 -> aRequestIsRepeatedAtTheNextPrimary(stage);
+            case I1 -> aRequestIsRetriedAtTheNextPrimary(stage);
             case I4 -> aConditionIsDecidedOnAWriteThatIsLost(stage);
             case D1 -> aTombstoneIsPurgedBeforeAllHaveIt(stage);
             case D2 -> aTombstoneIsPurged(stage);
             case B2 -> aReplicaIsComparedWhileItIsWrittenTo(stage);
-            case B3 -> BackupSchedules.aPrimaryFreezesItsRowsLate(stage);
-            case F1 -> FollowSchedules.aFollowerIsAtAPrimaryThatIsCutOff(stage);
+            case B3 -> BackupSchedules.aPrimaryTakesItsSnapshotLate(stage);
+            case F1 -> FollowSchedules.aSubscriberIsAtAPartitionedPrimary(stage);
             case DOUBT -> aDiskLosesItsTailWithThePower(stage);
-            case G1 -> GroupSchedules.aReplicaHasNoRoomForHalfOfAnOperation(stage);
-            case G2 -> GroupSchedules.anOperationIsRefusedInItsMiddle(stage);
-            case G3 -> GroupSchedules.aReplicaHasHalfACopyWhenThePrimaryDies(stage);
-            case G4 -> GroupSchedules.aKeyIsReadBesideOneThatIsNotCommitted(stage);
-            case G5 -> GroupSchedules.anOperationIsRepeated(stage);
-            case G6 -> GroupSchedules.aLockExpiresAndIsGivenToAnother(stage);
-            case G7 -> GroupSchedules.aWatchedKeyChanges(stage);
+            case G1 -> MultiKeySchedules.aReplicaHasNoSpaceForHalfOfAnOperation(stage);
+            case G2 -> MultiKeySchedules.anOperationIsRefusedInItsMiddle(stage);
+            case G3 -> MultiKeySchedules.thePrimaryDiesDuringASlotTransfer(stage);
+            case G4 -> MultiKeySchedules.aKeyIsReadTogetherWithAnUncommittedOne(stage);
+            case G5 -> MultiKeySchedules.anOperationIsRetried(stage);
+            case G6 -> MultiKeySchedules.aLockExpiresAndIsGivenToAnother(stage);
+            case G7 -> MultiKeySchedules.aWatchedKeyChanges(stage);
         }
         int differing = stage.cluster().replicas().differingSlot();
         if (differing >= 0) {
@@ -89,7 +89,7 @@ class RuleScheduleTest {
         if (stage.cluster().differing() > 0) {
             stage.script.violated("a copy replaced what was whole");
         }
-        if (kept) {
+        if (enabled) {
             assertThat(stage.script.violations()).isEmpty();
         } else {
             assertThat(stage.script.violations()).as("without " + rule).isNotEmpty();
@@ -110,21 +110,21 @@ class RuleScheduleTest {
     }
 
     /** The restarted primary reuses log positions, so a replica that was down appears to have every write. */
-    private static void aPrimaryRestartsAndCountsFromTheBeginning(Stage stage) {
+    private static void aPrimaryRestartsAndReusesLogPositions(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.put(stage.primary, "second");
-        stage.cluster().kill(stage.heir);
+        stage.cluster().kill(stage.successor);
         stage.cluster().kill(stage.primary);
         stage.cluster().startNode(stage.primary, StoreHealth.WHOLE);
         script.waitFor("it to serve", () -> script.serves(stage.primary));
-        script.put(stage.primary, BESIDE, "third");
-        script.put(stage.primary, BESIDE, "fourth");
-        stage.cluster().startNode(stage.heir, StoreHealth.WHOLE);
+        script.put(stage.primary, SAME_SLOT_KEY, "third");
+        script.put(stage.primary, SAME_SLOT_KEY, "fourth");
+        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
         script.seconds(2);
         stage.cluster().kill(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
-        script.get(script.primaryOf(KEY), BESIDE);
+        script.get(script.primaryOf(KEY), SAME_SLOT_KEY);
     }
 
     /** The old primary still serves reads under its lease after the new one has written. Only clients can reach it. */
@@ -142,20 +142,20 @@ class RuleScheduleTest {
     private static void aReplicaForgetsWhatItPromised(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        stage.writeBesideTheOldPrimary();
+        stage.writeAtNewPrimaryUnseenByOld();
         stage.cluster().kill(stage.third);
-        script.cut(stage.third, stage.heir);
+        script.cut(stage.third, stage.successor);
         script.cut(stage.third, stage.cluster().coordinators().first());
         stage.cluster().startNode(stage.third, StoreHealth.WHOLE);
         script.seconds(1);
         script.get(stage.primary, KEY);
     }
 
-    /** Like {@link #aReplicaOfANewerTermIsAskedByTheOldPrimary}, but for a read: the replica knows of the next term. */
-    private static void aReplicaIsAskedByAPrimaryThatKnowsLess(Stage stage) {
+    /** Like {@link #theOldPrimaryWritesToAReplicaInANewerTerm}, but for a read: the replica knows of the next term. */
+    private static void aStalePrimaryConfirmsAReadAtAReplica(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        stage.writeBesideTheOldPrimary();
+        stage.writeAtNewPrimaryUnseenByOld();
         script.get(stage.primary, KEY);
     }
 
@@ -165,34 +165,34 @@ class RuleScheduleTest {
     private static void aReadWaitsWhileItsTermEnds(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        stage.writeBesideTheOldPrimary();
-        Supplier<Reply> answer = script.beginGet(stage.primary, KEY);
+        stage.writeAtNewPrimaryUnseenByOld();
+        Supplier<Reply> pending = script.beginGet(stage.primary, KEY);
         script.seconds(0.05);
         script.heal();
-        answer.get();
+        pending.get();
     }
 
-    private static void aReplicaOfANewerTermIsAskedByTheOldPrimary(Stage stage) {
+    private static void theOldPrimaryWritesToAReplicaInANewerTerm(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOffFromAllButTheThird();
-        script.waitFor("another primary", () -> script.primaryOf(KEY) == stage.heir);
-        script.waitFor("it to serve", () -> script.serves(stage.heir));
+        script.waitFor("another primary", () -> script.primaryOf(KEY) == stage.successor);
+        script.waitFor("it to serve", () -> script.serves(stage.successor));
         script.put(stage.primary, KEY, "second");
-        script.get(stage.heir, KEY);
+        script.get(stage.successor, KEY);
     }
 
     private static void aNewPrimaryMissedAWrite(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.seconds(0.2);
-        script.cut(stage.primary, stage.heir);
+        script.cut(stage.primary, stage.successor);
         stage.put(stage.primary, "second");
         stage.cluster().kill(stage.primary);
-        script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.heir);
-        script.waitFor("it to serve", () -> script.serves(stage.heir));
+        script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.successor);
+        script.waitFor("it to serve", () -> script.serves(stage.successor));
         script.heal();
-        script.get(stage.heir, KEY);
+        script.get(stage.successor, KEY);
     }
 
     /** The old primary has many writes that no other node has. Then the new primary dies, and the old one is back. */
@@ -201,14 +201,14 @@ class RuleScheduleTest {
         stage.put(stage.primary, "first");
         stage.cutOff(stage.primary);
         for (int i = 0; i < 5; i++) {
-            script.leavePut(stage.primary, KEY, "lost" + i);
+            script.putAndForget(stage.primary, KEY, "lost" + i);
         }
         stage.waitForPrimaryOtherThan(stage.primary);
         SimHost next = script.primaryOf(KEY);
         stage.put(next, "second");
         stage.cluster().kill(next);
         script.heal();
-        stage.readByNext(next);
+        stage.readAfterFailover(next);
     }
 
     /** The slot is moving to a fourth node, and the old primary reaches only that learner. */
@@ -222,19 +222,19 @@ class RuleScheduleTest {
         script.waitFor(
                 "a learner", () -> !cluster.view().assignment(SLOT).learners().isEmpty());
         Request pause = Request.builder(Verb.REBALANCE).argument("PAUSE").build();
-        assertThat(script.ask(cluster.coordinators().first(), pause).isOk()).isTrue();
+        assertThat(script.call(cluster.coordinators().first(), pause).isOk()).isTrue();
         script.seconds(1);
         stage.cutOffFromNodes(stage.primary);
         script.put(stage.primary, KEY, "second");
         cluster.kill(stage.primary);
-        stage.readByNext(stage.primary);
+        stage.readAfterFailover(stage.primary);
     }
 
     private static void aWriteThatNoRecoveryFoundIsLeftOnADisk(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOff(stage.primary);
-        script.leavePut(stage.primary, BESIDE, "left");
+        script.putAndForget(stage.primary, SAME_SLOT_KEY, "left");
         stage.waitForPrimaryOtherThan(stage.primary);
         stage.put(script.primaryOf(KEY), "second");
         script.heal();
@@ -248,18 +248,18 @@ class RuleScheduleTest {
     private static void aReplicaIsWrittenToBeforeItIsInSync(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        stage.cluster().kill(stage.heir);
+        stage.cluster().kill(stage.successor);
         script.seconds(6);
-        script.put(stage.primary, BESIDE, "second");
-        stage.cluster().startNode(stage.heir, StoreHealth.WHOLE);
+        script.put(stage.primary, SAME_SLOT_KEY, "second");
+        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
         while (stage.cluster().core(stage.primary).describe(SLOT).contains("unreachable")) {
             script.seconds(0.001);
         }
         script.cut(stage.primary, stage.third);
         stage.put(stage.primary, "third");
         stage.cluster().kill(stage.primary);
-        script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.heir);
-        script.waitFor("an answer", () -> !script.get(stage.heir, BESIDE).isError());
+        script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.successor);
+        script.waitFor("an answer", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
     }
 
     private static void aPrimaryIsAloneWithAWrite(Stage stage) {
@@ -267,11 +267,11 @@ class RuleScheduleTest {
         stage.cutOffFromNodes(stage.primary);
         stage.script.put(stage.primary, KEY, "second");
         stage.cluster().kill(stage.primary);
-        stage.readByNext(stage.primary);
+        stage.readAfterFailover(stage.primary);
     }
 
     /** Without a coordinator there is no failover. */
-    private static void aWriteIsGivenUpAndArrivesLater(Stage stage) {
+    private static void aWriteTimesOutAndArrivesLater(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cluster().coordinators().kill();
@@ -281,7 +281,7 @@ class RuleScheduleTest {
         script.waitFor("an answer", () -> !script.get(stage.primary, KEY).isError());
     }
 
-    private static void aPrimaryIsCutOffAndAsked(Stage stage) {
+    private static void aPartitionedPrimaryGetsARead(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOff(stage.primary);
@@ -290,18 +290,18 @@ class RuleScheduleTest {
         script.get(stage.primary, KEY);
     }
 
-    private static void aRequestIsRepeatedAtTheNextPrimary(Stage stage) {
+    private static void aRequestIsRetriedAtTheNextPrimary(Stage stage) {
         Script script = stage.script;
         Request first = Request.builder(Verb.PUT)
                 .option(Option.REQUEST_ID, script.session() + "-a-1")
                 .argument(KEY)
                 .value("first".getBytes(StandardCharsets.UTF_8))
                 .build();
-        Reply applied = script.ask(stage.primary, first);
+        Reply applied = script.call(stage.primary, first);
         stage.put(stage.primary, "second");
         stage.cluster().kill(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
-        Reply again = script.ask(script.primaryOf(KEY), first);
+        Reply again = script.call(script.primaryOf(KEY), first);
         assertThat(again.isOk()).isTrue();
         assertThat(applied.isOk()).isTrue();
         script.get(script.primaryOf(KEY), KEY);
@@ -309,41 +309,41 @@ class RuleScheduleTest {
 
     private static void aConditionIsDecidedOnAWriteThatIsLost(Stage stage) {
         stage.cutOffFromNodes(stage.primary);
-        stage.script.leavePut(stage.primary, KEY, "first");
+        stage.script.putAndForget(stage.primary, KEY, "first");
         stage.script.seconds(0.1);
         stage.script.putIfAbsent(stage.primary, KEY, "second");
         stage.cluster().kill(stage.primary);
         // The old primary's messages are still held by the partition. They must not arrive before
         // the new term fences them.
         stage.waitForPrimaryOtherThan(stage.primary);
-        stage.readByNext(stage.primary);
+        stage.readAfterFailover(stage.primary);
     }
 
     /** A replica that missed the delete is brought in sync without the tombstone, and acknowledges the delete. */
     private static void aTombstoneIsPurgedBeforeAllHaveIt(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        script.put(stage.primary, BESIDE, "second");
+        script.put(stage.primary, SAME_SLOT_KEY, "second");
         script.cut(stage.primary, stage.third);
         Request delete = Request.builder(Verb.DELETE)
                 .option(Option.LEVEL, "all")
                 .option(Option.TIMEOUT, "30s")
-                .argument(BESIDE)
+                .argument(SAME_SLOT_KEY)
                 .build();
-        Supplier<@Nullable Reply> answer = script.begin(stage.primary, delete);
+        Supplier<@Nullable Reply> pending = script.begin(stage.primary, delete);
         script.seconds(0.1);
         stage.cluster().kill(stage.third);
         script.heal();
         script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
         stage.cluster().startNode(stage.third, StoreHealth.WHOLE);
-        script.waitFor("all to have acknowledged it", () -> answer.get() != null);
+        script.waitFor("all to have acknowledged it", () -> pending.get() != null);
     }
 
     private static void aTombstoneIsPurged(Stage stage) {
         stage.put(stage.primary, "first");
-        Request delete = Request.builder(Verb.DELETE).argument(BESIDE).build();
-        stage.script.put(stage.primary, BESIDE, "second");
-        assertThat(stage.script.ask(stage.primary, delete).isOk()).isTrue();
+        Request delete = Request.builder(Verb.DELETE).argument(SAME_SLOT_KEY).build();
+        stage.script.put(stage.primary, SAME_SLOT_KEY, "second");
+        assertThat(stage.script.call(stage.primary, delete).isOk()).isTrue();
         stage.script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
     }
 
@@ -354,31 +354,31 @@ class RuleScheduleTest {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.seconds(0.1);
-        stage.cluster().pause(stage.heir);
+        stage.cluster().pause(stage.successor);
         Request atAll = Request.builder(Verb.GET)
                 .option(Option.LEVEL, "all")
                 .argument(KEY)
                 .build();
-        assertThat(script.ask(stage.primary, atAll).isError()).isFalse();
+        assertThat(script.call(stage.primary, atAll).isError()).isFalse();
         script.seconds(0.1);
         stage.put(stage.primary, "second");
-        stage.cluster().resume(stage.heir);
+        stage.cluster().resume(stage.successor);
         script.seconds(1);
     }
 
     private static void aDiskLosesItsTailWithThePower(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        stage.cluster().disks().of(stage.heir).syncAll();
+        stage.cluster().disks().of(stage.successor).syncAll();
         stage.cluster().kill(stage.third);
         for (int i = 0; i < 50; i++) {
             stage.put(stage.primary, "v" + i);
         }
-        StoreHealth health = stage.cluster().powerCut(stage.heir);
+        StoreHealth health = stage.cluster().powerCut(stage.successor);
         stage.cluster().kill(stage.primary);
         script.seconds(1);
         stage.cluster().startNode(stage.third, StoreHealth.WHOLE);
-        stage.cluster().startNode(stage.heir, health);
+        stage.cluster().startNode(stage.successor, health);
         script.seconds(15);
         stage.cluster().startNode(stage.primary, StoreHealth.WHOLE);
         script.waitFor(
@@ -388,14 +388,14 @@ class RuleScheduleTest {
     }
 
     @Test
-    void a_slot_without_a_majority_refuses_by_name_and_nothing_is_applied() {
+    void a_slot_without_a_majority_replies_unavailable_and_applies_nothing() {
         Script script = new Script(Rules.ALL);
-        List<SimHost> list = script.listOf(KEY);
-        script.put(list.get(0), KEY, "first");
-        script.cluster().kill(list.get(1));
-        script.cluster().kill(list.get(2));
+        List<SimHost> replicas = script.replicasOf(KEY);
+        script.put(replicas.get(0), KEY, "first");
+        script.cluster().kill(replicas.get(1));
+        script.cluster().kill(replicas.get(2));
         script.seconds(1);
-        assertThat(script.put(list.get(0), KEY, "second").errorCode()).isEqualTo("UNAVAILABLE");
+        assertThat(script.put(replicas.get(0), KEY, "second").errorCode()).isEqualTo("UNAVAILABLE");
         assertThat(script.violations()).isEmpty();
     }
 }

@@ -21,7 +21,7 @@ abstract class Scenario {
     static final String KEY = "user:alice";
 
     final Script script;
-    final List<SimHost> list;
+    final List<SimHost> replicas;
 
     Scenario() {
         this(Rules.ALL);
@@ -29,11 +29,11 @@ abstract class Scenario {
 
     Scenario(Rules rules) {
         script = new Script(rules);
-        list = script.listOf(KEY);
+        replicas = script.replicasOf(KEY);
     }
 
     @AfterEach
-    void nothingIsBroken() {
+    void noInvariantIsBroken() {
         assertThat(script.broken()).isEmpty();
     }
 
@@ -44,11 +44,11 @@ abstract class Scenario {
     }
 
     Reply ask(Request.Builder request) {
-        return script.ask(list.get(0), request.build());
+        return script.call(replicas.get(0), request.build());
     }
 
     String value() {
-        Reply reply = script.get(list.get(1), KEY);
+        Reply reply = script.get(replicas.get(1), KEY);
         byte[] block = reply.block();
         return block == null ? reply.status().name() : new String(block, StandardCharsets.UTF_8);
     }

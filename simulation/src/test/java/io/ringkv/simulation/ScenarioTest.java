@@ -23,13 +23,13 @@ import java.util.List;
 /** The guarantees of a cluster whose nodes fail and restart. */
 class ScenarioTest extends Scenario {
     @Test
-    void any_node_takes_a_request_and_passes_it_on() {
-        assertThat(script.put(list.get(2), KEY, "first").status()).isEqualTo(Status.OK);
+    void any_node_accepts_a_request_and_forwards_it() {
+        assertThat(script.put(replicas.get(2), KEY, "first").status()).isEqualTo(Status.OK);
         assertThat(value()).isEqualTo("first");
     }
 
     @Test
-    void compare_and_set_goes_by_the_version_that_is_there() {
+    void compare_and_set_checks_the_current_version() {
         String version = ask(put("first")).field("v");
         Reply second = ask(put("second").option(Option.IF, version));
         assertThat(second.status()).isEqualTo(Status.OK);
@@ -41,32 +41,32 @@ class ScenarioTest extends Scenario {
 
     @Test
     void everything_acknowledged_survives_the_death_of_all_processes() {
-        script.put(list.get(0), KEY, "first");
-        list.forEach(script.cluster()::kill);
+        script.put(replicas.get(0), KEY, "first");
+        replicas.forEach(script.cluster()::kill);
         script.cluster().coordinators().kill();
         script.seconds(1);
         script.cluster().coordinators().start();
-        list.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
     }
 
     @Test
-    void without_the_coordinator_a_node_says_so_and_whom_it_does_not_reach() {
-        SimHost asked = list.get(0);
-        assertThat(script.ask(asked, Request.of(Verb.STATUS)).field("health")).isEqualTo("HEALTHY");
+    void without_the_coordinator_a_nodes_status_reports_that_and_its_unreachable_peers() {
+        SimHost node = replicas.get(0);
+        assertThat(script.call(node, Request.of(Verb.STATUS)).field("health")).isEqualTo("HEALTHY");
         script.cluster().coordinators().kill();
         script.seconds(6);
-        Reply alone = script.ask(asked, Request.of(Verb.STATUS));
+        Reply alone = script.call(node, Request.of(Verb.STATUS));
         assertThat(alone.field("health")).isEqualTo("DEGRADED");
         assertThat(alone.toString()).contains("no coordinator answers");
-        script.cluster().kill(list.get(1));
-        script.cluster().kill(list.get(2));
+        script.cluster().kill(replicas.get(1));
+        script.cluster().kill(replicas.get(2));
         script.seconds(6);
-        Reply last = script.ask(asked, Request.of(Verb.STATUS));
+        Reply last = script.call(node, Request.of(Verb.STATUS));
         assertThat(last.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(last.field("unavailable")).isEqualTo(Integer.toString(SlotSet.SLOTS));
-        assertThat(last.toString()).contains("does not answer " + asked.name());
+        assertThat(last.toString()).contains("does not answer " + node.name());
     }
 
     @Test
@@ -74,14 +74,14 @@ class ScenarioTest extends Scenario {
         script.cluster().coordinators().kill();
         for (int i = 0; i < 100; i++) {
             script.seconds(1);
-            assertThat(script.put(list.get(i % 3), KEY, "v" + i).status()).isEqualTo(Status.OK);
+            assertThat(script.put(replicas.get(i % 3), KEY, "v" + i).status()).isEqualTo(Status.OK);
             assertThat(value()).isEqualTo("v" + i);
         }
     }
 
     @Test
-    void level_all_is_refused_by_name_while_a_replica_is_away() {
-        script.cluster().kill(list.get(2));
+    void level_all_gets_unavailable_while_a_replica_is_down() {
+        script.cluster().kill(replicas.get(2));
         script.seconds(4);
         Reply refused = ask(put("first").option(Option.LEVEL, "all"));
         assertThat(refused.errorCode()).isEqualTo("UNAVAILABLE");
@@ -90,15 +90,15 @@ class ScenarioTest extends Scenario {
     }
 
     @Test
-    void a_node_is_up_again_although_the_log_lost_its_welcome() {
-        SimHost node = list.get(1);
+    void a_node_becomes_up_although_the_log_lost_its_first_up_records() {
+        SimHost node = replicas.get(1);
         script.cluster().kill(node);
         script.waitFor("it to be down", () -> script.memberOf(node).state() == MemberState.DOWN);
-        MetadataRecord welcome = new MetadataRecord.MemberStateChanged(node.name(), MemberState.UP);
+        MetadataRecord upRecord = new MetadataRecord.MemberStateChanged(node.name(), MemberState.UP);
         List<LogEntry> lost = new ArrayList<>();
         script.cluster().coordinators().log().decide(bytes -> {
             LogEntry entry = LogEntry.decode(bytes);
-            if (lost.size() == 3 || !entry.records().contains(welcome)) {
+            if (lost.size() == 3 || !entry.records().contains(upRecord)) {
                 return AppendFate.COMMITTED;
             }
             lost.add(entry);
@@ -112,9 +112,9 @@ class ScenarioTest extends Scenario {
 
     /** The machine loses power, so its connections are not closed, and it is back before its failure is detected. */
     @Test
-    void a_node_whose_old_connections_are_half_open_is_let_in_and_counts_once() {
-        script.put(list.get(0), KEY, "first");
-        SimHost node = list.get(1);
+    void a_node_whose_old_connections_are_half_open_is_admitted_and_counts_once() {
+        script.put(replicas.get(0), KEY, "first");
+        SimHost node = replicas.get(1);
         long before = script.memberOf(node).incarnation();
         double cut = script.now();
         StoreHealth health = script.cluster().powerCut(node);

@@ -47,7 +47,7 @@ final class Script {
     private final List<Operation> history = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final List<Invariant.Broken> broken = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
     private int clients;
 
     Script(Rules rules) {
@@ -57,7 +57,7 @@ final class Script {
     Script(SimSettings settings) {
         Invariants invariants = new Invariants(settings.cluster().bounds(), false, broken::add);
         network = new SimNetwork(world, settings, invariants);
-        cluster = new SimCluster(world, settings, network, invariants, told::add);
+        cluster = new SimCluster(world, settings, network, invariants, logged::add);
         cluster.startAll();
         waitFor(
                 "the cluster to serve",
@@ -70,8 +70,8 @@ final class Script {
     }
 
     /** Returns the messages that the processes have logged. */
-    List<String> told() {
-        return told;
+    List<String> logged() {
+        return logged;
     }
 
     SimCluster cluster() {
@@ -79,7 +79,7 @@ final class Script {
     }
 
     /** Returns the nodes of a key's replica set: its primary first, then the others in ring order. */
-    List<SimHost> listOf(String key) {
+    List<SimHost> replicasOf(String key) {
         Assignment assignment =
                 cluster.view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
         List<SimHost> list = new ArrayList<>();
@@ -128,7 +128,7 @@ final class Script {
     }
 
     SimHost primaryOf(String key) {
-        return listOf(key).get(0);
+        return replicasOf(key).get(0);
     }
 
     /** Whether the node has the newest view and has finished term recovery for all its slots. */
@@ -183,7 +183,7 @@ final class Script {
     }
 
     /** Sends a PUT through one node without waiting, and records its outcome as unknown. */
-    void leavePut(SimHost node, String key, String value) {
+    void putAndForget(SimHost node, String key, String value) {
         long called = begin();
         begin(node, putOf(key, value).build());
         record(Operation.Kind.PUT, key, value, null, Operation.Status.UNKNOWN, called);
@@ -197,7 +197,7 @@ final class Script {
 
     private Reply change(Operation.Kind kind, SimHost node, Request.Builder request, String value) {
         long called = begin();
-        Reply reply = ask(node, request.build());
+        Reply reply = call(node, request.build());
         Operation.Status status = switch (reply.status()) {
             case OK -> Operation.Status.OK;
             case CONFLICT -> Operation.Status.CONFLICT;
@@ -219,9 +219,9 @@ final class Script {
     Supplier<Reply> beginGet(SimHost node, String key) {
         long called = begin();
         Request request = Request.builder(Verb.GET).argument(key).build();
-        Supplier<@Nullable Reply> asked = begin(node, request);
+        Supplier<@Nullable Reply> pending = begin(node, request);
         return () -> {
-            Reply reply = waitFor(request, asked);
+            Reply reply = waitFor(request, pending);
             if (!reply.isError()) {
                 byte[] block = reply.block();
                 String value = block == null ? null : new String(block, StandardCharsets.UTF_8);
@@ -249,13 +249,13 @@ final class Script {
     }
 
     /** Sends a request to one node, and waits for the reply; nothing goes into the history. */
-    Reply ask(SimHost node, Request request) {
+    Reply call(SimHost node, Request request) {
         return waitFor(request, begin(node, request));
     }
 
-    private Reply waitFor(Request request, Supplier<@Nullable Reply> asked) {
-        waitFor("the answer to " + request, () -> asked.get() != null);
-        return Objects.requireNonNull(asked.get());
+    private Reply waitFor(Request request, Supplier<@Nullable Reply> pending) {
+        waitFor("the answer to " + request, () -> pending.get() != null);
+        return Objects.requireNonNull(pending.get());
     }
 
     /** Sends a request to one node without waiting. The returned supplier yields null until the reply has arrived. */
@@ -338,7 +338,7 @@ final class Script {
         public void accepted(long now, long connection, boolean fromLoopback) {}
 
         @Override
-        public void request(long now, long connection, long sequence, Request asked) {}
+        public void request(long now, long connection, long sequence, Request pending) {}
 
         @Override
         public void push(long now, long connection, Push push) {

@@ -30,7 +30,7 @@ class SeedsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void a_fixed_seed_keeps_every_promise(long seed) {
+    void a_fixed_seed_passes_every_check(long seed) {
         Simulation.Outcome outcome =
                 new Simulation(SimSettings.draw(seed, FIXED_SECONDS, Rules.ALL)).run();
         assertThat(outcome.problems()).isEmpty();
@@ -39,7 +39,7 @@ class SeedsTest {
 
     @Test
     @Tag("slow")
-    void every_seed_keeps_every_promise() {
+    void every_seed_passes_every_check() {
         long first = firstSeed();
         int count = Integer.getInteger("ringkv.seeds.count", 300);
         List<Simulation.Outcome> outcomes = LongStream.range(first, first + count)

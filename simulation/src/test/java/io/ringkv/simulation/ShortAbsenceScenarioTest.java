@@ -19,39 +19,39 @@ class ShortAbsenceScenarioTest extends Scenario {
     @BeforeEach
     void manyKeysInOneSlot() {
         for (int i = 0; i < KEYS; i++) {
-            script.put(list.get(0), "{" + KEY + "}" + i, LARGE);
+            script.put(replicas.get(0), "{" + KEY + "}" + i, LARGE);
         }
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
     }
 
-    private long copied() {
+    private long transferredBytes() {
         long bytes = 0;
-        for (SimHost node : list) {
-            for (Item item : script.ask(node, Request.of(Verb.STATS)).items()) {
+        for (SimHost node : replicas) {
+            for (Item item : script.call(node, Request.of(Verb.STATS)).items()) {
                 bytes += item.word(0).equals("copy-bytes-sent") ? Long.parseLong(item.word(1)) : 0;
             }
         }
         return bytes;
     }
 
-    private void writeWhileAway(SimHost away) {
-        script.cluster().kill(away);
-        script.waitFor("a primary", () -> script.primaryOf(KEY) != away);
+    private void writeWhileDown(SimHost downNode) {
+        script.cluster().kill(downNode);
+        script.waitFor("a primary", () -> script.primaryOf(KEY) != downNode);
         SimHost primary = script.primaryOf(KEY);
         script.put(primary, "{" + KEY + "}7", "new");
-        script.cluster().startNode(away, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.WHOLE);
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
     }
 
     @Test
     void a_replica_gets_the_tail_of_the_term() {
-        writeWhileAway(list.get(2));
-        assertThat(copied()).isBetween(1L, 5_000L);
+        writeWhileDown(replicas.get(2));
+        assertThat(transferredBytes()).isBetween(1L, 5_000L);
     }
 
     @Test
-    void a_primary_that_comes_back_gets_what_the_next_term_began_and_wrote() {
-        writeWhileAway(list.get(0));
-        assertThat(copied()).isBetween(1L, 5_000L);
+    void a_returning_primary_gets_only_the_writes_of_the_next_term() {
+        writeWhileDown(replicas.get(0));
+        assertThat(transferredBytes()).isBetween(1L, 5_000L);
     }
 }

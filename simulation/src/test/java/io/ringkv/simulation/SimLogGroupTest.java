@@ -72,7 +72,7 @@ class SimLogGroupTest {
         return Objects.requireNonNull(cores.get(member.name())).state();
     }
 
-    private List<String> told(SimLogMember member) {
+    private List<String> events(SimLogMember member) {
         return Objects.requireNonNull(cores.get(member.name())).events();
     }
 
@@ -85,11 +85,11 @@ class SimLogGroupTest {
     }
 
     @Test
-    void who_does_not_lead_cannot_append() {
+    void a_follower_cannot_append() {
         SimLogMember other = others().get(0);
         append(other, "a");
         seconds(1);
-        assertThat(told(other)).containsExactly("failed");
+        assertThat(events(other)).containsExactly("failed");
         assertThat(state(leader())).isEmpty();
     }
 
@@ -115,7 +115,7 @@ class SimLogGroupTest {
         cutOff.add(first.name());
         append(first, "a");
         seconds(3);
-        assertThat(told(first)).endsWith("lost");
+        assertThat(events(first)).endsWith("lost");
         assertThat(leader()).isNotSameAs(first);
         append(leader(), "b");
         seconds(1);
@@ -135,7 +135,7 @@ class SimLogGroupTest {
     }
 
     @Test
-    void who_lost_its_disk_has_no_vote_before_it_was_brought_up_from_a_snapshot() {
+    void a_member_that_lost_its_disk_has_no_vote_until_it_is_restored_from_a_snapshot() {
         SimLogMember lost = others().get(0);
         for (int i = 0; i < 7; i++) {
             append(leader(), "e" + i);
@@ -147,7 +147,7 @@ class SimLogGroupTest {
         start(lost);
         seconds(2);
         assertThat(lost.votes()).isTrue();
-        assertThat(told(lost)).containsExactly("restored");
+        assertThat(events(lost)).containsExactly("restored");
         assertThat(state(lost)).isEqualTo(state(leader()));
     }
 }

@@ -18,16 +18,16 @@ final class Stage {
 
     final Script script;
     final SimHost primary;
-    final SimHost heir;
+    final SimHost successor;
     /** The last node of the replica set. With two replicas it is the successor too. */
     final SimHost third;
 
     Stage(SimSettings settings) {
         script = new Script(settings);
-        List<SimHost> list = script.listOf(KEY);
-        primary = list.get(0);
-        heir = list.get(1);
-        third = list.get(list.size() - 1);
+        List<SimHost> replicas = script.replicasOf(KEY);
+        primary = replicas.get(0);
+        successor = replicas.get(1);
+        third = replicas.get(replicas.size() - 1);
     }
 
     SimCluster cluster() {
@@ -39,7 +39,7 @@ final class Stage {
     }
 
     void cutOffFromNodes(SimHost node) {
-        List.of(primary, heir, third).stream()
+        List.of(primary, successor, third).stream()
                 .filter(other -> other != node)
                 .forEach(other -> script.cut(node, other));
     }
@@ -53,14 +53,14 @@ final class Stage {
      * Leaves the old primary connected only to the third replica and unaware of the failover, and writes through the
      * new primary.
      */
-    void writeBesideTheOldPrimary() {
+    void writeAtNewPrimaryUnseenByOld() {
         cutOffFromAllButTheThird();
         waitForPrimaryOtherThan(primary);
         put(script.primaryOf(KEY), "second");
     }
 
     void cutOffFromAllButTheThird() {
-        script.cut(primary, heir);
+        script.cut(primary, successor);
         script.cut(primary, cluster().coordinators().first());
     }
 
@@ -70,7 +70,7 @@ final class Stage {
     }
 
     /** Waits for the failover, heals all partitions, and reads through the new primary. */
-    void readByNext(SimHost dead) {
+    void readAfterFailover(SimHost dead) {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != dead);
         script.heal();
         script.waitFor(

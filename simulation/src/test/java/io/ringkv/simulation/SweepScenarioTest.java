@@ -24,27 +24,27 @@ class SweepScenarioTest extends Scenario {
     private static final int SLOT = Slots.of(KEY.getBytes(UTF_8));
 
     private Reply repair(SimHost node, String word) {
-        return script.ask(node, Request.builder(Verb.REPAIR).argument(word).build());
+        return script.call(node, Request.builder(Verb.REPAIR).argument(word).build());
     }
 
-    private Reply swept(SimHost node) {
+    private Reply scrub(SimHost node) {
         assertThat(repair(node, "START").isOk()).isTrue();
         script.waitFor(
                 "the sweep to end", () -> "idle".equals(repair(node, "STATUS").field("state")));
         return repair(node, "STATUS");
     }
 
-    private static long slots(Reply swept) {
-        return swept.longField("slots", -1) + swept.longField("databases", -1);
+    private static long slots(Reply scrub) {
+        return scrub.longField("slots", -1) + scrub.longField("databases", -1);
     }
 
-    private void assertSwept(SimHost node, long repaired) {
-        Reply swept = swept(node);
-        long replicas = 2 * slots(swept);
-        assertThat(swept.longField("checked", -1)).isEqualTo(swept.longField("slots", -2));
-        assertThat(swept.longField("repaired", -1)).isEqualTo(repaired);
-        assertThat(swept.longField("match", -1)).isEqualTo(replicas - repaired);
-        assertThat(swept.longField("not-comparable", -1)).isZero();
+    private void assertScrubRepairs(SimHost node, long repaired) {
+        Reply scrub = scrub(node);
+        long comparisons = 2 * slots(scrub);
+        assertThat(scrub.longField("checked", -1)).isEqualTo(scrub.longField("slots", -2));
+        assertThat(scrub.longField("repaired", -1)).isEqualTo(repaired);
+        assertThat(scrub.longField("match", -1)).isEqualTo(comparisons - repaired);
+        assertThat(scrub.longField("not-comparable", -1)).isZero();
     }
 
     private Map<String, String> rows(SimHost node) {
@@ -55,51 +55,51 @@ class SweepScenarioTest extends Scenario {
         script.waitFor(
                 "it to be everywhere",
                 () -> script.cluster().replicas().unequalSlot() < 0
-                        && rows(list.get(1)).equals(rows(list.get(0)))
-                        && rows(list.get(2)).equals(rows(list.get(0))));
+                        && rows(replicas.get(1)).equals(rows(replicas.get(0)))
+                        && rows(replicas.get(2)).equals(rows(replicas.get(0))));
     }
 
     @Test
-    void what_is_whole_matches_at_every_replica() {
+    void intact_data_matches_at_every_replica() {
         for (int i = 0; i < 100; i++) {
-            script.put(list.get(0), "key" + i, "v" + i);
+            script.put(replicas.get(0), "key" + i, "v" + i);
         }
         awaitEverywhere();
-        list.forEach(node -> assertSwept(node, 0));
+        replicas.forEach(node -> assertScrubRepairs(node, 0));
     }
 
     @Test
-    void a_row_that_vanished_at_a_replica_is_there_again_though_writes_go_on() {
-        script.put(list.get(0), KEY, "first");
+    void a_row_lost_at_a_replica_is_restored_during_writes() {
+        script.put(replicas.get(0), KEY, "first");
         awaitEverywhere();
-        SimHost damaged = list.get(1);
+        SimHost damaged = replicas.get(1);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         assertThat(script.cluster().replicas().unequalSlot())
                 .as("nobody has noticed")
                 .isNegative();
-        repair(list.get(0), "START");
+        repair(replicas.get(0), "START");
         for (int i = 0; i < 100; i++) {
             String other = "key" + i;
-            assertThat(script.put(list.get(i % 3), other, "v" + i).isOk()).isTrue();
+            assertThat(script.put(replicas.get(i % 3), other, "v" + i).isOk()).isTrue();
         }
         script.waitFor(
                 "the sweep to end",
-                () -> "idle".equals(repair(list.get(0), "STATUS").field("state")));
-        assertThat(repair(list.get(0), "STATUS").longField("repaired", -1)).isEqualTo(1);
+                () -> "idle".equals(repair(replicas.get(0), "STATUS").field("state")));
+        assertThat(repair(replicas.get(0), "STATUS").longField("repaired", -1)).isEqualTo(1);
         awaitEverywhere();
-        assertSwept(list.get(0), 0);
-        script.cluster().kill(list.get(0));
-        script.cluster().kill(list.get(2));
+        assertScrubRepairs(replicas.get(0), 0);
+        script.cluster().kill(replicas.get(0));
+        script.cluster().kill(replicas.get(2));
         script.seconds(1);
-        script.cluster().startNode(list.get(0), StoreHealth.WHOLE);
+        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
         assertThat(value()).isEqualTo("first");
     }
 
     /** No saved state shows the loss, and the node would have spread it as the next primary. */
     @Test
-    void a_row_that_vanished_while_its_node_was_away_is_there_again_once_it_is_back() {
+    void a_row_lost_while_its_node_was_down_is_restored_after_the_restart() {
         putTwoRowsEverywhere();
-        SimHost damaged = list.get(1);
+        SimHost damaged = replicas.get(1);
         script.cluster().kill(damaged);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         script.cluster().startNode(damaged, StoreHealth.WHOLE);
@@ -112,13 +112,13 @@ class SweepScenarioTest extends Scenario {
      * them, not delete it there.
      */
     @Test
-    void a_row_that_vanished_while_all_were_away_comes_back_though_its_node_leads() {
+    void a_row_lost_while_all_nodes_were_down_is_restored_even_on_the_primary() {
         putTwoRowsEverywhere();
-        for (SimHost damaged : list) {
-            list.forEach(script.cluster()::kill);
+        for (SimHost damaged : replicas) {
+            replicas.forEach(script.cluster()::kill);
             script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-            list.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
-            script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+            replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+            script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
             assertThat(value()).isEqualTo("first");
             awaitEverywhere();
             assertThat(rows(damaged)).hasSize(2);
@@ -132,41 +132,41 @@ class SweepScenarioTest extends Scenario {
     @Test
     void a_row_that_vanished_at_a_replica_is_not_dropped_though_the_primary_starts_later() {
         putTwoRowsEverywhere();
-        SimHost damaged = list.get(2);
-        list.forEach(script.cluster()::kill);
+        SimHost damaged = replicas.get(2);
+        replicas.forEach(script.cluster()::kill);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-        list.subList(1, 3).forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        replicas.subList(1, 3).forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
         script.seconds(0.6);
-        script.cluster().startNode(list.get(0), StoreHealth.WHOLE);
-        script.waitFor("everybody to serve", () -> list.stream().allMatch(script::serves));
+        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
+        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
         awaitEverywhere();
         assertThat(rows(damaged)).hasSize(2);
     }
 
     @Test
-    void a_bit_that_flipped_at_a_replica_is_mended() {
-        script.put(list.get(0), KEY, "first");
+    void a_flipped_bit_at_a_replica_is_repaired() {
+        script.put(replicas.get(0), KEY, "first");
         awaitEverywhere();
         for (int bit : new int[] {3, 8 * 16, 8 * 20}) {
-            script.cluster().disks().of(list.get(2)).flipBit(SLOT, KEY.getBytes(UTF_8), bit);
-            assertThat(rows(list.get(2))).isNotEqualTo(rows(list.get(0)));
-            assertSwept(list.get(0), 1);
+            script.cluster().disks().of(replicas.get(2)).flipBit(SLOT, KEY.getBytes(UTF_8), bit);
+            assertThat(rows(replicas.get(2))).isNotEqualTo(rows(replicas.get(0)));
+            assertScrubRepairs(replicas.get(0), 1);
             awaitEverywhere();
         }
     }
 
     /** The replicas are intact and the corruption does not spread to them. The primary restarts as a suspect store. */
     @Test
-    void a_primary_that_lost_a_row_ends_and_gets_it_back_from_the_others() {
-        script.put(list.get(0), KEY, "first");
+    void a_primary_that_lost_a_row_exits_and_gets_it_back_from_the_others() {
+        script.put(replicas.get(0), KEY, "first");
         awaitEverywhere();
-        SimHost damaged = list.get(0);
+        SimHost damaged = replicas.get(0);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
         script.waitFor("it to end", () -> !damaged.running());
         script.waitFor("others to serve", () -> script.primaryOf(KEY) != damaged);
-        script.waitFor("it to be served", () -> script.serves(list.get(1)));
+        script.waitFor("it to be served", () -> script.serves(replicas.get(1)));
         assertThat(value()).isEqualTo("first");
         script.cluster().startNode(damaged, StoreHealth.WHOLE);
         assertThat(script.cluster().core(damaged).doubtfulSlots()).isPositive();
@@ -178,74 +178,74 @@ class SweepScenarioTest extends Scenario {
     /** The primary cannot query the partitioned replica, but still compares the other one. */
     @Test
     void a_replica_that_is_cut_off_is_not_comparable_and_never_a_match() {
-        script.put(list.get(0), KEY, "first");
+        script.put(replicas.get(0), KEY, "first");
         awaitEverywhere();
-        script.cut(list.get(0), list.get(2));
-        assertThat(script.put(list.get(0), KEY, "second").status()).isEqualTo(Status.OK);
+        script.cut(replicas.get(0), replicas.get(2));
+        assertThat(script.put(replicas.get(0), KEY, "second").status()).isEqualTo(Status.OK);
         script.seconds(3);
-        Reply swept = swept(list.get(0));
-        assertThat(swept.longField("match", -1)).isEqualTo(slots(swept));
-        assertThat(swept.longField("not-comparable", -1)).isEqualTo(slots(swept));
+        Reply scrub = scrub(replicas.get(0));
+        assertThat(scrub.longField("match", -1)).isEqualTo(slots(scrub));
+        assertThat(scrub.longField("not-comparable", -1)).isEqualTo(slots(scrub));
         script.heal();
         awaitEverywhere();
-        assertSwept(list.get(0), 0);
+        assertScrubRepairs(replicas.get(0), 0);
     }
 
     /** The successor is one write behind, and fetches from a disk that has silently lost another row. */
     @Test
-    void a_take_over_keeps_a_row_that_its_source_has_lost() {
-        String beside = "{" + KEY + "}b";
-        assertThat(Slots.of(beside.getBytes(UTF_8))).isEqualTo(SLOT);
-        script.put(list.get(0), KEY, "first");
+    void term_recovery_keeps_a_row_that_its_source_has_lost() {
+        String sameSlotKey = "{" + KEY + "}b";
+        assertThat(Slots.of(sameSlotKey.getBytes(UTF_8))).isEqualTo(SLOT);
+        script.put(replicas.get(0), KEY, "first");
         awaitEverywhere();
-        SimHost heir = list.get(1);
-        SimHost source = list.get(2);
+        SimHost successor = replicas.get(1);
+        SimHost source = replicas.get(2);
         script.cluster().disks().of(source).loseRow(SLOT, KEY.getBytes(UTF_8));
-        script.cut(list.get(0), heir);
-        assertThat(script.put(list.get(0), beside, "b").isOk()).isTrue();
-        script.cluster().kill(list.get(0));
+        script.cut(replicas.get(0), successor);
+        assertThat(script.put(replicas.get(0), sameSlotKey, "b").isOk()).isTrue();
+        script.cluster().kill(replicas.get(0));
         script.heal();
         script.waitFor(
-                "the heir to serve", () -> script.primaryOf(KEY) == heir && script.serves(heir));
+                "the heir to serve", () -> script.primaryOf(KEY) == successor && script.serves(successor));
         assertThat(value()).isEqualTo("first");
     }
 
     /** Both replicas are at the same log position, and each has a stale row of a different key. */
     @Test
-    void a_take_over_keeps_the_newer_row_of_two_disks_that_contradict_each_other() {
-        String beside = "{" + KEY + "}b";
-        List<SimHost> left = list.subList(1, 3);
-        List<String> keys = List.of(KEY, beside);
-        keys.forEach(key -> script.put(list.get(0), key, "first"));
+    void term_recovery_keeps_the_newer_row_of_two_disks_that_contradict_each_other() {
+        String sameSlotKey = "{" + KEY + "}b";
+        List<SimHost> survivors = replicas.subList(1, 3);
+        List<String> keys = List.of(KEY, sameSlotKey);
+        keys.forEach(key -> script.put(replicas.get(0), key, "first"));
         awaitEverywhere();
         List<byte[]> older = keys.stream()
-                .map(key -> script.cluster().disks().of(left.get(0)).row(SLOT, key.getBytes(UTF_8)))
+                .map(key -> script.cluster().disks().of(survivors.get(0)).row(SLOT, key.getBytes(UTF_8)))
                 .toList();
-        keys.forEach(key -> script.put(list.get(0), key, "second"));
-        script.put(list.get(0), "{" + KEY + "}c", "the newest row of both");
+        keys.forEach(key -> script.put(replicas.get(0), key, "second"));
+        script.put(replicas.get(0), "{" + KEY + "}c", "the newest row of both");
         awaitEverywhere();
-        list.forEach(script.cluster()::kill);
+        replicas.forEach(script.cluster()::kill);
         for (int i = 0; i < 2; i++) {
-            SimDisk disk = script.cluster().disks().of(left.get(i));
+            SimDisk disk = script.cluster().disks().of(survivors.get(i));
             disk.fallBack(SLOT, keys.get(i).getBytes(UTF_8), older.get(i));
         }
-        left.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
-        script.waitFor("them to serve", () -> left.stream().allMatch(script::serves));
+        survivors.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        script.waitFor("them to serve", () -> survivors.stream().allMatch(script::serves));
         for (String key : keys) {
-            assertThat(script.get(left.get(0), key).block()).isEqualTo("second".getBytes(UTF_8));
+            assertThat(script.get(survivors.get(0), key).block()).isEqualTo("second".getBytes(UTF_8));
         }
-        script.waitFor("them to be equal", () -> rows(left.get(0)).equals(rows(left.get(1))));
-        script.cluster().startNode(list.get(0), StoreHealth.WHOLE);
+        script.waitFor("them to be equal", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
+        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
         awaitEverywhere();
     }
 
     @Test
-    void a_primary_whose_copies_come_out_wrong_reads_its_own_rows() {
-        script.put(list.get(0), KEY, "first");
+    void a_primary_whose_slot_transfers_mismatch_verifies_its_own_rows() {
+        script.put(replicas.get(0), KEY, "first");
         awaitEverywhere();
-        SimHost damaged = list.get(0);
+        SimHost damaged = replicas.get(0);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-        SimHost wiped = list.get(2);
+        SimHost wiped = replicas.get(2);
         script.cluster().kill(wiped);
         script.cluster().disks().wipe(wiped);
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
@@ -257,32 +257,32 @@ class SweepScenarioTest extends Scenario {
 
     /** With two replicas no majority can outvote the damaged disk, so its suspect store is accepted. */
     @Test
-    void a_disk_that_was_found_damaged_does_not_replace_the_whole_one() {
+    void a_disk_that_was_found_damaged_does_not_overwrite_the_intact_one() {
         Request two = Request.builder(Verb.SET_REPLICAS).argument("2").build();
-        assertThat(script.ask(script.cluster().coordinators().first(), two).isOk())
+        assertThat(script.call(script.cluster().coordinators().first(), two).isOk())
                 .isTrue();
-        script.waitFor("two copies", () -> script.listOf(KEY).size() == 2);
+        script.waitFor("two copies", () -> script.replicasOf(KEY).size() == 2);
         script.waitFor(
                 "the moves to end", () -> script.cluster().coordinators().slotsToMove() == 0);
         script.seconds(3);
-        SimHost damaged = script.listOf(KEY).get(0);
-        SimHost whole = script.listOf(KEY).get(1);
+        SimHost damaged = script.replicasOf(KEY).get(0);
+        SimHost intact = script.replicasOf(KEY).get(1);
         script.put(damaged, KEY, "first");
         script.put(damaged, "{" + KEY + "}b", "b");
-        script.waitFor("it to be on both", () -> rows(whole).equals(rows(damaged)));
+        script.waitFor("it to be on both", () -> rows(intact).equals(rows(damaged)));
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
         script.waitFor("it to end", () -> !damaged.running());
         script.cluster().startNode(damaged, StoreHealth.WHOLE);
         script.seconds(70);
-        byte[] block = script.get(whole, KEY).block();
+        byte[] block = script.get(intact, KEY).block();
         assertThat(block).isNotNull();
         assertThat(new String(block, UTF_8)).isEqualTo("first");
     }
 
     private void putTwoRowsEverywhere() {
-        script.put(list.get(0), KEY, "first");
-        script.put(list.get(0), "{" + KEY + "}b", "b");
+        script.put(replicas.get(0), KEY, "first");
+        script.put(replicas.get(0), "{" + KEY + "}b", "b");
         awaitEverywhere();
     }
 }

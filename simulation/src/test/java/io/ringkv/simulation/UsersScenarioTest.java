@@ -32,7 +32,7 @@ class UsersScenarioTest {
     }
 
     @AfterEach
-    void nothingIsBroken() {
+    void noInvariantIsBroken() {
         assertThat(script.broken()).isEmpty();
     }
 
@@ -41,72 +41,72 @@ class UsersScenarioTest {
         for (String word : words) {
             request.argument(word);
         }
-        return script.ask(node, request.build());
+        return script.call(node, request.build());
     }
 
-    private Reply keepStrangersOut() {
+    private Reply disableAnonymousAccess() {
         assertThat(set("admin", "on", "nopass", "~*", "+@all").isOk()).isTrue();
         return set("default", "off");
     }
 
     @Test
-    void nobody_locks_everybody_out() {
+    void a_change_that_locks_out_all_users_is_rejected() {
         assertThat(set("default", "off").isError(ErrorCode.BAD_ARGUMENT)).isTrue();
-        assertThat(isOut(other)).isFalse();
-        assertThat(keepStrangersOut().isOk()).isTrue();
+        assertThat(requiresLogin(other)).isFalse();
+        assertThat(disableAnonymousAccess().isOk()).isTrue();
     }
 
-    private boolean isOut(SimHost from) {
+    private boolean requiresLogin(SimHost from) {
         return script.get(from, "a").isError(ErrorCode.NOT_LOGGED_IN);
     }
 
     @Test
-    void the_answer_to_a_change_comes_once_every_node_enforces_it() {
-        assertThat(isOut(other)).isFalse();
+    void the_reply_to_a_change_comes_once_every_node_enforces_it() {
+        assertThat(requiresLogin(other)).isFalse();
         double before = script.now();
-        Reply reply = keepStrangersOut();
+        Reply reply = disableAnonymousAccess();
         assertThat(script.now() - before).as("two changes").isLessThan(2);
         assertThat(reply.isOk()).isTrue();
         assertThat(reply.field("missing")).isNull();
-        assertThat(script.cluster().nodes()).allMatch(this::isOut);
+        assertThat(script.cluster().nodes()).allMatch(this::requiresLogin);
     }
 
     @Test
-    void a_node_that_is_away_is_named_and_catches_up() {
+    void a_node_that_is_down_is_reported_and_catches_up() {
         script.cluster().kill(other);
-        assertThat(keepStrangersOut().field("missing")).isEqualTo(other.name());
+        assertThat(disableAnonymousAccess().field("missing")).isEqualTo(other.name());
         script.cluster().startNode(other, StoreHealth.WHOLE);
-        script.waitFor("the node to enforce it", () -> isOut(other));
+        script.waitFor("the node to enforce it", () -> requiresLogin(other));
     }
 
     @Test
     void a_restarted_node_enforces_it_without_a_coordinator() {
-        assertThat(keepStrangersOut().isOk()).isTrue();
+        assertThat(disableAnonymousAccess().isOk()).isTrue();
         script.cluster().coordinators().all().forEach(script.cluster().coordinators()::kill);
         script.cluster().kill(other);
         script.cluster().startNode(other, StoreHealth.WHOLE);
-        assertThat(isOut(other)).isTrue();
+        assertThat(requiresLogin(other)).isTrue();
     }
 
     @Test
     void a_restarted_coordinator_still_has_the_users() {
-        assertThat(keepStrangersOut().isOk()).isTrue();
+        assertThat(disableAnonymousAccess().isOk()).isTrue();
         SimHost coordinator = script.cluster().coordinators().first();
         script.cluster().coordinators().kill(coordinator);
         script.cluster().coordinators().start(coordinator);
         script.seconds(5);
         Request drain = Request.builder(Verb.DRAIN).argument("n1").build();
-        assertThat(script.ask(coordinator, drain).isError(ErrorCode.NOT_LOGGED_IN))
+        assertThat(script.call(coordinator, drain).isError(ErrorCode.NOT_LOGGED_IN))
                 .isTrue();
     }
 
     /** Sends the request without a login from the moment that the server starts, until the server demands a login. */
-    private void assertNeverLetsIn(SimHost server, Request request) {
-        Reply reply = script.ask(server, request);
+    private void assertNeverServesAnonymously(SimHost server, Request request) {
+        Reply reply = script.call(server, request);
         for (int i = 0; i < 1_000 && reply.isError(ErrorCode.STARTING); i++) {
             assertThat(reply.text()).isEqualTo(Login.USERS_UNKNOWN);
             script.seconds(0.01);
-            reply = script.ask(server, request);
+            reply = script.call(server, request);
         }
         assertThat(reply.errorCode()).isEqualTo("NOT_LOGGED_IN");
     }
@@ -119,9 +119,9 @@ class UsersScenarioTest {
 
     @Test
     void a_node_with_an_empty_disk_lets_nobody_in() {
-        assertThat(keepStrangersOut().isOk()).isTrue();
+        assertThat(disableAnonymousAccess().isOk()).isTrue();
         replaceDisk(other);
-        assertNeverLetsIn(other, Request.builder(Verb.GET).argument("a").build());
+        assertNeverServesAnonymously(other, Request.builder(Verb.GET).argument("a").build());
     }
 
     @Test
@@ -129,12 +129,12 @@ class UsersScenarioTest {
         replaceDisk(other);
         script.waitFor("it to serve", () -> script.serves(other));
         script.seconds(1);
-        assertThat(script.ask(other, Request.of(Verb.LIST_NODES)).isOk()).isTrue();
+        assertThat(script.call(other, Request.of(Verb.LIST_NODES)).isOk()).isTrue();
     }
 
     @Test
     void a_coordinator_with_an_empty_log_lets_nobody_in() {
-        assertThat(keepStrangersOut().isOk()).isTrue();
+        assertThat(disableAnonymousAccess().isOk()).isTrue();
         SimCoordinators coordinators = script.cluster().coordinators();
         SimHost follower = coordinators.all().stream()
                 .filter(one -> !coordinators.member(one).isLeading())
@@ -143,13 +143,13 @@ class UsersScenarioTest {
         coordinators.kill(follower);
         coordinators.member(follower).loseDisk();
         coordinators.start(follower);
-        assertNeverLetsIn(follower, Request.of(Verb.LIST_USERS));
+        assertNeverServesAnonymously(follower, Request.of(Verb.LIST_USERS));
     }
 
     @Test
     void operators_are_told_that_users_need_a_cluster_secret() {
-        assertThat(keepStrangersOut().field("secret")).isEqualTo("none");
-        Reply status = script.ask(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
+        assertThat(disableAnonymousAccess().field("secret")).isEqualTo("none");
+        Reply status = script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
         assertThat(status.items())
                 .anyMatch(item -> item.line().text().equals(Users.NO_SECRET_WARNING));
     }

@@ -17,32 +17,32 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The schedules of {@link RuleScheduleTest} for multi-key operations. */
-final class GroupSchedules {
+final class MultiKeySchedules {
     private static final String KEY = Stage.KEY;
     /** Another key of the same slot. */
-    private static final String BESIDE = "{" + KEY + "}:beside";
+    private static final String SAME_SLOT_KEY = "{" + KEY + "}:beside";
 
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));
 
-    private GroupSchedules() {}
+    private MultiKeySchedules() {}
 
     /** A key is renamed. The replica that becomes primary has disk space only for the delete. */
-    static void aReplicaHasNoRoomForHalfOfAnOperation(Stage stage) {
+    static void aReplicaHasNoSpaceForHalfOfAnOperation(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.cut(stage.primary, stage.third);
-        stage.cluster().core(stage.heir).diskExhausted(true);
+        stage.cluster().core(stage.successor).diskExhausted(true);
         script.begin(
                 stage.primary,
-                batch(Request.builder(Verb.DELETE).argument(KEY), put(BESIDE, "first")));
+                batch(Request.builder(Verb.DELETE).argument(KEY), put(SAME_SLOT_KEY, "first")));
         script.seconds(0.1);
         stage.cluster().kill(stage.primary);
         // The records that were in flight are rejected for lack of space too.
         script.seconds(0.02);
-        stage.cluster().core(stage.heir).diskExhausted(false);
+        stage.cluster().core(stage.successor).diskExhausted(false);
         script.heal();
         stage.waitForPrimaryOtherThan(stage.primary);
-        List<Item> both = script.ask(script.primaryOf(KEY), readOfBoth()).items();
+        List<Item> both = script.call(script.primaryOf(KEY), readOfBoth()).items();
         if (both.stream().filter(one -> one.block() != null).count() != 1) {
             script.violated("half an operation is left: " + both);
         }
@@ -52,25 +52,25 @@ final class GroupSchedules {
      * The successor has missed an operation and receives it in chunks. The primary dies between two chunks, and the
      * third replica is further behind.
      */
-    static void aReplicaHasHalfACopyWhenThePrimaryDies(Stage stage) {
+    static void thePrimaryDiesDuringASlotTransfer(Stage stage) {
         Script script = stage.script;
         String long1 = "1".repeat(10_000);
         String long2 = "2".repeat(10_000);
         script.cut(stage.primary, stage.third);
-        script.ask(stage.primary, batch(put(KEY, long1), put(BESIDE, long1)));
-        stage.cluster().kill(stage.heir);
-        script.begin(stage.primary, batch(put(KEY, long2), put(BESIDE, long2)));
+        script.call(stage.primary, batch(put(KEY, long1), put(SAME_SLOT_KEY, long1)));
+        stage.cluster().kill(stage.successor);
+        script.begin(stage.primary, batch(put(KEY, long2), put(SAME_SLOT_KEY, long2)));
         script.seconds(0.1);
-        stage.cluster().startNode(stage.heir, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
         script.waitFor(
                 "it to have its old state",
-                () -> stage.cluster().core(stage.heir).syncedTerm(SLOT) != 0);
-        for (int i = 0; i < 10_000 && stage.cluster().core(stage.heir).syncedTerm(SLOT) != 0; i++) {
+                () -> stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0);
+        for (int i = 0; i < 10_000 && stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0; i++) {
             script.seconds(0.0002);
         }
         stage.cluster().kill(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
-        List<Item> both = script.ask(script.primaryOf(KEY), readOfBoth()).items();
+        List<Item> both = script.call(script.primaryOf(KEY), readOfBoth()).items();
         if (!Arrays.equals(both.get(0).block(), both.get(1).block())) {
             script.violated("half an operation is left: " + both);
         }
@@ -83,20 +83,20 @@ final class GroupSchedules {
     }
 
     /** The replicas confirm the primary's term, but have no disk space for its last write. */
-    static void aKeyIsReadBesideOneThatIsNotCommitted(Stage stage) {
+    static void aKeyIsReadTogetherWithAnUncommittedOne(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        List<SimHost> replicas = List.of(stage.heir, stage.third);
+        List<SimHost> replicas = List.of(stage.successor, stage.third);
         replicas.forEach(node -> stage.cluster().core(node).diskExhausted(true));
-        script.leavePut(stage.primary, BESIDE, "second");
+        script.putAndForget(stage.primary, SAME_SLOT_KEY, "second");
         script.seconds(0.02);
-        Supplier<@Nullable Reply> shown = script.begin(stage.primary, readOfBoth());
+        Supplier<@Nullable Reply> pendingRead = script.begin(stage.primary, readOfBoth());
         script.seconds(0.1);
         stage.cluster().kill(stage.primary);
         replicas.forEach(node -> stage.cluster().core(node).diskExhausted(false));
         stage.waitForPrimaryOtherThan(stage.primary);
-        Reply later = script.get(script.primaryOf(KEY), BESIDE);
-        Reply both = shown.get();
+        Reply later = script.get(script.primaryOf(KEY), SAME_SLOT_KEY);
+        Reply both = pendingRead.get();
         if (both != null && both.items().get(1).block() != null && later.block() == null) {
             script.violated("a value was shown and is lost: " + both);
         }
@@ -105,7 +105,7 @@ final class GroupSchedules {
     private static Request readOfBoth() {
         return batch(
                 Request.builder(Verb.GET).argument(KEY),
-                Request.builder(Verb.GET).argument(BESIDE));
+                Request.builder(Verb.GET).argument(SAME_SLOT_KEY));
     }
 
     private static Request batch(Request.Builder... parts) {
@@ -118,27 +118,27 @@ final class GroupSchedules {
     static void anOperationIsRefusedInItsMiddle(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        Request both = batch(put(BESIDE, "half"), put(KEY, "second").option(Option.IF, "absent"));
-        Reply refused = script.ask(stage.primary, both);
-        Reply half = script.get(stage.primary, BESIDE);
+        Request both = batch(put(SAME_SLOT_KEY, "half"), put(KEY, "second").option(Option.IF, "absent"));
+        Reply refused = script.call(stage.primary, both);
+        Reply half = script.get(stage.primary, SAME_SLOT_KEY);
         if (!refused.isOk() && half.block() != null) {
-            script.violated("a refused operation has written " + BESIDE);
+            script.violated("a refused operation has written " + SAME_SLOT_KEY);
         }
     }
 
     /** The client has not received the reply, and retries at the next primary. */
-    static void anOperationIsRepeated(Stage stage) {
+    static void anOperationIsRetried(Stage stage) {
         Script script = stage.script;
         Request once = Request.builder(Verb.BATCH)
                 .parts(List.of(
                         Request.builder(Verb.INCR).argument(KEY).build(),
-                        Request.builder(Verb.INCR).argument(BESIDE).build()))
+                        Request.builder(Verb.INCR).argument(SAME_SLOT_KEY).build()))
                 .option(Option.REQUEST_ID, script.session() + "-a-1")
                 .build();
-        script.ask(stage.primary, once);
+        script.call(stage.primary, once);
         stage.cluster().kill(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
-        Reply again = script.ask(script.primaryOf(KEY), once);
+        Reply again = script.call(script.primaryOf(KEY), once);
         if (!"1".equals(again.items().get(0).field("value"))) {
             script.violated("a repeated operation was applied twice: " + again);
         }
@@ -147,14 +147,14 @@ final class GroupSchedules {
     /** Another client acquires an expired lock. Then a node whose clock is behind becomes primary. */
     static void aLockExpiresAndIsGivenToAnother(Stage stage) {
         Script script = stage.script;
-        script.ask(stage.primary, put(KEY, "first").option(Option.TTL, "1s").build());
+        script.call(stage.primary, put(KEY, "first").option(Option.TTL, "1s").build());
         script.seconds(1.1);
-        Request take = batch(put(BESIDE, "second"), Request.builder(Verb.GET).argument(KEY));
-        Item lock = script.ask(stage.primary, take).items().get(1);
+        Request take = batch(put(SAME_SLOT_KEY, "second"), Request.builder(Verb.GET).argument(KEY));
+        Item lock = script.call(stage.primary, take).items().get(1);
         stage.cluster().stop(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
         stage.cluster().startNode(stage.primary, StoreHealth.WHOLE);
-        Reply later = script.get(stage.heir, KEY);
+        Reply later = script.get(stage.successor, KEY);
         if (lock.block() == null && later.block() != null) {
             script.violated("a lock that had expired lives again: " + later);
         }
@@ -164,14 +164,14 @@ final class GroupSchedules {
     static void aWatchedKeyChanges(Stage stage) {
         Script script = stage.script;
         Request watch = Request.builder(Verb.WATCH).argument(KEY).build();
-        String place = script.ask(stage.primary, watch).field("place");
+        String place = script.call(stage.primary, watch).field("place");
         stage.put(stage.primary, "1");
         Request late = batch(
                 Request.builder(Verb.WATCH)
                         .option(Option.SINCE, String.valueOf(place))
                         .argument(KEY),
-                put(BESIDE, "1"));
-        if (script.ask(stage.primary, late).isOk()) {
+                put(SAME_SLOT_KEY, "1"));
+        if (script.call(stage.primary, late).isOk()) {
             script.violated("a client wrote over a change that it had not seen");
         }
     }
