@@ -25,7 +25,7 @@ final class AcknowledgedByMajority extends Invariant {
     private final Map<String, Version> newestTombstone = new HashMap<>();
 
     /** All replica sets so far, newest first, because a recent one has usually acknowledged the write. */
-    private final Deque<View.Share> lists = new ArrayDeque<>();
+    private final Deque<View.Share> replicaSets = new ArrayDeque<>();
 
     /** @param synced whether a row counts only once it is synced */
     AcknowledgedByMajority(boolean synced) {
@@ -51,7 +51,7 @@ final class AcknowledgedByMajority extends Invariant {
 
     @Override
     void assigned(View.Share share) {
-        lists.addFirst(share);
+        replicaSets.addFirst(share);
     }
 
     /**
@@ -60,20 +60,20 @@ final class AcknowledgedByMajority extends Invariant {
      * deleted since then need not be on all disks: a full store purges its tombstone while a replica is unavailable.
      */
     @Override
-    void answered(Answered answered) {
+    void replied(CompletedRequest answered) {
         Version version = answered.version();
         Verb verb = answered.request().verb();
         boolean isWrite = verb.writes();
         String level = answered.request().option(Option.LEVEL);
-        boolean isPromised = isWrite && !"one".equals(level);
-        if (!isPromised || !answered.reply().isOk() || version == null) {
+        boolean needsQuorum = isWrite && !"one".equals(level);
+        if (!needsQuorum || !answered.reply().isOk() || version == null) {
             return;
         }
         boolean isDeletedSince =
                 newestTombstone.getOrDefault(answered.key(), Version.NONE).compareTo(version) > 0;
         boolean fromAll = "all".equals(level) && !isDeletedSince;
         Map<Disk, Version> holders = held.getOrDefault(answered.key(), Map.of());
-        for (View.Share share : lists) {
+        for (View.Share share : replicaSets) {
             boolean mayHave = share.assignment().term() >= version.term()
                     && share.slots().contains(answered.slot());
             List<Disk> voters = share.assignment().voters();

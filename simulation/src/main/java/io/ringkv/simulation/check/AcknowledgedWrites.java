@@ -21,7 +21,7 @@ final class AcknowledgedWrites {
         return newest.get(StoredRow.nameOf(request.slot(), request.key()));
     }
 
-    void add(Answered answered) {
+    void add(CompletedRequest answered) {
         Version version = answered.version();
         Verb verb = answered.request().verb();
         boolean isWrite = verb.writes();

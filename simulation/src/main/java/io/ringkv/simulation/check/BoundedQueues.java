@@ -5,7 +5,7 @@ import io.ringkv.node.core.config.NodeBounds;
 
 /** A node's in-flight work stays within its limits, except for the one item that crosses a limit. */
 final class BoundedQueues extends Invariant {
-    private static final long PIECE = 64 << 10;
+    private static final long SLACK_BYTES = 64 << 10;
 
     private final NodeBounds bounds;
 
@@ -14,12 +14,12 @@ final class BoundedQueues extends Invariant {
     }
 
     @Override
-    void turned(String node, NodeBacklog backlog) {
+    void turnEnded(String node, NodeBacklog backlog) {
         boolean bounded = backlog.openRequests() <= bounds.openOperationsMax()
-                && backlog.heldValueBytes() <= bounds.heldValuesBytes() + PIECE
+                && backlog.heldValueBytes() <= bounds.heldValuesBytes() + SLACK_BYTES
                 && backlog.earlyQuestionBytes() <= NodeBounds.EARLY_QUESTION_BYTES
-                && backlog.peerBytes() <= bounds.peerBacklogBytes() + PIECE
-                && backlog.copyBytes() <= bounds.copiesInFlightBytes() + PIECE;
+                && backlog.peerBytes() <= bounds.peerBacklogBytes() + SLACK_BYTES
+                && backlog.copyBytes() <= bounds.copiesInFlightBytes() + SLACK_BYTES;
         if (!bounded) {
             throw broken(node + " holds " + backlog + ", and may hold " + bounds);
         }

@@ -27,7 +27,7 @@ public abstract class Invariant {
     void stored(StoredRow row) {}
 
     /** A node replied to a client's request. */
-    void answered(Answered answered) {}
+    void replied(CompletedRequest replied) {}
 
     /** The coordinator has committed this assignment for these slots. */
     void assigned(View.Share share) {}
@@ -36,5 +36,5 @@ public abstract class Invariant {
     void activated(String node, List<SlotTerms.Entry> terms) {}
 
     /** A node finished an event loop turn with this backlog. */
-    void turned(String node, NodeBacklog backlog) {}
+    void turnEnded(String node, NodeBacklog backlog) {}
 }

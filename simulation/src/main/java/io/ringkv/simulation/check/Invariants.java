@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** All invariants of a run. Each receives every event as it happens. */
 public final class Invariants {
     /** A request for a key that has no reply yet. */
-    public record Asked(Request request, AcknowledgedWrites.@Nullable Write before) {}
+    public record TrackedRequest(Request request, AcknowledgedWrites.@Nullable Write lastAcknowledged) {}
 
     private final AcknowledgedWrites acknowledged = new AcknowledgedWrites();
     private final StoredValues storedValues = new StoredValues();
@@ -53,7 +53,7 @@ public final class Invariants {
         return storedValues;
     }
 
-    private void tell(Consumer<Invariant> event) {
+    private void dispatch(Consumer<Invariant> event) {
         for (Invariant invariant : all) {
             try {
                 event.accept(invariant);
@@ -64,16 +64,16 @@ public final class Invariants {
     }
 
     public void stored(StoredRow row) {
-        tell(invariant -> invariant.stored(row));
+        dispatch(invariant -> invariant.stored(row));
     }
 
     /** Records that a request for a key arrived at a node. */
-    public Asked asked(Request request) {
-        return new Asked(request, acknowledged.newest(request));
+    public TrackedRequest requested(Request request) {
+        return new TrackedRequest(request, acknowledged.newest(request));
     }
 
     /** Records that a subscriber received a change. Later replies must reflect it, as after an acknowledgement. */
-    public void shown(int slot, String key, Version version, boolean isDelete) {
+    public void published(int slot, String key, Version version, boolean isDelete) {
         acknowledged.add(nameOf(slot, key), new AcknowledgedWrites.Write(version, isDelete));
     }
 
@@ -86,32 +86,32 @@ public final class Invariants {
         return StoredRow.nameOf(slot, key.getBytes(StandardCharsets.UTF_8));
     }
 
-    public void answered(String node, Asked asked, Reply reply) {
-        Answered answered = new Answered(node, asked.request(), reply, asked.before());
-        tell(invariant -> invariant.answered(answered));
-        acknowledged.add(answered);
+    public void replied(String node, TrackedRequest requested, Reply reply) {
+        CompletedRequest replied = new CompletedRequest(node, requested.request(), reply, requested.lastAcknowledged());
+        dispatch(invariant -> invariant.replied(replied));
+        acknowledged.add(replied);
     }
 
     /** Records the view that the coordinator has adopted. */
-    public void viewed(View now) {
+    public void viewChanged(View now) {
         SlotSet changed = now.changedSince(view);
         view = now;
         for (View.Share share : now.shares()) {
-            SlotSet news = share.slots().intersection(changed);
-            if (!news.isEmpty()) {
-                View.Share told = new View.Share(share.assignment(), news);
-                tell(invariant -> invariant.assigned(told));
+            SlotSet changedSlots = share.slots().intersection(changed);
+            if (!changedSlots.isEmpty()) {
+                View.Share changedShare = new View.Share(share.assignment(), changedSlots);
+                dispatch(invariant -> invariant.assigned(changedShare));
             }
         }
     }
 
     /** Records that a node serves slots in these terms. */
     public void activated(String node, List<SlotTerms.Entry> terms) {
-        tell(invariant -> invariant.activated(node, terms));
+        dispatch(invariant -> invariant.activated(node, terms));
     }
 
     /** Records a node's backlog at the end of an event loop turn. */
-    public void turned(String node, NodeBacklog backlog) {
-        tell(invariant -> invariant.turned(node, backlog));
+    public void turnEnded(String node, NodeBacklog backlog) {
+        dispatch(invariant -> invariant.turnEnded(node, backlog));
     }
 }

@@ -23,8 +23,8 @@ final class NoAcknowledgedWriteLost extends Invariant {
     }
 
     @Override
-    void answered(Answered answered) {
-        AcknowledgedWrites.Write before = answered.before();
+    void replied(CompletedRequest answered) {
+        AcknowledgedWrites.Write before = answered.lastAcknowledged();
         if (before == null || before.isDelete()) {
             return;
         }

@@ -55,7 +55,7 @@ public final class NoEarlyExpiry extends Invariant {
     }
 
     @Override
-    void answered(Answered answered) {
+    void replied(CompletedRequest answered) {
         Version version = answered.version();
         if (answered.request().verb().writes() && answered.reply().isOk() && version != null) {
             acknowledged.merge(

@@ -5,8 +5,8 @@ import io.ringkv.protocol.record.Version;
 /** A deleted value does not come back. A later read returns only a value that was written after the delete. */
 final class NoResurrection extends Invariant {
     @Override
-    void answered(Answered answered) {
-        AcknowledgedWrites.Write before = answered.before();
+    void replied(CompletedRequest answered) {
+        AcknowledgedWrites.Write before = answered.lastAcknowledged();
         Version version = answered.version();
         if (!answered.isConfirmedValue() || before == null || !before.isDelete()) {
             return;

@@ -13,7 +13,7 @@ final class OneResultPerRequestId extends Invariant {
     private final Map<String, String> results = new HashMap<>();
 
     @Override
-    void answered(Answered answered) {
+    void replied(CompletedRequest answered) {
         String id = answered.request().option(Option.REQUEST_ID);
         Status status = answered.reply().status();
         if (id == null || status != Status.OK && status != Status.CONFLICT) {

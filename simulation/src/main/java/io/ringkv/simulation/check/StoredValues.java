@@ -19,10 +19,10 @@ public final class StoredValues extends Invariant {
     /** @param expiryMs when the value expires, or {@link io.ringkv.protocol.record.Row#NEVER} */
     public record Stored(String value, long expiryMs) {}
 
-    private final Map<String, NavigableMap<Version, Stored>> ofKeys = new TreeMap<>();
+    private final Map<String, NavigableMap<Version, Stored>> valuesByKey = new TreeMap<>();
     private final Map<String, Set<Version>> tombstones = new TreeMap<>();
     /** The versions of all rows of a slot, and the slot of each key. */
-    private final Map<Integer, NavigableSet<Version>> ofSlots = new TreeMap<>();
+    private final Map<Integer, NavigableSet<Version>> versionsBySlot = new TreeMap<>();
 
     private final Map<String, Integer> slots = new TreeMap<>();
 
@@ -30,14 +30,14 @@ public final class StoredValues extends Invariant {
     void stored(StoredRow stored) {
         String name = stored.name();
         slots.put(name, stored.slot());
-        ofSlots.computeIfAbsent(stored.slot(), slot -> new TreeSet<>())
+        versionsBySlot.computeIfAbsent(stored.slot(), slot -> new TreeSet<>())
                 .add(stored.row().version());
         if (stored.row().isTombstone()) {
             tombstones
                     .computeIfAbsent(name, key -> new TreeSet<>())
                     .add(stored.row().version());
         } else if (stored.row().isPut()) {
-            ofKeys.computeIfAbsent(name, key -> new TreeMap<>())
+            valuesByKey.computeIfAbsent(name, key -> new TreeMap<>())
                     .computeIfAbsent(
                             stored.row().version(),
                             version -> new Stored(
@@ -48,12 +48,12 @@ public final class StoredValues extends Invariant {
 
     /** Returns the keys that ever had a value. */
     public Collection<String> keys() {
-        return ofKeys.keySet();
+        return valuesByKey.keySet();
     }
 
     /** Returns the values of a key, oldest version first. */
     public Collection<Stored> of(String key) {
-        Map<Version, Stored> versions = ofKeys.get(key);
+        Map<Version, Stored> versions = valuesByKey.get(key);
         return versions == null ? List.of() : versions.values();
     }
 
@@ -63,7 +63,7 @@ public final class StoredValues extends Invariant {
      */
     public Collection<Stored> deleted(String key) {
         Map<Version, Stored> deleted = new TreeMap<>();
-        NavigableMap<Version, Stored> versions = ofKeys.getOrDefault(key, new TreeMap<>());
+        NavigableMap<Version, Stored> versions = valuesByKey.getOrDefault(key, new TreeMap<>());
         for (Version tombstone : tombstones.getOrDefault(key, Set.of())) {
             Map.Entry<Version, Stored> before = versions.lowerEntry(tombstone);
             if (before != null) {
@@ -72,7 +72,7 @@ public final class StoredValues extends Invariant {
         }
         versions.forEach((version, value) -> {
             Map.Entry<Version, Stored> before = versions.lowerEntry(version);
-            if (before != null && lacksOneBetween(key, before.getKey(), version)) {
+            if (before != null && hasGapBetween(key, before.getKey(), version)) {
                 deleted.put(before.getKey(), before.getValue());
             }
         });
@@ -83,23 +83,23 @@ public final class StoredValues extends Invariant {
      * Whether a log position between the two versions, in the newer version's term, was never stored. That happens
      * because an event loop turn stores only the last row of each key.
      */
-    private boolean lacksOneBetween(String key, Version older, Version newer) {
+    private boolean hasGapBetween(String key, Version older, Version newer) {
         boolean isOneTerm = older.term() == newer.term();
         Version from = isOneTerm ? older : new Version(newer.term(), 0);
         NavigableSet<Version> all =
-                ofSlots.getOrDefault(slots.getOrDefault(key, 0), new TreeSet<>());
+                versionsBySlot.getOrDefault(slots.getOrDefault(key, 0), new TreeSet<>());
         return all.subSet(from, false, newer, false).size()
                 < newer.sequence() - from.sequence() - 1;
     }
 
     /** Returns the values of a key from one version (inclusive) to another (exclusive). */
     Collection<Stored> between(String key, Version from, Version to) {
-        return ofKeys.getOrDefault(key, new TreeMap<>()).subMap(from, to).values();
+        return valuesByKey.getOrDefault(key, new TreeMap<>()).subMap(from, to).values();
     }
 
     /** Returns the value of one version; null if no disk ever stored it. */
     public @Nullable Stored of(String key, Version version) {
-        Map<Version, Stored> versions = ofKeys.get(key);
+        Map<Version, Stored> versions = valuesByKey.get(key);
         return versions == null ? null : versions.get(version);
     }
 }

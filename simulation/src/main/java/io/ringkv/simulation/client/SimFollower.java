@@ -169,7 +169,7 @@ public final class SimFollower implements ClientActor {
         if (before != null && before.compareTo(version) > 0) {
             throw new IllegalStateException(key + " goes back from " + before + " to " + version);
         }
-        invariants.shown(slotOf(key), key, version, value == null);
+        invariants.published(slotOf(key), key, version, value == null);
         if (value == null) {
             copy.remove(key);
             return;

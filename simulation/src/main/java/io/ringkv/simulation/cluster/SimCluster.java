@@ -84,7 +84,7 @@ public final class SimCluster {
         nodes.add(node);
         pulses.put(name, new SimHost(world, name, name + ".pulse", PORT, driftPpm));
         network.add(node);
-        node.whenTurned(core -> invariants.turned(name, ((NodeCore) core).backlog()));
+        node.whenTurned(core -> invariants.turnEnded(name, ((NodeCore) core).backlog()));
         disks.add(
                 node,
                 new SimDisk(

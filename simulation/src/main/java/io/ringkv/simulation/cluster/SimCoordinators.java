@@ -81,13 +81,13 @@ public final class SimCoordinators {
             return;
         }
         if (all.size() == 1) {
-            invariants.viewed(view);
+            invariants.viewChanged(view);
             return;
         }
         int hash = Arrays.hashCode(ViewCodec.encode(view));
         Integer known = viewsOfEpochs.putIfAbsent(view.epoch(), hash);
         if (known == null) {
-            invariants.viewed(view);
+            invariants.viewChanged(view);
         } else if (known != hash) {
             throw new IllegalStateException("two views of epoch " + view.epoch());
         }

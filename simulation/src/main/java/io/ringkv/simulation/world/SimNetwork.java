@@ -170,7 +170,7 @@ public final class SimNetwork {
         final boolean initiator;
         final ByteBuf received = Unpooled.buffer();
         final ReplyOrder order = new ReplyOrder();
-        final Map<Long, Invariants.Asked> asked = new TreeMap<>();
+        final Map<Long, Invariants.TrackedRequest> asked = new TreeMap<>();
         final RequestDecoder requests = new RequestDecoder(LIMITS);
         final ReplyDecoder replies = new ReplyDecoder(LIMITS);
         final List<Runnable> heldHere = new ArrayList<>();
@@ -299,7 +299,7 @@ public final class SimNetwork {
                             continue;
                         }
                         if (request.verb().isData() && request.hasKey()) {
-                            asked.put(sequence, invariants.asked(request));
+                            asked.put(sequence, invariants.requested(request));
                         }
                         actor.request(owner.clock(), id, sequence, request);
                     } else if (in instanceof Refusal refusal) {
@@ -373,9 +373,9 @@ public final class SimNetwork {
         public void sendReply(long connection, long sequence, Reply reply) {
             End end = ends.get(connection);
             if (end != null) {
-                Invariants.Asked question = end.asked.remove(sequence);
+                Invariants.TrackedRequest question = end.asked.remove(sequence);
                 if (question != null) {
-                    invariants.answered(host.name(), question, reply);
+                    invariants.replied(host.name(), question, reply);
                 }
                 end.answer(sequence, reply);
             }

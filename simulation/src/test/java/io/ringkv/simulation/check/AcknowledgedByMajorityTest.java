@@ -24,7 +24,7 @@ class AcknowledgedByMajorityTest {
     }
 
     private static void acknowledge(AcknowledgedByMajority invariant, Request.Builder put) {
-        invariant.answered(Events.answered(put, Events.ok(1), null));
+        invariant.replied(Events.answered(put, Events.ok(1), null));
     }
 
     private static void isBroken(AcknowledgedByMajority invariant, Request.Builder put) {

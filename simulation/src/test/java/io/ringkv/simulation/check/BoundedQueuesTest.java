@@ -16,7 +16,7 @@ class BoundedQueuesTest {
 
     /** Reports a backlog that exceeds each limit by the given amount. */
     private void holds(long requests, long values, long questions, long toPeer, long copies) {
-        invariant.turned(
+        invariant.turnEnded(
                 "n1",
                 new NodeBacklog(
                         BOUNDS.openOperationsMax() + requests,

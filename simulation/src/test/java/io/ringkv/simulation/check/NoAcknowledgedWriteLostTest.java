@@ -13,7 +13,7 @@ class NoAcknowledgedWriteLostTest {
     private final NoAcknowledgedWriteLost invariant = new NoAcknowledgedWriteLost();
 
     private void readsAfterTheSecondWrite(Request.Builder get, Reply reply) {
-        invariant.answered(Events.answered(get, reply, new Write(Events.version(2), false)));
+        invariant.replied(Events.answered(get, reply, new Write(Events.version(2), false)));
     }
 
     @Test

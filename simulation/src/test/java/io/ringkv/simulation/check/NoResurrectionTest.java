@@ -11,7 +11,7 @@ class NoResurrectionTest {
     private final NoResurrection invariant = new NoResurrection();
 
     private void readsAfterTheDelete(Reply reply) {
-        invariant.answered(
+        invariant.replied(
                 Events.answered(Events.get(), reply, new Write(Events.version(2), true)));
     }
 

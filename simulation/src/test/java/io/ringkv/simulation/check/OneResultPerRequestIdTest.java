@@ -14,7 +14,7 @@ class OneResultPerRequestIdTest {
     private final OneResultPerRequestId invariant = new OneResultPerRequestId();
 
     private void answers(String id, Reply reply) {
-        invariant.answered(
+        invariant.replied(
                 Events.answered(Events.put().option(Option.REQUEST_ID, id), reply, null));
     }
 

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a key, with a node's reply.
  *
- * @param before the newest write of the key that was acknowledged when the request arrived, or null
+ * @param lastAcknowledged the newest write of the key that was acknowledged when the request arrived, or null
  */
-public record Answered(
-        String node, Request request, Reply reply, AcknowledgedWrites.@Nullable Write before) {
+public record CompletedRequest(
+        String node, Request request, Reply reply, AcknowledgedWrites.@Nullable Write lastAcknowledged) {
 
     int slot() {
         return request.slot();
