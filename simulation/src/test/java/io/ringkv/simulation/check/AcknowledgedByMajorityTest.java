@@ -24,40 +24,40 @@ class AcknowledgedByMajorityTest {
     }
 
     private static void acknowledge(AcknowledgedByMajority invariant, Request.Builder put) {
-        invariant.replied(Events.answered(put, Events.ok(1), null));
+        invariant.replied(Events.completed(put, Events.ok(1), null));
     }
 
-    private static void isBroken(AcknowledgedByMajority invariant, Request.Builder put) {
+    private static void assertViolated(AcknowledgedByMajority invariant, Request.Builder put) {
         assertThatThrownBy(() -> acknowledge(invariant, put))
                 .isInstanceOf(Invariant.Broken.class)
                 .hasMessageContaining("n1 acknowledged version 5.1");
     }
 
     @Test
-    void two_of_three_have_what_is_acknowledged() {
+    void an_acknowledged_write_must_be_on_two_of_three_disks() {
         AcknowledgedByMajority invariant = ofThree(false);
         invariant.stored(Events.stored("n1", 1, "a"));
-        isBroken(invariant, Events.put());
+        assertViolated(invariant, Events.put());
         invariant.stored(Events.stored("n2", 1, "a"));
         acknowledge(invariant, Events.put());
     }
 
     @Test
-    void all_of_them_have_it_where_that_was_asked_for() {
+    void a_write_at_level_all_must_be_on_all_disks() {
         AcknowledgedByMajority invariant = ofThree(false);
         invariant.stored(Events.stored("n1", 1, "a"));
         invariant.stored(Events.stored("n2", 1, "a"));
-        isBroken(invariant, Events.put().option(Option.LEVEL, "all"));
+        assertViolated(invariant, Events.put().option(Option.LEVEL, "all"));
         invariant.stored(Events.stored("n3", 1, "a"));
         acknowledge(invariant, Events.put().option(Option.LEVEL, "all"));
     }
 
     @Test
-    void what_is_not_synced_does_not_count_where_it_has_to_be() {
+    void unsynced_rows_do_not_count_under_fsync() {
         AcknowledgedByMajority invariant = ofThree(true);
         invariant.stored(Events.stored("n1", 1, "a"));
         invariant.stored(Events.stored("n2", 1, "a"));
-        isBroken(invariant, Events.put());
+        assertViolated(invariant, Events.put());
         invariant.stored(Events.synced(Events.stored("n1", 1, "a")));
         invariant.stored(Events.synced(Events.stored("n2", 1, "a")));
         acknowledge(invariant, Events.put());

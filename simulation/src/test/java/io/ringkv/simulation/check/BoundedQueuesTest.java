@@ -9,29 +9,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BoundedQueuesTest {
-    private static final long PIECE = 64 << 10;
+    private static final long SLACK_BYTES = 64 << 10;
     private static final NodeBounds BOUNDS = NodeBounds.DEFAULT;
 
     private final BoundedQueues invariant = new BoundedQueues(BOUNDS);
 
     /** Reports a backlog that exceeds each limit by the given amount. */
-    private void holds(long requests, long values, long questions, long toPeer, long copies) {
+    private void reportExcess(long requests, long values, long earlyRequests, long toPeer, long transfers) {
         invariant.turnEnded(
                 "n1",
                 new NodeBacklog(
                         BOUNDS.openOperationsMax() + requests,
-                        BOUNDS.heldValuesBytes() + PIECE + values,
-                        NodeBounds.EARLY_QUESTION_BYTES + questions,
-                        BOUNDS.peerBacklogBytes() + PIECE + toPeer,
-                        BOUNDS.copiesInFlightBytes() + PIECE + copies));
+                        BOUNDS.heldValuesBytes() + SLACK_BYTES + values,
+                        NodeBounds.EARLY_QUESTION_BYTES + earlyRequests,
+                        BOUNDS.peerBacklogBytes() + SLACK_BYTES + toPeer,
+                        BOUNDS.copiesInFlightBytes() + SLACK_BYTES + transfers));
     }
 
     @ParameterizedTest
     @CsvSource({"1,0,0,0,0", "0,1,0,0,0", "0,0,1,0,0", "0,0,0,1,0", "0,0,0,0,1"})
     void each_bound_may_be_reached_and_not_passed(
-            long requests, long values, long questions, long toPeer, long copies) {
-        holds(0, 0, 0, 0, 0);
-        assertThatThrownBy(() -> holds(requests, values, questions, toPeer, copies))
+            long requests, long values, long earlyRequests, long toPeer, long transfers) {
+        reportExcess(0, 0, 0, 0, 0);
+        assertThatThrownBy(() -> reportExcess(requests, values, earlyRequests, toPeer, transfers))
                 .isInstanceOf(Invariant.Broken.class)
                 .hasMessageContaining("n1 holds");
     }

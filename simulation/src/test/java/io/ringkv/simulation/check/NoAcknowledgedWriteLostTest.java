@@ -13,7 +13,7 @@ class NoAcknowledgedWriteLostTest {
     private final NoAcknowledgedWriteLost invariant = new NoAcknowledgedWriteLost();
 
     private void readsAfterTheSecondWrite(Request.Builder get, Reply reply) {
-        invariant.replied(Events.answered(get, reply, new Write(Events.version(2), false)));
+        invariant.replied(Events.completed(get, reply, new Write(Events.version(2), false)));
     }
 
     @Test
@@ -27,7 +27,7 @@ class NoAcknowledgedWriteLostTest {
     }
 
     @Test
-    void it_finds_nothing_only_after_a_newer_delete() {
+    void a_read_may_find_nothing_only_after_a_newer_delete() {
         invariant.stored(Events.deleted("n1", 1));
         assertThatThrownBy(() -> readsAfterTheSecondWrite(Events.get(), Reply.notFound()))
                 .isInstanceOf(Invariant.Broken.class)

@@ -12,11 +12,11 @@ class NoResurrectionTest {
 
     private void readsAfterTheDelete(Reply reply) {
         invariant.replied(
-                Events.answered(Events.get(), reply, new Write(Events.version(2), true)));
+                Events.completed(Events.get(), reply, new Write(Events.version(2), true)));
     }
 
     @Test
-    void only_what_was_written_after_a_delete_is_there_again() {
+    void a_read_after_a_delete_returns_only_newer_values() {
         readsAfterTheDelete(Reply.notFound());
         readsAfterTheDelete(Events.value(3));
         assertThatThrownBy(() -> readsAfterTheDelete(Events.value(1)))

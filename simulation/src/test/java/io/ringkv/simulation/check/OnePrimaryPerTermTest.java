@@ -20,7 +20,7 @@ class OnePrimaryPerTermTest {
     }
 
     @Test
-    void nobody_serves_a_slot_in_a_term_but_whom_the_coordinators_chose() {
+    void only_the_assigned_primary_serves_a_slot_in_a_term() {
         List<Disk> voters = List.of(new Disk("n1", "d1"), new Disk("n2", "d2"));
         Assignment assignment = new Assignment(5, "n1", 1, voters, List.of(), false, List.of());
         invariant.assigned(new View.Share(assignment, SlotSet.parse("0-9")));

@@ -13,9 +13,9 @@ import java.util.List;
 class OneResultPerRequestIdTest {
     private final OneResultPerRequestId invariant = new OneResultPerRequestId();
 
-    private void answers(String id, Reply reply) {
+    private void replies(String id, Reply reply) {
         invariant.replied(
-                Events.answered(Events.put().option(Option.REQUEST_ID, id), reply, null));
+                Events.completed(Events.put().option(Option.REQUEST_ID, id), reply, null));
     }
 
     static List<Reply> others() {
@@ -25,10 +25,10 @@ class OneResultPerRequestIdTest {
     @ParameterizedTest
     @MethodSource("others")
     void a_request_that_is_repeated_gets_its_first_result(Reply other) {
-        answers("1-a-1", Events.ok(1));
-        answers("1-a-1", Events.ok(1));
-        answers("1-a-2", other);
-        assertThatThrownBy(() -> answers("1-a-1", other))
+        replies("1-a-1", Events.ok(1));
+        replies("1-a-1", Events.ok(1));
+        replies("1-a-2", other);
+        assertThatThrownBy(() -> replies("1-a-1", other))
                 .isInstanceOf(Invariant.Broken.class)
                 .hasMessageContaining("request 1-a-1 on k was answered OK 5.1");
     }
