@@ -12,16 +12,16 @@ import io.ringkv.simulation.check.Invariant;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
 import io.ringkv.simulation.client.Addition;
-import io.ringkv.simulation.client.Asker;
-import io.ringkv.simulation.client.LibraryAsker;
-import io.ringkv.simulation.client.RandomNodeAsker;
+import io.ringkv.simulation.client.RequestSender;
+import io.ringkv.simulation.client.LibrarySender;
+import io.ringkv.simulation.client.RandomNodeSender;
 import io.ringkv.simulation.client.SimBackup;
 import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.client.SimExpirer;
-import io.ringkv.simulation.client.SimFollower;
+import io.ringkv.simulation.client.SimSubscriber;
 import io.ringkv.simulation.client.SimLocker;
-import io.ringkv.simulation.client.SimMover;
-import io.ringkv.simulation.client.SimPair;
+import io.ringkv.simulation.client.SimTransferClient;
+import io.ringkv.simulation.client.SimCounterPair;
 import io.ringkv.simulation.client.SimScanner;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.fault.FaultInjector;
@@ -112,11 +112,11 @@ public final class Simulation {
     private final List<String> keys = new ArrayList<>();
     private final SimScanner scanner;
     private final SimExpirer expirer;
-    private final List<SimMover> transferClients = new ArrayList<>();
+    private final List<SimTransferClient> transferClients = new ArrayList<>();
     private final SimLocker locker;
-    private final @Nullable SimPair pair;
+    private final @Nullable SimCounterPair pair;
     private final SimBackup backup;
-    private final SimFollower subscriber;
+    private final SimSubscriber subscriber;
     private final List<Operation> history = new ArrayList<>();
     private final List<Addition> additions = new ArrayList<>();
     private final InferredOperations inferred;
@@ -152,9 +152,9 @@ public final class Simulation {
             SimHost host =
                     new SimHost(world, "client" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.workload().split();
-            Asker sender = i % 2 == 0
-                    ? new LibraryAsker(host, network, cluster, random.split())
-                    : new RandomNodeAsker(
+            RequestSender sender = i % 2 == 0
+                    ? new LibrarySender(host, network, cluster, random.split())
+                    : new RandomNodeSender(
                             host, network, cluster, workload.againPercent(), random.split());
             SimClient client =
                     new SimClient(i, world, sender, random, workload, this::record, this::record);
@@ -168,20 +168,20 @@ public final class Simulation {
             }
         }
         SimHost scannerHost = new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
-        Asker anyNode = new RandomNodeAsker(scannerHost, network, cluster, 0, world.stream("asker"));
+        RequestSender anyNode = new RandomNodeSender(scannerHost, network, cluster, 0, world.stream("asker"));
         scanner = new SimScanner(world, anyNode, keys, this::record);
         scannerHost.boot(anyNode);
         SimHost expirerHost = new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
-        Asker library = new LibraryAsker(expirerHost, network, cluster, world.stream("library"));
+        RequestSender library = new LibrarySender(expirerHost, network, cluster, world.stream("library"));
         expirer = new SimExpirer(world, library, keys, this::record);
         expirerHost.boot(library);
         SimHost lockerHost = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
-        Asker lockSender = new RandomNodeAsker(lockerHost, network, cluster, 0, world.stream("locks"));
+        RequestSender lockSender = new RandomNodeSender(lockerHost, network, cluster, 0, world.stream("locks"));
         locker = new SimLocker(world, lockSender, keys.get(0), this::record);
         lockerHost.boot(lockSender);
         SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
-        Asker counterSender = new RandomNodeAsker(counterHost, network, cluster, 0, world.stream("pair"));
-        pair = evicts ? null : new SimPair(world, counterSender, cluster.coordinators().slots());
+        RequestSender counterSender = new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
+        pair = evicts ? null : new SimCounterPair(world, counterSender, cluster.coordinators().slots());
         counterHost.boot(counterSender);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup =
@@ -189,7 +189,7 @@ public final class Simulation {
         backupHost.boot(backup);
         int database = world.stream("databases").nextInt(2);
         SimHost subscriberHost = new SimHost(world, "follower", 1, settings.cluster().driftPpm());
-        subscriber = new SimFollower(
+        subscriber = new SimSubscriber(
                 world,
                 network.of(subscriberHost),
                 cluster,
@@ -199,12 +199,12 @@ public final class Simulation {
         for (int i = 0; i < TRANSFER_CLIENTS && !evicts; i++) {
             SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.stream("moves" + i);
-            Asker sender = switch (i % 3) {
-                case 0 -> new LibraryAsker(host, network, cluster, random);
-                case 1 -> new RandomNodeAsker(host, network, cluster, workload.againPercent(), random);
+            RequestSender sender = switch (i % 3) {
+                case 0 -> new LibrarySender(host, network, cluster, random);
+                case 1 -> new RandomNodeSender(host, network, cluster, workload.againPercent(), random);
                 default -> new RespAsker(host, network, cluster.nodes(), random);
             };
-            transferClients.add(new SimMover(
+            transferClients.add(new SimTransferClient(
                     FIRST_TRANSFER_CLIENT_ID + i, world, sender, keys.get(0), database, this::record));
             host.boot(sender);
         }
@@ -236,13 +236,13 @@ public final class Simulation {
         try {
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
-            waitFor("the follower to begin", 30 * SECOND, subscriber::hasBegun);
+            waitFor("the follower to begin", 30 * SECOND, subscriber::hasCursor);
             faults.start();
             long end = world.now() + settings.seconds() * SECOND;
             workload(end);
             scanner.scanUntil(end);
             expirer.expireUntil(end);
-            transferClients.forEach(transferClient -> transferClient.moveUntil(end));
+            transferClients.forEach(transferClient -> transferClient.runUntil(end));
             locker.lockUntil(end);
             if (pair != null) {
                 pair.countUntil(end);
@@ -261,7 +261,7 @@ public final class Simulation {
             trace(stack.toString());
         }
         clients.forEach(SimClient::abandon);
-        transferClients.forEach(SimMover::abandon);
+        transferClients.forEach(SimTransferClient::abandon);
         locker.abandon();
         List<Operation> fullHistory = new ArrayList<>(history);
         fullHistory.addAll(inferred.operations(additions));
@@ -308,7 +308,7 @@ public final class Simulation {
                         && expirer.idle()
                         && locker.idle()
                         && (pair == null || pair.idle())
-                        && transferClients.stream().allMatch(SimMover::idle));
+                        && transferClients.stream().allMatch(SimTransferClient::idle));
         waitFor(
                 "every slot to be served by replicas in sync, and nothing under way",
                 convergence.boundNanos(),
@@ -321,11 +321,11 @@ public final class Simulation {
                 requireReply(client, "a write of " + key, () -> client.write(key));
             }
         }
-        subscriber.settle();
+        subscriber.stayConnected();
         waitFor(
                 "the follower to have every change",
                 convergence.boundNanos(),
-                subscriber::hasEverything);
+                subscriber::matchesCluster);
         requireUsersEverywhere();
     }
 
@@ -381,7 +381,7 @@ public final class Simulation {
 
     private String describeWaiting() {
         StringBuilder describeWaiting = new StringBuilder();
-        if (!subscriber.hasEverything()) {
+        if (!subscriber.matchesCluster()) {
             describeWaiting.append("\n    ").append(subscriber);
         }
         clients.stream()

@@ -9,7 +9,7 @@ import java.math.BigInteger;
 /**
  * An increment or an append whose reply did not include the new value.
  *
- * @param counts whether a number was added; otherwise text was appended
+ * @param isIncrement whether a number was added; otherwise text was appended
  * @param version the version that the write got; null if its outcome is unknown
  * @param returned the time of the reply; {@link Long#MAX_VALUE} if the outcome is unknown
  */
@@ -17,7 +17,7 @@ public record Addition(
         int client,
         String key,
         String added,
-        boolean counts,
+        boolean isIncrement,
         @Nullable Version version,
         long called,
         long returned) {
@@ -30,7 +30,7 @@ public record Addition(
         if (after.equals(added)) {
             return "";
         }
-        if (counts) {
+        if (isIncrement) {
             return new BigInteger(after).subtract(new BigInteger(added)).toString();
         }
         return after.endsWith(added) ? after.substring(0, after.length() - added.length()) : null;

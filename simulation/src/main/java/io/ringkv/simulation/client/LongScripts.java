@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 final class LongScripts {
     private static final int LONG_ONE_IN = 15;
     private static final int ENDLESS_ONE_IN = 6;
-    private static final int KEEPING_ONE_IN = 100;
+    private static final int SCRIPT_COMMAND_ONE_IN = 100;
     private static final int ROUNDS_MIN = 70_000;
     private static final int ROUNDS_MAX = 300_000;
 
@@ -37,8 +37,8 @@ final class LongScripts {
     }
 
     /** Whether the client should send a {@code SCRIPT} command now. */
-    boolean needKeeping() {
-        return random.nextInt(KEEPING_ONE_IN) == 0;
+    boolean isScriptCommandDue() {
+        return random.nextInt(SCRIPT_COMMAND_ONE_IN) == 0;
     }
 
     /**

@@ -22,11 +22,11 @@ import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 
 /**
- * Lets {@link SimMover} work as a Redis client: over RESP, through any node, with pipelines. A batch that only reads becomes
+ * Lets {@link SimTransferClient} work as a Redis client: over RESP, through any node, with pipelines. A batch that only reads becomes
  * {@code WATCH} and {@code MGET}, one that writes becomes {@code MULTI} and {@code EXEC} on the same connection, and a script
  * becomes {@code EVAL}. Like a Redis client, it never retries.
  */
-public final class RespAsker implements Asker {
+public final class RespAsker implements RequestSender {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
     private final SimHost host;
@@ -51,7 +51,7 @@ public final class RespAsker implements Asker {
     }
 
     @Override
-    public void ask(Request next, boolean identified, Outcome callback) {
+    public void submit(Request next, boolean identified, Outcome callback) {
         boolean isTransaction = next.verb() == Verb.BATCH && next.changes();
         if (next.verb() == Verb.SCRIPT || isTransaction && !watching) {
             callback.failed();
@@ -135,9 +135,9 @@ public final class RespAsker implements Asker {
         } else if (error != null) {
             callback.failed();
         } else if (sent.verb() == Verb.EVAL) {
-            callback.answered(Reply.ok().withBlock((":" + last.text() + "\r\n").getBytes(StandardCharsets.UTF_8)));
+            callback.replied(Reply.ok().withBlock((":" + last.text() + "\r\n").getBytes(StandardCharsets.UTF_8)));
         } else if (sent.changes()) {
-            callback.answered(last.type() == RespValue.Type.NIL ? Reply.conflict() : Reply.ok());
+            callback.replied(last.type() == RespValue.Type.NIL ? Reply.conflict() : Reply.ok());
         } else {
             watching = true;
             // The server's end of the connection keeps the real log position.
@@ -145,7 +145,7 @@ public final class RespAsker implements Asker {
             for (RespValue value : last.elements()) {
                 items.add(value.type() == RespValue.Type.NIL ? Item.of("NOT_FOUND") : Item.of("VALUE").withBlock(value.bytes()));
             }
-            callback.answered(Reply.ok().withItems(items));
+            callback.replied(Reply.ok().withItems(items));
         }
     }
 

@@ -34,31 +34,31 @@ public final class SimBackup implements ClientActor {
     private static final int CLIENT = -5;
 
     private static final long PAUSE_NANOS_MAX = 800_000_000L;
-    private static final long PATIENCE_NANOS = 8_000_000_000L;
+    private static final long TIMEOUT_NANOS = 8_000_000_000L;
     private static final long NONE = -1;
 
-    private record Part(String host, int port) {}
+    private record NodeAddress(String host, int port) {}
 
     private final World world;
     private final Network network;
     private final List<SimHost> nodes;
     private final List<String> keys;
-    private final @Nullable SimPair pair;
+    private final @Nullable SimCounterPair pair;
     private final Consumer<Operation> history;
     private final SplittableRandom random;
 
-    private final Deque<Part> left = new ArrayDeque<>();
+    private final Deque<NodeAddress> remainingNodes = new ArrayDeque<>();
     /** The values of database 0. */
     private final Map<String, String> values = new TreeMap<>();
-    /** The total balance of the {@link SimMover} accounts, by database. */
+    /** The total balance of the {@link SimTransferClient} accounts, by database. */
     private final Map<Integer, Long> sums = new TreeMap<>();
 
     private long connection = NONE;
     private String id = "";
     private long page;
     private long called;
-    private long answered;
-    private long patienceEnds;
+    private long returned;
+    private long deadline;
 
     /**
      * @param keys the keys of the workload clients
@@ -69,7 +69,7 @@ public final class SimBackup implements ClientActor {
             Network network,
             List<SimHost> nodes,
             List<String> keys,
-            @Nullable SimPair pair,
+            @Nullable SimCounterPair pair,
             Consumer<Operation> history) {
         this.world = world;
         this.network = network;
@@ -91,23 +91,23 @@ public final class SimBackup implements ClientActor {
             values.clear();
             sums.clear();
             called = world.now();
-            connect(new Part(any.name(), any.port()));
+            connect(new NodeAddress(any.name(), any.port()));
         }
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> saveUntil(end));
     }
 
-    private void connect(Part part) {
-        patienceEnds = world.now() + PATIENCE_NANOS;
+    private void connect(NodeAddress address) {
+        deadline = world.now() + TIMEOUT_NANOS;
         page = 0;
-        connection = network.connect(part.host, part.port);
+        connection = network.connect(address.host, address.port);
     }
 
-    private void giveUp() {
+    private void abort() {
         if (connection != NONE) {
             network.close(connection);
         }
         connection = NONE;
-        left.clear();
+        remainingNodes.clear();
     }
 
     @Override
@@ -136,51 +136,51 @@ public final class SimBackup implements ClientActor {
             return;
         }
         if (reply.isError()) {
-            giveUp();
+            abort();
         } else if (id.isEmpty()) {
-            begun(reply);
+            backupStarted(reply);
         } else {
-            take(reply);
+            readPage(reply);
         }
     }
 
-    private void begun(Reply reply) {
+    private void backupStarted(Reply reply) {
         id = String.valueOf(reply.field("backup"));
-        answered = world.now();
+        returned = world.now();
         for (Item node : reply.items()) {
             String address = node.word(2);
             int colon = address.lastIndexOf(':');
-            left.add(new Part(
+            remainingNodes.add(new NodeAddress(
                     address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
         }
-        next();
+        nextNode();
     }
 
-    private void next() {
+    private void nextNode() {
         network.close(connection);
         connection = NONE;
-        if (left.isEmpty()) {
+        if (remainingNodes.isEmpty()) {
             check();
         } else {
-            connect(left.remove());
+            connect(remainingNodes.remove());
         }
     }
 
-    private void take(Reply reply) {
+    private void readPage(Reply reply) {
         byte[] block = reply.block();
         int database = (int) reply.longField("db", 0);
         for (ListedKey one : ListedKeys.decode(block == null ? new byte[0] : block)) {
             byte[] bytes = one.value();
             String key = text(one.key());
             String value = bytes == null ? "" : text(bytes);
-            if (SimMover.isAccount(key, database)) {
-                sums.merge(database, SimMover.amount(value), Long::sum);
+            if (SimTransferClient.isAccount(key, database)) {
+                sums.merge(database, SimTransferClient.amount(value), Long::sum);
             } else if (database == 0 && values.put(key, value) != null) {
                 throw new IllegalStateException("a backup has " + key + " twice");
             }
         }
         if (reply.field("last") != null) {
-            next();
+            nextNode();
         } else {
             page++;
             read();
@@ -206,7 +206,7 @@ public final class SimBackup implements ClientActor {
                         value,
                         Operation.Status.OK,
                         called,
-                        answered));
+                        returned));
             }
         }
     }
@@ -219,14 +219,14 @@ public final class SimBackup implements ClientActor {
     public void disconnected(long now, long closed) {
         if (closed == connection) {
             connection = NONE;
-            left.clear();
+            remainingNodes.clear();
         }
     }
 
     @Override
     public void tick(long now) {
-        if (connection != NONE && world.now() > patienceEnds) {
-            giveUp();
+        if (connection != NONE && world.now() > deadline) {
+            abort();
         }
     }
 }

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
  * One client's workload. It runs one random operation at a time, and records every outcome in the history. All values
  * are numbers, so each key can be a counter too. Some writes of some keys set a TTL.
  */
-public final class SimClient implements Asker.Outcome {
-    private static final int COUNTS_PERCENT = 4;
+public final class SimClient implements RequestSender.Outcome {
+    private static final int INCREMENTS_PERCENT = 4;
     private static final int APPENDS_PERCENT = 2;
     private static final int EXPIRES_PERCENT = 15;
     private static final int TTL_MILLIS_MAX = 3_000;
@@ -35,10 +35,10 @@ public final class SimClient implements Asker.Outcome {
 
     private final int id;
     private final World world;
-    private final Asker asker;
+    private final RequestSender sender;
     private final SplittableRandom random;
     /** The random stream for rare kinds of requests. */
-    private final SplittableRandom variety;
+    private final SplittableRandom rareRandom;
 
     private final Consumer<Operation> history;
     private final Consumer<Addition> additions;
@@ -46,23 +46,23 @@ public final class SimClient implements Asker.Outcome {
     private final Map<String, String> lastSeen = new TreeMap<>();
     private final Map<String, String> valueOfVersion = new TreeMap<>();
     private long writes;
-    private boolean open;
+    private boolean inFlight;
     private Operation.Kind kind = Operation.Kind.GET;
     private String key = "";
     private @Nullable String input;
     private @Nullable String expect;
     private long called;
-    private boolean asksIfThere;
+    private boolean usesExists;
     /** What the pending operation adds to the old value; null unless it is an increment or an append. */
     private @Nullable String added;
 
-    private boolean counts;
+    private boolean isIncrement;
 
     /** @param additions receives the increments and appends whose reply did not include the new value */
     public SimClient(
             int id,
             World world,
-            Asker asker,
+            RequestSender sender,
             SplittableRandom random,
             WorkloadSettings workload,
             Consumer<Operation> history,
@@ -70,9 +70,9 @@ public final class SimClient implements Asker.Outcome {
         this.workload = workload;
         this.id = id;
         this.world = world;
-        this.asker = asker;
+        this.sender = sender;
         this.random = random;
-        this.variety = world.stream("client" + id);
+        this.rareRandom = world.stream("client" + id);
         this.history = history;
         this.additions = additions;
     }
@@ -96,18 +96,18 @@ public final class SimClient implements Asker.Outcome {
     }
 
     public boolean idle() {
-        return !open;
+        return !inFlight;
     }
 
     /** Starts a random operation on the key, unless one is in flight. */
     public void operate(String onKey) {
-        if (open) {
+        if (inFlight) {
             return;
         }
         begin(onKey);
-        int rare = variety.nextInt(100);
-        if (rare < COUNTS_PERCENT + APPENDS_PERCENT) {
-            add(rare < COUNTS_PERCENT);
+        int rare = rareRandom.nextInt(100);
+        if (rare < INCREMENTS_PERCENT + APPENDS_PERCENT) {
+            add(rare < INCREMENTS_PERCENT);
             return;
         }
         int what = random.nextInt(100);
@@ -139,7 +139,7 @@ public final class SimClient implements Asker.Outcome {
 
     /** Records a pending operation as unknown at the end of the run, because its request may have been applied. */
     public void abandon() {
-        if (open) {
+        if (inFlight) {
             unknown();
         }
     }
@@ -148,18 +148,18 @@ public final class SimClient implements Asker.Outcome {
         key = onKey;
         input = null;
         expect = null;
-        asksIfThere = false;
+        usesExists = false;
         added = null;
     }
 
     private void get() {
         kind = Operation.Kind.GET;
-        asksIfThere = variety.nextInt(10) == 0;
-        Request.Builder request = Request.builder(asksIfThere ? Verb.EXISTS : Verb.GET);
+        usesExists = rareRandom.nextInt(10) == 0;
+        Request.Builder request = Request.builder(usesExists ? Verb.EXISTS : Verb.GET);
         if (workload.allPercent() > 0 && random.nextInt(100) < workload.allPercent()) {
             request.option(Option.LEVEL, "all");
         }
-        ask(request.argument(key), false);
+        send(request.argument(key), false);
     }
 
     private void compareAndSet() {
@@ -180,7 +180,7 @@ public final class SimClient implements Asker.Outcome {
         kind = Operation.Kind.DELETE;
         Request.Builder request = Request.builder(Verb.DELETE).argument(key);
         String version = lastSeen.get(key);
-        if (version != null && variety.nextInt(3) == 0) {
+        if (version != null && rareRandom.nextInt(3) == 0) {
             kind = Operation.Kind.CAS;
             expect = valueOfVersion.get(key + "@" + version);
             request.option(Option.IF, version);
@@ -190,45 +190,45 @@ public final class SimClient implements Asker.Outcome {
 
     private void add(boolean toNumber) {
         kind = Operation.Kind.CAS;
-        counts = toNumber;
-        String more = Long.toString(
-                toNumber ? variety.nextLong(ADDED_MIN, ADDED_MAX) : variety.nextLong(100, 1_000));
-        added = more;
+        isIncrement = toNumber;
+        String operand = Long.toString(
+                toNumber ? rareRandom.nextLong(ADDED_MIN, ADDED_MAX) : rareRandom.nextLong(100, 1_000));
+        added = operand;
         write(
                 toNumber
-                        ? Request.builder(Verb.INCR).argument(key).option(Option.BY, more)
+                        ? Request.builder(Verb.INCR).argument(key).option(Option.BY, operand)
                         : Request.builder(Verb.APPEND)
                                 .argument(key)
-                                .value(more.getBytes(StandardCharsets.UTF_8)));
+                                .value(operand.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void put(Operation.Kind newKind, Request.Builder request) {
         kind = newKind;
         input = Long.toString((id + 1) * 1_000_000L + ++writes);
-        if (mayExpire(key) && variety.nextInt(100) < EXPIRES_PERCENT) {
-            request.option(Option.TTL, 1 + variety.nextInt(TTL_MILLIS_MAX) + "ms");
+        if (mayExpire(key) && rareRandom.nextInt(100) < EXPIRES_PERCENT) {
+            request.option(Option.TTL, 1 + rareRandom.nextInt(TTL_MILLIS_MAX) + "ms");
         }
         write(request.argument(key).value(input.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void write(Request.Builder request) {
-        if (variety.nextInt(20) == 0) {
+        if (rareRandom.nextInt(20) == 0) {
             request.option(Option.LEVEL, "all");
         }
-        if (kind != Operation.Kind.CAS && variety.nextInt(3) == 0) {
+        if (kind != Operation.Kind.CAS && rareRandom.nextInt(3) == 0) {
             request.option(Option.GET);
         }
-        ask(request, random.nextInt(100) < workload.idPercent());
+        send(request, random.nextInt(100) < workload.idPercent());
     }
 
-    private void ask(Request.Builder request, boolean identified) {
+    private void send(Request.Builder request, boolean withId) {
         called = world.now();
-        open = true;
-        asker.ask(request.option(Option.TIMEOUT, "2s").build(), identified, this);
+        inFlight = true;
+        sender.submit(request.option(Option.TIMEOUT, "2s").build(), withId, this);
     }
 
     @Override
-    public void answered(Reply reply) {
+    public void replied(Reply reply) {
         String version = reply.field("v");
         if (added != null) {
             added(added, reply);
@@ -254,41 +254,41 @@ public final class SimClient implements Asker.Outcome {
         if ("0".equals(reply.field("existed"))) {
             // The delete changed nothing, and has observed that the key is absent.
             kind = Operation.Kind.GET;
-        } else if (asksIfThere && reply.isOk()) {
+        } else if (usesExists && reply.isOk()) {
             // A reply that the key exists is the same observation as a failed compare-and-set that
             // expects the key to be absent.
             kind = Operation.Kind.CAS;
             conflict = true;
         }
-        end(conflict ? Operation.Status.CONFLICT : Operation.Status.OK, output);
+        finish(conflict ? Operation.Status.CONFLICT : Operation.Status.OK, output);
     }
 
-    private void added(String more, Reply reply) {
+    private void added(String operand, Reply reply) {
         String value = reply.field("value");
         String version = reply.field("v");
         if (!reply.isOk() || version == null) {
             // The first attempt of a retried request was rejected, because the value was not a
             // number.
-            end(Operation.Status.FAIL, null);
+            finish(Operation.Status.FAIL, null);
         } else if (value == null) {
-            endUntold(more, Version.parse(version));
+            finishWithoutValue(operand, Version.parse(version));
         } else {
             input = value;
-            String before = new Addition(id, key, more, counts, null, called, called).before(value);
+            String before = new Addition(id, key, operand, isIncrement, null, called, called).before(value);
             expect = "".equals(before) ? null : before;
             lastSeen.put(key, version);
             valueOfVersion.put(key + "@" + version, value);
-            end(Operation.Status.OK, null);
+            finish(Operation.Status.OK, null);
         }
     }
 
-    private void endUntold(String more, @Nullable Version version) {
-        open = false;
+    private void finishWithoutValue(String operand, @Nullable Version version) {
+        inFlight = false;
         additions.accept(new Addition(
                 id,
                 key,
-                more,
-                counts,
+                operand,
+                isIncrement,
                 version,
                 called,
                 version == null ? Long.MAX_VALUE : world.now()));
@@ -296,21 +296,21 @@ public final class SimClient implements Asker.Outcome {
 
     @Override
     public void failed() {
-        end(Operation.Status.FAIL, null);
+        finish(Operation.Status.FAIL, null);
     }
 
     @Override
     public void unknown() {
         if (added != null) {
-            endUntold(added, null);
+            finishWithoutValue(added, null);
             return;
         }
-        end(Operation.Status.UNKNOWN, null);
+        finish(Operation.Status.UNKNOWN, null);
     }
 
-    private void end(Operation.Status status, @Nullable String output) {
+    private void finish(Operation.Status status, @Nullable String output) {
         long returned = status == Operation.Status.UNKNOWN ? Long.MAX_VALUE : world.now();
-        open = false;
+        inFlight = false;
         history.accept(
                 new Operation(id, kind, key, input, expect, output, status, called, returned));
     }

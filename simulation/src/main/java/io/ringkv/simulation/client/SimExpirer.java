@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * A client that changes the TTL of keys without changing their values. Each reply includes the current value, so it is
  * recorded in the history as a read.
  */
-public final class SimExpirer implements Asker.Outcome {
+public final class SimExpirer implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -3;
 
@@ -24,18 +24,18 @@ public final class SimExpirer implements Asker.Outcome {
     private static final int TTL_MILLIS_MAX = 3_000;
 
     private final World world;
-    private final Asker asker;
+    private final RequestSender sender;
     private final SplittableRandom random;
     private final List<String> keys;
     private final Consumer<Operation> history;
     private String key = "";
     private long called;
-    private boolean open;
+    private boolean inFlight;
 
     /** @param keys all keys that clients use */
-    public SimExpirer(World world, Asker asker, List<String> keys, Consumer<Operation> history) {
+    public SimExpirer(World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
         this.world = world;
-        this.asker = asker;
+        this.sender = sender;
         this.random = world.stream("expirer");
         this.keys = keys.stream().filter(SimClient::onlyExpires).toList();
         this.history = history;
@@ -46,25 +46,25 @@ public final class SimExpirer implements Asker.Outcome {
         if (world.now() >= end || keys.isEmpty()) {
             return;
         }
-        if (!open) {
-            change();
+        if (!inFlight) {
+            changeTtl();
         }
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> expireUntil(end));
     }
 
     public boolean idle() {
-        return !open;
+        return !inFlight;
     }
 
-    private void change() {
+    private void changeTtl() {
         key = keys.get(random.nextInt(keys.size()));
         Request.Builder request = random.nextBoolean()
                 ? Request.builder(Verb.PERSIST)
                 : Request.builder(Verb.EXPIRE)
                         .option(Option.TTL, 1 + random.nextInt(TTL_MILLIS_MAX) + "ms");
         called = world.now();
-        open = true;
-        asker.ask(
+        inFlight = true;
+        sender.submit(
                 request.argument(key)
                         .option(Option.GET)
                         .option(Option.TIMEOUT, "2s")
@@ -74,32 +74,32 @@ public final class SimExpirer implements Asker.Outcome {
     }
 
     @Override
-    public void answered(Reply reply) {
-        open = false;
+    public void replied(Reply reply) {
+        inFlight = false;
         byte[] found = reply.block();
-        boolean onlyThere = reply.isOk() && found == null;
+        boolean existsOnly = reply.isOk() && found == null;
         // The reply to a retried request lacks the value. That the key exists is recorded as a
         // failed compare-and-set that expects the key to be absent.
         history.accept(new Operation(
                 CLIENT,
-                onlyThere ? Operation.Kind.CAS : Operation.Kind.GET,
+                existsOnly ? Operation.Kind.CAS : Operation.Kind.GET,
                 key,
                 null,
                 null,
                 found == null ? null : new String(found, StandardCharsets.UTF_8),
-                onlyThere ? Operation.Status.CONFLICT : Operation.Status.OK,
+                existsOnly ? Operation.Status.CONFLICT : Operation.Status.OK,
                 called,
                 world.now()));
     }
 
     @Override
     public void failed() {
-        open = false;
+        inFlight = false;
     }
 
     /** The value stays the same in either case. */
     @Override
     public void unknown() {
-        open = false;
+        inFlight = false;
     }
 }

@@ -18,31 +18,31 @@ import java.util.function.Consumer;
  * A client that acquires a lock with a TTL and polls whether the lock still exists. It always reads the lock together
  * with another key, because multi-key operations have their own expiry check.
  */
-public final class SimLocker implements Asker.Outcome {
+public final class SimLocker implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -4;
 
     private static final long PAUSE_NANOS_MAX = 400_000_000L;
     private static final int TTL_MILLIS_MAX = 2_000;
-    private static final int TAKES_ONE_IN = 10;
+    private static final int ACQUIRE_ONE_IN = 10;
 
     private final World world;
-    private final Asker asker;
+    private final RequestSender sender;
     private final SplittableRandom random;
     private final String lock;
-    private final String beside;
+    private final String otherKey;
     private final Consumer<Operation> history;
-    private @Nullable String taken;
+    private @Nullable String newHolder;
     private long count;
     private long called;
-    private boolean open;
+    private boolean inFlight;
 
     /** @param tag the hash tag that determines the lock's slot */
-    public SimLocker(World world, Asker asker, String tag, Consumer<Operation> history) {
+    public SimLocker(World world, RequestSender sender, String tag, Consumer<Operation> history) {
         this.world = world;
-        this.asker = asker;
+        this.sender = sender;
         this.random = world.stream("locker");
-        this.beside = "{" + tag + "}beside";
+        this.otherKey = "{" + tag + "}beside";
         String name = "{" + tag + "}lock";
         while (!SimClient.mayExpire(name)) {
             name += "s";
@@ -56,20 +56,20 @@ public final class SimLocker implements Asker.Outcome {
         if (world.now() >= end) {
             return;
         }
-        if (!open) {
-            open = true;
+        if (!inFlight) {
+            inFlight = true;
             called = world.now();
-            taken = random.nextInt(TAKES_ONE_IN) == 0 ? "holder" + ++count : null;
-            asker.ask(taken == null ? look() : take(taken), false, this);
+            newHolder = random.nextInt(ACQUIRE_ONE_IN) == 0 ? "holder" + ++count : null;
+            sender.submit(newHolder == null ? readLock() : acquire(newHolder), false, this);
         }
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> lockUntil(end));
     }
 
     public boolean idle() {
-        return !open;
+        return !inFlight;
     }
 
-    private Request take(String holder) {
+    private Request acquire(String holder) {
         return Request.builder(Verb.PUT)
                 .option(Option.TTL, 1 + random.nextInt(TTL_MILLIS_MAX) + "ms")
                 .option(Option.TIMEOUT, "2s")
@@ -78,18 +78,18 @@ public final class SimLocker implements Asker.Outcome {
                 .build();
     }
 
-    private Request look() {
+    private Request readLock() {
         return Request.builder(Verb.BATCH)
                 .option(Option.TIMEOUT, "2s")
                 .parts(List.of(
-                        Request.builder(Verb.GET).argument(beside).build(),
+                        Request.builder(Verb.GET).argument(otherKey).build(),
                         Request.builder(Verb.GET).argument(lock).build()))
                 .build();
     }
 
     @Override
-    public void answered(Reply reply) {
-        byte[] found = taken == null ? reply.items().get(1).block() : null;
+    public void replied(Reply reply) {
+        byte[] found = newHolder == null ? reply.items().get(1).block() : null;
         end(Operation.Status.OK, found == null ? null : new String(found, StandardCharsets.UTF_8));
     }
 
@@ -105,18 +105,18 @@ public final class SimLocker implements Asker.Outcome {
 
     /** Records a pending operation as unknown at the end of the run. */
     public void abandon() {
-        if (open) {
+        if (inFlight) {
             unknown();
         }
     }
 
     private void end(Operation.Status status, @Nullable String found) {
-        open = false;
+        inFlight = false;
         history.accept(new Operation(
                 CLIENT,
-                taken == null ? Operation.Kind.GET : Operation.Kind.PUT,
+                newHolder == null ? Operation.Kind.GET : Operation.Kind.PUT,
                 lock,
-                taken,
+                newHolder,
                 null,
                 found,
                 status,

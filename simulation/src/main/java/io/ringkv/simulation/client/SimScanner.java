@@ -24,38 +24,38 @@ import java.util.function.Consumer;
  * A client that lists all keys, page by page, and sometimes counts them. A page reads each key of its range, so the
  * history gets a read for each key: of its value, of its existence only, or of its absence.
  */
-public final class SimScanner implements Asker.Outcome {
+public final class SimScanner implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -2;
 
-    /** The keys besides the workload's: three {@link SimMover} accounts, one lock and two counters. */
+    /** The keys besides the workload's: three {@link SimTransferClient} accounts, one lock and two counters. */
     private static final int OTHER_KEYS = 6;
 
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
 
     private final World world;
-    private final Asker asker;
+    private final RequestSender sender;
     private final SplittableRandom random;
-    private final SplittableRandom variety;
+    private final SplittableRandom countRandom;
     private final List<String> keys;
     private final Consumer<Operation> history;
     private boolean backwards;
-    private boolean values;
-    private boolean numbered;
+    private boolean withValues;
+    private boolean usesNumericCursor;
     /** The range that the pending page reads. */
     private KeyRange range = KeyRange.ALL;
 
     private String cursor = "";
     private long called;
-    private boolean open;
-    private boolean counts;
+    private boolean inFlight;
+    private boolean isCounting;
 
     /** @param keys all keys that clients use */
-    public SimScanner(World world, Asker asker, List<String> keys, Consumer<Operation> history) {
+    public SimScanner(World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
         this.world = world;
-        this.asker = asker;
+        this.sender = sender;
         this.random = world.stream("scanner");
-        this.variety = world.stream("counts");
+        this.countRandom = world.stream("counts");
         this.keys = keys;
         this.history = history;
     }
@@ -65,9 +65,9 @@ public final class SimScanner implements Asker.Outcome {
         if (world.now() >= end) {
             return;
         }
-        if (!open && cursor.isEmpty() && variety.nextInt(4) == 0) {
+        if (!inFlight && cursor.isEmpty() && countRandom.nextInt(4) == 0) {
             count();
-        } else if (!open) {
+        } else if (!inFlight) {
             if (cursor.isEmpty()) {
                 begin();
             }
@@ -77,17 +77,17 @@ public final class SimScanner implements Asker.Outcome {
     }
 
     public boolean idle() {
-        return !open;
+        return !inFlight;
     }
 
     private void count() {
-        counts = true;
-        open = true;
+        isCounting = true;
+        inFlight = true;
         Request.Builder count = Request.builder(Verb.COUNT).option(Option.TIMEOUT, "2s");
-        asker.ask((backwards ? count.option(Option.SAMPLE) : count).build(), false, this);
+        sender.submit((backwards ? count.option(Option.SAMPLE) : count).build(), false, this);
     }
 
-    private void counted(long found) {
+    private void checkCount(long found) {
         if (found < 0 || found > keys.size() + OTHER_KEYS) {
             throw new IllegalStateException("there cannot be " + found + " keys");
         }
@@ -95,9 +95,9 @@ public final class SimScanner implements Asker.Outcome {
 
     private void begin() {
         backwards = random.nextBoolean();
-        values = random.nextBoolean();
-        numbered = random.nextInt(4) == 0;
-        cursor = numbered ? KeyText.NUMBER + "0" : "";
+        withValues = random.nextBoolean();
+        usesNumericCursor = random.nextInt(4) == 0;
+        cursor = usesNumericCursor ? KeyText.NUMBER + "0" : "";
         range = KeyRange.ALL;
     }
 
@@ -110,20 +110,20 @@ public final class SimScanner implements Asker.Outcome {
         if (backwards) {
             scan.option(Option.REVERSE);
         }
-        if (values) {
+        if (withValues) {
             scan.option(Option.VALUES);
         }
         called = world.now();
-        open = true;
-        asker.ask(scan.build(), false, this);
+        inFlight = true;
+        sender.submit(scan.build(), false, this);
     }
 
     @Override
-    public void answered(Reply page) {
-        open = false;
-        if (counts) {
-            counts = false;
-            counted(page.longField("keys", -1));
+    public void replied(Reply page) {
+        inFlight = false;
+        if (isCounting) {
+            isCounting = false;
+            checkCount(page.longField("keys", -1));
             return;
         }
         byte[] block = page.block();
@@ -135,13 +135,13 @@ public final class SimScanner implements Asker.Outcome {
             }
         }
         String next = page.field("cursor");
-        byte[] through = next == null || numbered ? null : KeyText.parse(next);
+        byte[] through = next == null || usesNumericCursor ? null : KeyText.parse(next);
         KeyRange rest = through == null ? null : range.beyond(through, backwards);
         for (String key : keys) {
             byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
             ListedKey found = listed.get(key);
             boolean covered =
-                    range.contains(bytes) && (rest == null || !rest.contains(bytes)) && !numbered;
+                    range.contains(bytes) && (rest == null || !rest.contains(bytes)) && !usesNumericCursor;
             if (found != null || covered) {
                 history.accept(observed(key, found));
             }
@@ -152,17 +152,17 @@ public final class SimScanner implements Asker.Outcome {
 
     private Operation observed(String key, @Nullable ListedKey found) {
         byte[] value = found == null ? null : found.value();
-        boolean onlyThere = found != null && value == null;
+        boolean existsOnly = found != null && value == null;
         // That a key exists is recorded as a failed compare-and-set that expects the key to be
         // absent.
         return new Operation(
                 CLIENT,
-                onlyThere ? Operation.Kind.CAS : Operation.Kind.GET,
+                existsOnly ? Operation.Kind.CAS : Operation.Kind.GET,
                 key,
                 null,
                 null,
                 value == null ? null : text(value),
-                onlyThere ? Operation.Status.CONFLICT : Operation.Status.OK,
+                existsOnly ? Operation.Status.CONFLICT : Operation.Status.OK,
                 called,
                 world.now());
     }
@@ -173,8 +173,8 @@ public final class SimScanner implements Asker.Outcome {
 
     @Override
     public void failed() {
-        open = false;
-        counts = false;
+        inFlight = false;
+        isCounting = false;
     }
 
     @Override

@@ -24,20 +24,20 @@ import java.util.TreeSet;
  * retried at other nodes until its outcome is known; the outcome of a write without an id stays unknown. A request may
  * be delivered once more after its reply.
  */
-public final class RandomNodeAsker implements Asker {
-    private static final long PATIENCE_NANOS = 8_000_000_000L;
+public final class RandomNodeSender implements RequestSender {
+    private static final long TIMEOUT_NANOS = 8_000_000_000L;
     private static final int TRIES_MAX = 6;
-    private static final long LATE_NANOS_MAX = 5_000_000_000L;
-    private static final String REPEAT_TAG = "again";
+    private static final long DUPLICATE_DELAY_NANOS_MAX = 5_000_000_000L;
+    private static final String DUPLICATE_TAG = "again";
     private static final long SESSION_NANOS = 1_000_000_000L;
 
     private final SimHost host;
     private final Network network;
     private final List<SimHost> nodes;
     private final SplittableRandom random;
-    private final int againPercent;
+    private final int duplicatePercent;
     private final String name;
-    private long identified;
+    private long lastIdSequence;
     private final Map<Integer, Long> connections = new TreeMap<>();
     private final Set<Long> opened = new TreeSet<>();
     private @Nullable Request current;
@@ -49,13 +49,13 @@ public final class RandomNodeAsker implements Asker {
     private long tags;
     private String tag = "";
 
-    public RandomNodeAsker(
+    public RandomNodeSender(
             SimHost host,
             SimNetwork network,
             SimCluster cluster,
-            int againPercent,
+            int duplicatePercent,
             SplittableRandom random) {
-        this.againPercent = againPercent;
+        this.duplicatePercent = duplicatePercent;
         this.host = host;
         this.network = network.of(host);
         this.nodes = cluster.nodes();
@@ -64,7 +64,7 @@ public final class RandomNodeAsker implements Asker {
     }
 
     @Override
-    public void ask(Request request, boolean withId, Outcome newOutcome) {
+    public void submit(Request request, boolean withId, Outcome newOutcome) {
         tries = 0;
         mayHaveApplied = false;
         current =
@@ -75,13 +75,13 @@ public final class RandomNodeAsker implements Asker {
 
     /** Returns a request id of a session that started at the last full second. */
     private String nextId() {
-        long begun = host.world().now() / SESSION_NANOS * SESSION_NANOS / 1_000_000;
-        return begun + "-" + name + "-" + ++identified;
+        long sessionStartMs = host.world().now() / SESSION_NANOS * SESSION_NANOS / 1_000_000;
+        return sessionStartMs + "-" + name + "-" + ++lastIdSequence;
     }
 
     private void send(Request request) {
         tries++;
-        retryAt = host.world().now() + PATIENCE_NANOS;
+        retryAt = host.world().now() + TIMEOUT_NANOS;
         int node = random.nextInt(nodes.size());
         SimHost to = nodes.get(node);
         connection = connections.computeIfAbsent(node, n -> network.connect(to.name(), to.port()));
@@ -110,13 +110,13 @@ public final class RandomNodeAsker implements Asker {
             ErrorClass errorClass = reply.errorClass();
             boolean isUnknown = errorClass == ErrorClass.UNKNOWN || errorClass == null;
             mayHaveApplied |= isUnknown && current.changes();
-            retryOrEnd(current);
+            retryOrFinish(current);
         } else if (conflict && mayHaveApplied) {
-            deliverAgain(current);
-            end().unknown();
+            deliverDuplicate(current);
+            finish().unknown();
         } else {
-            deliverAgain(current);
-            end().answered(reply);
+            deliverDuplicate(current);
+            finish().replied(reply);
         }
     }
 
@@ -124,31 +124,31 @@ public final class RandomNodeAsker implements Asker {
      * Delivers a late duplicate of a completed request to a random node. The request has an id, so the duplicate must
      * change nothing.
      */
-    private void deliverAgain(Request request) {
-        if (request.has(Option.REQUEST_ID) && random.nextInt(100) < againPercent) {
-            host.world().after(1 + random.nextLong(LATE_NANOS_MAX), () -> {
+    private void deliverDuplicate(Request request) {
+        if (request.has(Option.REQUEST_ID) && random.nextInt(100) < duplicatePercent) {
+            host.world().after(1 + random.nextLong(DUPLICATE_DELAY_NANOS_MAX), () -> {
                 if (!opened.isEmpty()) {
                     List<Long> all = List.copyOf(opened);
                     network.request(
-                            all.get(random.nextInt(all.size())), request.withTag(REPEAT_TAG));
+                            all.get(random.nextInt(all.size())), request.withTag(DUPLICATE_TAG));
                 }
             });
         }
     }
 
-    private void retryOrEnd(Request request) {
-        boolean repeatable = !mayHaveApplied || request.has(Option.REQUEST_ID);
-        if (repeatable && tries < TRIES_MAX) {
+    private void retryOrFinish(Request request) {
+        boolean retryable = !mayHaveApplied || request.has(Option.REQUEST_ID);
+        if (retryable && tries < TRIES_MAX) {
             retryAt = host.world().now() + 20_000_000L + random.nextLong(200_000_000L);
             tag = "";
         } else if (mayHaveApplied) {
-            end().unknown();
+            finish().unknown();
         } else {
-            end().failed();
+            finish().failed();
         }
     }
 
-    private Outcome end() {
+    private Outcome finish() {
         Outcome ended = java.util.Objects.requireNonNull(outcome);
         current = null;
         outcome = null;
@@ -162,7 +162,7 @@ public final class RandomNodeAsker implements Asker {
         Request request = current;
         if (request != null && closed == connection && !tag.isEmpty()) {
             mayHaveApplied |= wasSent && request.changes();
-            retryOrEnd(request);
+            retryOrFinish(request);
         }
     }
 
@@ -178,7 +178,7 @@ public final class RandomNodeAsker implements Asker {
             mayHaveApplied |= opened.remove(connection) && request.changes();
             network.close(connection);
             connections.values().removeIf(open -> open == connection);
-            retryOrEnd(request);
+            retryOrFinish(request);
         }
     }
 }

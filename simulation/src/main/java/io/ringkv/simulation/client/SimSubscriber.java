@@ -34,7 +34,7 @@ import java.util.TreeMap;
  * copy of the keys. At the end of the run, the copy must equal the cluster's data. Every change that it receives counts
  * as an acknowledged write, so all later replies must reflect it.
  */
-public final class SimFollower implements ClientActor {
+public final class SimSubscriber implements ClientActor {
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
     private static final long STAY_NANOS_MAX = 8_000_000_000L;
     private static final int CHECKSUM_CHARACTERS = 5;
@@ -49,18 +49,18 @@ public final class SimFollower implements ClientActor {
 
     private final Map<String, Version> copy = new TreeMap<>();
     /** The newest version of each key that was received on the current connection. */
-    private final Map<String, Version> shown = new TreeMap<>();
+    private final Map<String, Version> received = new TreeMap<>();
 
     /** Null while disconnected. */
-    private @Nullable ChangeSubscriber follower;
+    private @Nullable ChangeSubscriber subscriber;
 
-    private long changeAt;
+    private long nextToggleAt;
     private byte @Nullable [] cursor;
-    private boolean settles;
+    private boolean staysConnected;
     private long gaps;
 
     /** @param database the database to subscribe to */
-    public SimFollower(
+    public SimSubscriber(
             World world, Network network, SimCluster cluster, Invariants invariants, int database) {
         this.world = world;
         this.network = network;
@@ -76,41 +76,41 @@ public final class SimFollower implements ClientActor {
     }
 
     /** Whether the subscription has a cursor, and so receives every change from now on. */
-    public boolean hasBegun() {
+    public boolean hasCursor() {
         return cursor != null;
     }
 
     /** Stops disconnecting on purpose. */
-    public void settle() {
-        settles = true;
+    public void stayConnected() {
+        staysConnected = true;
     }
 
     @Override
     public void tick(long now) {
-        ChangeSubscriber present = follower;
-        boolean isTime = world.now() >= changeAt;
-        if (present == null && isTime) {
-            follower = new ChangeSubscriber(
+        ChangeSubscriber current = subscriber;
+        boolean isTime = world.now() >= nextToggleAt;
+        if (current == null && isTime) {
+            subscriber = new ChangeSubscriber(
                     settings,
                     network,
                     random,
                     Request.of(Verb.FOLLOW).in(database),
-                    sometimesForeign(),
-                    new Taker());
-            changeAt = world.now() + random.nextLong(STAY_NANOS_MAX);
-        } else if (present != null && isTime && hasBegun() && !settles) {
-            present.close();
-            follower = null;
-            changeAt = world.now() + random.nextLong(PAUSE_NANOS_MAX);
-        } else if (present != null) {
-            present.tick(now);
+                    resumeCursor(),
+                    new FeedListener());
+            nextToggleAt = world.now() + random.nextLong(STAY_NANOS_MAX);
+        } else if (current != null && isTime && hasCursor() && !staysConnected) {
+            current.close();
+            subscriber = null;
+            nextToggleAt = world.now() + random.nextLong(PAUSE_NANOS_MAX);
+        } else if (current != null) {
+            current.tick(now);
         }
     }
 
-    private final class Taker implements ChangeSubscriber.Listener {
+    private final class FeedListener implements ChangeSubscriber.Listener {
         @Override
         public void subscribed(String node) {
-            shown.clear();
+            received.clear();
         }
 
         @Override
@@ -118,7 +118,7 @@ public final class SimFollower implements ClientActor {
             switch (push.event()) {
                 case "CURSOR" -> cursor = push.block();
                 case "GAP" -> forget(SlotSet.parse(String.valueOf(push.field("slots"))));
-                case "CHANGED", "DELETED" -> take(push);
+                case "CHANGED", "DELETED" -> applyChange(push);
                 case "END" -> {
                     // The node closes the connection.
                 }
@@ -138,12 +138,12 @@ public final class SimFollower implements ClientActor {
     }
 
     /** Returns the last cursor, or sometimes a corrupted one that no node of this cluster has issued. */
-    private byte @Nullable [] sometimesForeign() {
-        byte[] present = cursor;
-        if (present == null || random.nextInt(8) > 0) {
-            return present;
+    private byte @Nullable [] resumeCursor() {
+        byte[] current = cursor;
+        if (current == null || random.nextInt(8) > 0) {
+            return current;
         }
-        byte[] foreign = present.clone();
+        byte[] foreign = current.clone();
         int at = random.nextInt(CHECKSUM_CHARACTERS);
         foreign[at] = (byte) (foreign[at] == 'A' ? 'B' : 'A');
         return foreign;
@@ -158,14 +158,14 @@ public final class SimFollower implements ClientActor {
         return Slots.of(database, key.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void take(Push push) {
+    private void applyChange(Push push) {
         String key = push.line().words().get(1);
         Version version = Version.parse(String.valueOf(push.field("v")));
         byte[] value = push.block();
         if (version == null || value == null != push.event().equals("DELETED")) {
             throw new IllegalStateException("a change has no version or no value: " + push);
         }
-        Version before = shown.put(key, version);
+        Version before = received.put(key, version);
         if (before != null && before.compareTo(version) > 0) {
             throw new IllegalStateException(key + " goes back from " + before + " to " + version);
         }
@@ -182,60 +182,60 @@ public final class SimFollower implements ClientActor {
     }
 
     /** Whether the copy equals the data of the primaries. */
-    public boolean hasEverything() {
-        return copy.equals(held());
+    public boolean matchesCluster() {
+        return copy.equals(primaryVersions());
     }
 
-    private Map<String, Version> held() {
-        Map<String, Version> held = new TreeMap<>();
+    private Map<String, Version> primaryVersions() {
+        Map<String, Version> primaryVersions = new TreeMap<>();
         for (SimHost node : cluster.nodes()) {
-            cluster.disks().rows(node, RowSpace.DATA).forEach((place, bytes) -> {
-                int space = place.indexOf(' ');
-                int slot = Integer.parseInt(place.substring(0, space));
+            cluster.disks().rows(node, RowSpace.DATA).forEach((slotAndKey, bytes) -> {
+                int space = slotAndKey.indexOf(' ');
+                int slot = Integer.parseInt(slotAndKey.substring(0, space));
                 Assignment assignment = cluster.view().assignment(slot);
                 Row row = Row.of(HexFormat.of().parseHex(bytes));
                 if (assignment != null
                         && assignment.primary().equals(node.name())
                         && Slots.databaseOf(slot) == database
                         && row.isPut()) {
-                    byte[] key = HexFormat.of().parseHex(place.substring(space + 1));
-                    held.put(new String(key, StandardCharsets.UTF_8), row.version());
+                    byte[] key = HexFormat.of().parseHex(slotAndKey.substring(space + 1));
+                    primaryVersions.put(new String(key, StandardCharsets.UTF_8), row.version());
                 }
             });
         }
-        return held;
+        return primaryVersions;
     }
 
     @Override
     public String toString() {
-        return "after " + gaps + " gaps, the subscriber has " + copy + ", the cluster has " + held();
+        return "after " + gaps + " gaps, the subscriber has " + copy + ", the cluster has " + primaryVersions();
     }
 
     @Override
     public void connected(long now, long opened) {
-        if (follower != null) {
-            follower.connected(now, opened);
+        if (subscriber != null) {
+            subscriber.connected(now, opened);
         }
     }
 
     @Override
     public void reply(long now, long from, Reply reply) {
-        if (follower != null) {
-            follower.reply(now, from, reply);
+        if (subscriber != null) {
+            subscriber.reply(now, from, reply);
         }
     }
 
     @Override
     public void push(long now, long from, Push push) {
-        if (follower != null) {
-            follower.push(now, from, push);
+        if (subscriber != null) {
+            subscriber.push(now, from, push);
         }
     }
 
     @Override
     public void disconnected(long now, long closed) {
-        if (follower != null) {
-            follower.disconnected(now, closed);
+        if (subscriber != null) {
+            subscriber.disconnected(now, closed);
         }
     }
 }

@@ -23,10 +23,10 @@ import java.util.function.Consumer;
  * A bank test client: reads several accounts atomically, and transfers amounts between them. The history models all
  * accounts as one register, so that a partly applied transfer or a non-atomic read is not linearizable.
  */
-public final class SimMover implements Asker.Outcome {
+public final class SimTransferClient implements RequestSender.Outcome {
     private static final int ACCOUNTS = 3;
     /** A compare-and-set: writes the second half of its arguments if the accounts hold the first half. */
-    private static final String EXCHANGE = """
+    private static final String CAS_SCRIPT = """
             for i, key in ipairs(KEYS) do
               if (redis.call('get', key) or '') ~= ARGV[i] then return 0 end
             end
@@ -41,12 +41,12 @@ public final class SimMover implements Asker.Outcome {
             return 1
             """;
 
-    private static final byte[] EXCHANGED = ":1\r\n".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] CAS_SUCCEEDED = ":1\r\n".getBytes(StandardCharsets.UTF_8);
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
 
     private final int id;
     private final World world;
-    private final Asker asker;
+    private final RequestSender sender;
     private final SplittableRandom random;
     private final LongScripts scripts;
     private final List<String> accounts = new ArrayList<>();
@@ -54,30 +54,30 @@ public final class SimMover implements Asker.Outcome {
     private final int database;
     private final Consumer<Operation> history;
     /** The result of the last read; null for an absent account. */
-    private @Nullable String[] seen = new @Nullable String[ACCOUNTS];
+    private @Nullable String[] lastRead = new @Nullable String[ACCOUNTS];
 
-    private @Nullable String[] next = new @Nullable String[ACCOUNTS];
-    private String place = "";
-    private boolean moves;
+    private @Nullable String[] newValues = new @Nullable String[ACCOUNTS];
+    private String watchPosition = "";
+    private boolean isTransfer;
     private boolean scripted;
-    private long moved;
-    private long called;
-    private boolean open;
+    private long writeCount;
+    private long invokedAt;
+    private boolean inFlight;
 
     /**
      * @param tag in database 0, the hash tag of the accounts
      * @param database in databases 1–15, the accounts reuse the key names of database 0
      */
-    public SimMover(
+    public SimTransferClient(
             int id,
             World world,
-            Asker asker,
+            RequestSender sender,
             String tag,
             int database,
             Consumer<Operation> history) {
         this.id = id;
         this.world = world;
-        this.asker = asker;
+        this.sender = sender;
         this.random = world.stream("mover" + id);
         this.scripts = new LongScripts(world.stream("scripts" + id));
         this.history = history;
@@ -89,45 +89,45 @@ public final class SimMover implements Asker.Outcome {
     }
 
     /** Runs reads and transfers repeatedly until this time. */
-    public void moveUntil(long end) {
+    public void runUntil(long end) {
         if (world.now() >= end) {
             return;
         }
-        if (!open && scripts.needKeeping()) {
-            keepScripts();
-        } else if (!open) {
-            moves = !place.isEmpty() && random.nextInt(3) > 0;
-            called = world.now();
-            open = true;
-            if (moves) {
-                move();
+        if (!inFlight && scripts.isScriptCommandDue()) {
+            sendScriptCommand();
+        } else if (!inFlight) {
+            isTransfer = !watchPosition.isEmpty() && random.nextInt(3) > 0;
+            invokedAt = world.now();
+            inFlight = true;
+            if (isTransfer) {
+                transfer();
             } else {
                 read();
             }
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> moveUntil(end));
+        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
     }
 
     public boolean idle() {
-        return !open;
+        return !inFlight;
     }
 
-    private void keepScripts() {
-        open = true;
-        asker.ask(scripts.killOrLoad(), false, new Asker.Outcome() {
+    private void sendScriptCommand() {
+        inFlight = true;
+        sender.submit(scripts.killOrLoad(), false, new RequestSender.Outcome() {
             @Override
-            public void answered(Reply reply) {
-                open = false;
+            public void replied(Reply reply) {
+                inFlight = false;
             }
 
             @Override
             public void failed() {
-                open = false;
+                inFlight = false;
             }
 
             @Override
             public void unknown() {
-                open = false;
+                inFlight = false;
             }
         });
     }
@@ -136,45 +136,45 @@ public final class SimMover implements Asker.Outcome {
         List<Request> parts = new ArrayList<>();
         parts.add(Request.builder(Verb.WATCH).argument(accounts.get(0)).build());
         accounts.forEach(
-                one -> parts.add(Request.builder(Verb.GET).argument(one).build()));
-        ask(parts, false);
+                name -> parts.add(Request.builder(Verb.GET).argument(name).build()));
+        sendBatch(parts, false);
     }
 
-    private void move() {
+    private void transfer() {
         int from = random.nextInt(ACCOUNTS);
         int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
-        long amount = random.nextInt(3) == 0 ? amount(seen[from]) : 1 + random.nextInt(100);
-        next = seen.clone();
+        long amount = random.nextInt(3) == 0 ? amount(lastRead[from]) : 1 + random.nextInt(100);
+        newValues = lastRead.clone();
         List<Request> parts = new ArrayList<>();
-        accounts.forEach(one -> parts.add(unchanged(one)));
-        parts.add(change(from, amount(seen[from]) - amount));
-        parts.add(change(to, amount(seen[to]) + amount));
+        accounts.forEach(name -> parts.add(watchUnchanged(name)));
+        parts.add(setBalance(from, amount(lastRead[from]) - amount));
+        parts.add(setBalance(to, amount(lastRead[to]) + amount));
         if (random.nextInt(4) == 0) {
             // Write the first account before the others are checked, so that a failed check has a
             // write to roll back.
             String account = accounts.get(from);
             parts.removeIf(part -> part.verb() == Verb.WATCH && part.argument(0).equals(account));
             parts.add(0, parts.remove(accounts.size() - 1));
-            parts.add(0, unchanged(account));
+            parts.add(0, watchUnchanged(account));
         }
         scripted = random.nextInt(3) == 0;
         if (scripted) {
             runScript();
         } else {
-            ask(parts, random.nextBoolean());
+            sendBatch(parts, random.nextBoolean());
         }
     }
 
-    private Request unchanged(String account) {
+    private Request watchUnchanged(String account) {
         return Request.builder(Verb.WATCH)
-                .option(Option.SINCE, place)
+                .option(Option.SINCE, watchPosition)
                 .argument(account)
                 .build();
     }
 
     private void runScript() {
         List<byte[]> values = new ArrayList<>();
-        for (@Nullable String[] all : List.of(seen, next)) {
+        for (@Nullable String[] all : List.of(lastRead, newValues)) {
             for (String value : all) {
                 values.add((value == null ? "" : value).getBytes(StandardCharsets.UTF_8));
             }
@@ -185,21 +185,21 @@ public final class SimMover implements Asker.Outcome {
         Request eval = Request.builder(Verb.EVAL)
                 .option(Option.TIMEOUT, "2s")
                 .argument(accounts.get(0))
-                .value(new ScriptCall(false, scripts.sometimesLong(EXCHANGE), keys, values)
+                .value(new ScriptCall(false, scripts.sometimesLong(CAS_SCRIPT), keys, values)
                         .encode())
                 .build();
-        asker.ask(eval.in(database), random.nextBoolean(), this);
+        sender.submit(eval.in(database), random.nextBoolean(), this);
     }
 
     /** An empty account is sometimes deleted. Every value that is written is unique. */
-    private Request change(int account, long amount) {
+    private Request setBalance(int account, long amount) {
         String key = accounts.get(account);
         if (amount == 0 && random.nextBoolean()) {
-            next[account] = null;
+            newValues[account] = null;
             return Request.builder(Verb.DELETE).argument(key).build();
         }
-        String value = amount + "#" + id + "-" + ++moved;
-        next[account] = value;
+        String value = amount + "#" + id + "-" + ++writeCount;
+        newValues[account] = value;
         return Request.builder(Verb.PUT)
                 .argument(key)
                 .value(value.getBytes(StandardCharsets.UTF_8))
@@ -215,19 +215,19 @@ public final class SimMover implements Asker.Outcome {
         return value == null ? 0 : Long.parseLong(value.substring(0, value.indexOf('#')));
     }
 
-    private void ask(List<Request> parts, boolean identified) {
+    private void sendBatch(List<Request> parts, boolean withId) {
         Request batch = Request.builder(Verb.BATCH)
                 .option(Option.TIMEOUT, "2s")
                 .parts(parts)
                 .build();
-        asker.ask(batch.in(database), identified, this);
+        sender.submit(batch.in(database), withId, this);
     }
 
     @Override
-    public void answered(Reply reply) {
-        if (moves) {
-            place = "";
-            boolean done = scripted ? Arrays.equals(reply.block(), EXCHANGED) : reply.isOk();
+    public void replied(Reply reply) {
+        if (isTransfer) {
+            watchPosition = "";
+            boolean done = scripted ? Arrays.equals(reply.block(), CAS_SUCCEEDED) : reply.isOk();
             end(done ? Operation.Status.OK : Operation.Status.FAIL);
             return;
         }
@@ -235,47 +235,47 @@ public final class SimMover implements Asker.Outcome {
         long sum = 0;
         for (int i = 0; i < ACCOUNTS; i++) {
             byte[] value = items.get(i + 1).block();
-            seen[i] = value == null ? null : new String(value, StandardCharsets.UTF_8);
-            sum += amount(seen[i]);
+            lastRead[i] = value == null ? null : new String(value, StandardCharsets.UTF_8);
+            sum += amount(lastRead[i]);
         }
         if (sum != 0) {
             throw new IllegalStateException("the accounts hold " + sum + " too much: " + reply);
         }
-        place = String.valueOf(items.get(0).field("place"));
+        watchPosition = String.valueOf(items.get(0).field("place"));
         end(Operation.Status.OK);
     }
 
     @Override
     public void failed() {
-        place = "";
+        watchPosition = "";
         end(Operation.Status.FAIL);
     }
 
     @Override
     public void unknown() {
-        place = "";
+        watchPosition = "";
         end(Operation.Status.UNKNOWN);
     }
 
     /** Records the operation in flight as unknown, at the end of the run. */
     public void abandon() {
-        if (open) {
+        if (inFlight) {
             unknown();
         }
     }
 
     private void end(Operation.Status status) {
-        open = false;
+        inFlight = false;
         boolean unknown = status == Operation.Status.UNKNOWN;
         history.accept(new Operation(
                 id,
-                moves ? Operation.Kind.CAS : Operation.Kind.GET,
+                isTransfer ? Operation.Kind.CAS : Operation.Kind.GET,
                 register,
-                moves ? text(next) : null,
-                moves ? text(seen) : null,
-                moves || status != Operation.Status.OK ? null : text(seen),
+                isTransfer ? text(newValues) : null,
+                isTransfer ? text(lastRead) : null,
+                isTransfer || status != Operation.Status.OK ? null : text(lastRead),
                 status,
-                called,
+                invokedAt,
                 unknown ? Long.MAX_VALUE : world.now()));
     }
 

@@ -7,11 +7,11 @@ import io.ringkv.protocol.actor.ClientActor;
 /**
  * Sends a simulated client's requests to the cluster, through the client library's core or directly to a random node.
  */
-public interface Asker extends ClientActor {
+public interface RequestSender extends ClientActor {
     /** Receives the outcome of a request, once. */
     interface Outcome {
         /** The request got a reply that is not an error. */
-        void answered(Reply reply);
+        void replied(Reply reply);
 
         /** Nothing was applied. */
         void failed();
@@ -23,7 +23,7 @@ public interface Asker extends ClientActor {
     /**
      * Sends a request. Only one may be in flight.
      *
-     * @param identified whether the request gets an id, so that it can be retried until its outcome is known
+     * @param withId whether the request gets an id, so that it can be retried until its outcome is known
      */
-    void ask(Request request, boolean identified, Outcome outcome);
+    void submit(Request request, boolean withId, Outcome outcome);
 }

@@ -16,26 +16,26 @@ import java.util.SplittableRandom;
  * A client that increments one counter and, only after the reply, a second counter in another slot. So the second
  * counter never exceeds the first, whatever happens to the requests.
  */
-public final class SimPair implements Asker.Outcome {
+public final class SimCounterPair implements RequestSender.Outcome {
     private static final long PAUSE_NANOS_MAX = 30_000_000L;
 
     private final World world;
-    private final Asker asker;
+    private final RequestSender sender;
     private final SplittableRandom random;
     private final String first;
     private final String second;
     /** A lower bound of the first counter. */
-    private long reached;
+    private long firstAtLeast;
     /** An upper bound of the second counter: it includes increments with an unknown outcome. */
-    private long added;
+    private long secondAtMost;
 
     private boolean addsToSecond;
-    private boolean open;
+    private boolean inFlight;
 
     /** @param slots the slots of the cluster */
-    public SimPair(World world, Asker asker, SlotSet slots) {
+    public SimCounterPair(World world, RequestSender sender, SlotSet slots) {
         this.world = world;
-        this.asker = asker;
+        this.sender = sender;
         this.random = world.stream("counters");
         this.first = key("first", slots);
         this.second = key("second", slots.without(SlotSet.parse("" + slotOf(first))));
@@ -58,25 +58,25 @@ public final class SimPair implements Asker.Outcome {
         if (world.now() >= end) {
             return;
         }
-        if (!open) {
+        if (!inFlight) {
             add();
         }
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> countUntil(end));
     }
 
     private void add() {
-        open = true;
-        addsToSecond = added < reached;
-        added += addsToSecond ? 1 : 0;
+        inFlight = true;
+        addsToSecond = secondAtMost < firstAtLeast;
+        secondAtMost += addsToSecond ? 1 : 0;
         Request add = Request.builder(Verb.INCR)
                 .option(Option.TIMEOUT, "2s")
                 .argument(addsToSecond ? second : first)
                 .build();
-        asker.ask(add, true, this);
+        sender.submit(add, true, this);
     }
 
     public boolean idle() {
-        return !open;
+        return !inFlight;
     }
 
     /** Throws if these values cannot be a snapshot of one moment. */
@@ -90,22 +90,22 @@ public final class SimPair implements Asker.Outcome {
     }
 
     @Override
-    public void answered(Reply reply) {
-        open = false;
+    public void replied(Reply reply) {
+        inFlight = false;
         if (!addsToSecond) {
-            reached = Math.max(reached + 1, reply.longField("value", 0));
+            firstAtLeast = Math.max(firstAtLeast + 1, reply.longField("value", 0));
             add();
         }
     }
 
     @Override
     public void failed() {
-        open = false;
-        added -= addsToSecond ? 1 : 0;
+        inFlight = false;
+        secondAtMost -= addsToSecond ? 1 : 0;
     }
 
     @Override
     public void unknown() {
-        open = false;
+        inFlight = false;
     }
 }

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Sends requests through the client library's core, which knows the view and retries requests where that is safe. */
-public final class LibraryAsker implements Asker {
+public final class LibrarySender implements RequestSender {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
     private final SimHost host;
     private final ClientCore core;
 
-    public LibraryAsker(
+    public LibrarySender(
             SimHost host, SimNetwork network, SimCluster cluster, SplittableRandom random) {
         this.host = host;
         List<HostAndPort> seeds = new ArrayList<>();
@@ -34,16 +34,16 @@ public final class LibraryAsker implements Asker {
     }
 
     @Override
-    public void ask(Request request, boolean identified, Outcome outcome) {
-        ClientRequest asked = new ClientRequest(
-                request, request.hasKey() ? Route.PRIMARY : Route.NODE, TIMEOUT_NANOS, identified);
-        core.submit(host.clock(), asked, new ClientCallback() {
+    public void submit(Request request, boolean withId, Outcome outcome) {
+        ClientRequest clientRequest = new ClientRequest(
+                request, request.hasKey() ? Route.PRIMARY : Route.NODE, TIMEOUT_NANOS, withId);
+        core.submit(host.clock(), clientRequest, new ClientCallback() {
             @Override
             public void replied(Reply reply) {
                 if (reply.status() == Status.ERR) {
                     outcome.failed();
                 } else {
-                    outcome.answered(reply);
+                    outcome.replied(reply);
                 }
             }
 
