@@ -100,8 +100,8 @@ final class Convergence {
 
     /** Throws {@link ReplicaMismatch} if a scrub repaired anything, because no injected fault corrupts rows silently. */
     void requireNothingRepaired() {
-        if (cluster.differing() > 0) {
-            throw new ReplicaMismatch("scrubs found " + cluster.differing() + " replicas that differ");
+        if (cluster.mismatches() > 0) {
+            throw new ReplicaMismatch("scrubs found " + cluster.mismatches() + " replicas that differ");
         }
     }
 

@@ -69,7 +69,7 @@ class CoordinatorDeathScenarioTest {
 
         private static Consumer<SimCluster> operatorRequest(Verb verb, String argument) {
             Request request = Request.builder(verb).argument(argument).build();
-            return cluster -> cluster.coordinators().ask(cluster.coordinators().first(), request);
+            return cluster -> cluster.coordinators().send(cluster.coordinators().first(), request);
         }
 
         private static boolean hasReplicaCount(View view, int count) {

@@ -178,7 +178,7 @@ class LostDiskScenarioTest extends Scenario {
                 .coordinators()
                 .member(script.cluster().coordinators().first())
                 .copy();
-        script.cluster().coordinators().leapBy(lostEpochSkip);
+        script.cluster().coordinators().setEpochSkip(lostEpochSkip);
         script.cluster().coordinators().start();
         script.seconds(3);
         script.cluster().kill(behind);
@@ -193,7 +193,7 @@ class LostDiskScenarioTest extends Scenario {
                 .coordinators()
                 .member(script.cluster().coordinators().first())
                 .restore(copy);
-        script.cluster().coordinators().leapBy(restoredEpochSkip);
+        script.cluster().coordinators().setEpochSkip(restoredEpochSkip);
         script.cluster().coordinators().start();
         script.cluster().startNode(behind, StoreHealth.WHOLE);
         return next;

@@ -89,7 +89,7 @@ class MoveScenarioTest extends Scenario {
     /** Restarts the node with another weight and zone. */
     private void relocate(SimHost node, int weight, String zone) {
         script.cluster().kill(node);
-        script.cluster().place(node, new SimCluster.Site(weight, zone));
+        script.cluster().setSite(node, new SimCluster.Site(weight, zone));
         script.cluster().startNode(node, StoreHealth.WHOLE);
         script.waitFor("what it says of itself", () -> {
             Member member = script.memberOf(node);

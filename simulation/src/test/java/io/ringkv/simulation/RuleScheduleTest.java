@@ -86,7 +86,7 @@ class RuleScheduleTest {
         if (differing >= 0) {
             stage.script.violated("replicas of slot " + differing + " differ, though in sync");
         }
-        if (stage.cluster().differing() > 0) {
+        if (stage.cluster().mismatches() > 0) {
             stage.script.violated("a copy replaced what was whole");
         }
         if (enabled) {

@@ -51,9 +51,9 @@ public final class Replicas {
                 holders.add(cluster.core(node));
             }
         }
-        boolean isWhole = holders.size() == assignment.voters().size()
+        boolean isComplete = holders.size() == assignment.voters().size()
                 && assignment.learners().isEmpty();
-        return slot -> !isWhole || !equal(slot, assignment.term(), holders);
+        return slot -> !isComplete || !equal(slot, assignment.term(), holders);
     }
 
     private static boolean equal(int slot, long term, List<NodeCore> holders) {

@@ -41,7 +41,7 @@ public final class SimCluster {
 
     /** The weight and the zone that a node is started with. */
     public record Site(int weight, String zone) {
-        static final Site USUAL = new Site(1, "");
+        static final Site DEFAULT = new Site(1, "");
     }
 
     private final World world;
@@ -57,7 +57,7 @@ public final class SimCluster {
     private final Map<String, Site> sites = new TreeMap<>();
     private final Set<String> full = new TreeSet<>();
     /** The replica mismatches that were found by processes that have since exited. */
-    private long differingBefore;
+    private long mismatchesOfExitedProcesses;
 
     public SimCluster(
             World world,
@@ -126,13 +126,13 @@ public final class SimCluster {
     }
 
     /** Sets the node's weight and zone for its next start. */
-    public void place(SimHost node, Site site) {
+    public void setSite(SimHost node, Site site) {
         sites.put(node.name(), site);
     }
 
     public void startNode(SimHost node, StoreHealth health) {
         SimDisk disk = disks.of(node);
-        Site site = sites.getOrDefault(node.name(), Site.USUAL);
+        Site site = sites.getOrDefault(node.name(), Site.DEFAULT);
         byte[] saved = disk.view();
         String cluster = saved == null ? "" : ViewCodec.decode(saved).clusterId();
         NodeConfig config = new NodeConfig(
@@ -195,8 +195,8 @@ public final class SimCluster {
      */
     private long incarnation(SimDisk disk) {
         long drawn = world.machines().nextLong(1L << 62);
-        boolean isOfOneStart = settings.rules().keep(Rule.E2) || disk.lastRegistered() == 0;
-        return isOfOneStart ? drawn : disk.lastRegistered();
+        boolean isNewIncarnation = settings.rules().keep(Rule.E2) || disk.lastRegistered() == 0;
+        return isNewIncarnation ? drawn : disk.lastRegistered();
     }
 
     private SimHost pulse(SimHost node) {
@@ -221,20 +221,20 @@ public final class SimCluster {
 
     /** {@code kill -9}. */
     public void kill(SimHost node) {
-        died(node, false);
+        terminate(node, false);
     }
 
     /** Returns how many replica mismatches the nodes have found since the start of the run. */
-    public long differing() {
-        return differingBefore
+    public long mismatches() {
+        return mismatchesOfExitedProcesses
                 + nodes.stream()
                         .filter(SimHost::running)
                         .mapToLong(node -> core(node).differing())
                         .sum();
     }
 
-    private void died(SimHost node, boolean silently) {
-        differingBefore += node.running() ? core(node).differing() : 0;
+    private void terminate(SimHost node, boolean silently) {
+        mismatchesOfExitedProcesses += node.running() ? core(node).differing() : 0;
         if (node.running() && core(node).doubtfulSlots() == 0) {
             disks.of(node).markInSync();
         }
@@ -251,11 +251,11 @@ public final class SimCluster {
 
     /** @param stopped runs once the process has exited gracefully */
     public void stop(SimHost node, Runnable stopped) {
-        long life = node.life();
+        long generation = node.life();
         // Everything that the process has sent still arrives, because a graceful shutdown closes
         // the connections last.
         Runnable gone = () -> world.after(200_000_000L, () -> {
-            if (node.life() == life) {
+            if (node.life() == generation) {
                 trace.accept(node.name() + " has left");
                 kill(node);
                 stopped.run();
@@ -266,7 +266,7 @@ public final class SimCluster {
 
     /** Cuts the machine's power. Unsynced changes are lost, and no other process is notified. */
     public StoreHealth powerCut(SimHost node) {
-        died(node, true);
+        terminate(node, true);
         boolean lost = disks.of(node).powerCut();
         trace.accept(node.name() + " loses power" + (lost ? " and its unsynced tail" : ""));
         return settings.cluster().durability() == Durability.FSYNC
@@ -298,7 +298,7 @@ public final class SimCluster {
         disks.of(node).failSync(() -> {
             boolean failed = fails.getAsBoolean();
             if (failed) {
-                died(node, false);
+                terminate(node, false);
                 disks.of(node).powerCut();
             }
             return failed;

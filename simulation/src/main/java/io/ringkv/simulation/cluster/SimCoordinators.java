@@ -39,12 +39,12 @@ public final class SimCoordinators {
     private final SimLog log;
     private final SlotSet slots;
     private final List<SimHost> all = new ArrayList<>();
-    private final Map<Long, Integer> viewsOfEpochs = new HashMap<>();
+    private final Map<Long, Integer> viewHashByEpoch = new HashMap<>();
     /** The last view that each coordinator adopted. */
-    private final Map<String, View> lastOf = new HashMap<>();
+    private final Map<String, View> lastViews = new HashMap<>();
 
     private int operations;
-    private LongSupplier leaps;
+    private LongSupplier epochSkips;
 
     SimCoordinators(
             World world,
@@ -57,7 +57,7 @@ public final class SimCoordinators {
         this.network = network;
         this.invariants = invariants;
         this.trace = trace;
-        this.leaps = () ->
+        this.epochSkips = () ->
                 world.machines().nextLong(CoordinatorConfig.LEAP_MIN, CoordinatorConfig.LEAP_MAX);
         this.log = new SimLog(world, settings, network.cuts()::isCut);
         this.slots = settings.cluster().slotSet();
@@ -72,12 +72,12 @@ public final class SimCoordinators {
         all.add(host);
         log.join(host);
         network.add(host);
-        host.whenTurned(core -> viewed(name, ((CoordinatorCore) core).view()));
+        host.whenTurned(core -> checkView(name, ((CoordinatorCore) core).view()));
     }
 
     /** Checks that an epoch has only one view, whichever coordinator adopts it, and however late. */
-    private void viewed(String name, View view) {
-        if (lastOf.put(name, view) == view) {
+    private void checkView(String name, View view) {
+        if (lastViews.put(name, view) == view) {
             return;
         }
         if (all.size() == 1) {
@@ -85,7 +85,7 @@ public final class SimCoordinators {
             return;
         }
         int hash = Arrays.hashCode(ViewCodec.encode(view));
-        Integer known = viewsOfEpochs.putIfAbsent(view.epoch(), hash);
+        Integer known = viewHashByEpoch.putIfAbsent(view.epoch(), hash);
         if (known == null) {
             invariants.viewChanged(view);
         } else if (known != hash) {
@@ -122,8 +122,8 @@ public final class SimCoordinators {
     }
 
     /** Sets how many epochs each later start skips. */
-    public void leapBy(long epochs) {
-        leaps = () -> epochs;
+    public void setEpochSkip(long epochs) {
+        epochSkips = () -> epochs;
     }
 
     /** Starts the only coordinator after the loss of its disk. Its metadata is rebuilt from the nodes' views. */
@@ -144,7 +144,7 @@ public final class SimCoordinators {
                 600_000_000_000L,
                 false,
                 "",
-                leaps.getAsLong(),
+                epochSkips.getAsLong(),
                 slots);
         CoordinatorCore core = new CoordinatorCore(
                 config,
@@ -170,7 +170,7 @@ public final class SimCoordinators {
 
     /** Accepts the loss of stores that are gone, if there are any. */
     public void acceptLoss() {
-        operate(Request.builder(Verb.ACCEPT_LOSS)
+        sendAsOperator(Request.builder(Verb.ACCEPT_LOSS)
                 .argument(Long.toString(view().epoch()))
                 .build());
     }
@@ -179,13 +179,13 @@ public final class SimCoordinators {
      * Sends an operator request to the next coordinator, round-robin; the request is lost if that coordinator is down.
      * Removed coordinators are skipped, because they only redirect to the others.
      */
-    public void operate(Request request) {
+    public void sendAsOperator(Request request) {
         List<SimHost> group = all.stream().filter(one -> member(one).inGroup()).toList();
-        ask(group.get(operations++ % group.size()), request);
+        send(group.get(operations++ % group.size()), request);
     }
 
     /** Sends a request to a coordinator, if it is running. The reply is dropped. */
-    public void ask(SimHost coordinator, Request request) {
+    public void send(SimHost coordinator, Request request) {
         coordinator.deliver(core -> core.request(coordinator.clock(), NO_CONNECTION, 0, request));
     }
 

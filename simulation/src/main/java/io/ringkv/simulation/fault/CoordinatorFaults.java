@@ -73,7 +73,7 @@ final class CoordinatorFaults {
         Request.Builder request = Request.builder(verb);
         List.of(words).forEach(request::argument);
         mending.trace("operator request: " + request.build());
-        coordinators.operate(request.build());
+        coordinators.sendAsOperator(request.build());
     }
 
     private SimHost any(SplittableRandom random) {
@@ -160,7 +160,7 @@ final class CoordinatorFaults {
             }
         }
         // The partitioned coordinator must build a status report without hearing from the others.
-        world.after(time - time / 10, () -> coordinators.ask(coordinator, Request.of(Verb.STATUS)));
+        world.after(time - time / 10, () -> coordinators.send(coordinator, Request.of(Verb.STATUS)));
         world.after(time, network.cuts()::healAll);
         return true;
     }

@@ -70,7 +70,7 @@ final class MembershipFaults {
         SimCluster.Site site =
                 new SimCluster.Site(1 + random.nextInt(3), ZONES.get(random.nextInt(ZONES.size())));
         mending.trace(node.name() + " is to be " + site);
-        cluster.place(node, site);
+        cluster.setSite(node, site);
         return nodes.stop(random, node);
     }
 
@@ -118,7 +118,7 @@ final class MembershipFaults {
     void settle() {
         removals.forEach(Removal::settle);
         cluster.coordinators()
-                .operate(Request.builder(Verb.REBALANCE).argument("PLAN").build());
+                .sendAsOperator(Request.builder(Verb.REBALANCE).argument("PLAN").build());
         operate(Request.builder(Verb.REBALANCE).option(Option.THROTTLE, 0).argument("START"));
         world.after(INSISTS_NANOS, this::settle);
     }
@@ -126,6 +126,6 @@ final class MembershipFaults {
     private void operate(Request.Builder request) {
         Request asked = request.build();
         mending.trace("operator request: " + asked);
-        cluster.coordinators().operate(asked);
+        cluster.coordinators().sendAsOperator(asked);
     }
 }
