@@ -1,6 +1,6 @@
 package io.ringkv.simulation.fault;
 
-import static io.ringkv.simulation.fault.NodeFaults.aWhile;
+import static io.ringkv.simulation.fault.NodeFaults.randomDuration;
 
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -15,22 +15,22 @@ import java.util.SplittableRandom;
 
 /** Faults of coordinators: crashes, power cuts, disk loss, network partitions, and loss of leadership. */
 final class CoordinatorFaults {
-    private static final long BACK_NANOS_MAX = 8_000_000_000L;
+    private static final long DOWNTIME_NANOS_MAX = 8_000_000_000L;
     private static final long CUT_NANOS_MAX = 8_000_000_000L;
-    private static final long INSISTS_NANOS = 1_000_000_000L;
+    private static final long RETRY_NANOS = 1_000_000_000L;
 
     private final World world;
     private final SimCluster cluster;
     private final SimCoordinators coordinators;
     private final SimNetwork network;
-    private final Mending mending;
+    private final FaultState faultState;
 
-    CoordinatorFaults(World world, SimCluster cluster, SimNetwork network, Mending mending) {
+    CoordinatorFaults(World world, SimCluster cluster, SimNetwork network, FaultState faultState) {
         this.world = world;
         this.cluster = cluster;
         this.coordinators = cluster.coordinators();
         this.network = network;
-        this.mending = mending;
+        this.faultState = faultState;
     }
 
     /**
@@ -43,16 +43,16 @@ final class CoordinatorFaults {
                 && coordinators.member(coordinator).inGroup()
                 && othersHaveTheirDisks(coordinator);
         if (happens) {
-            operate(Verb.REMOVE_COORDINATOR, coordinator.name());
-            world.after(aWhile(random, BACK_NANOS_MAX), () -> setUpAnew(coordinator));
+            sendAsOperator(Verb.REMOVE_COORDINATOR, coordinator.name());
+            world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> restartEmpty(coordinator));
         }
         return happens;
     }
 
-    private void setUpAnew(SimHost coordinator) {
+    private void restartEmpty(SimHost coordinator) {
         if (!coordinators.member(coordinator).inGroup()) {
             coordinators.kill(coordinator);
-            mending.trace("start " + coordinator.name() + " with an empty directory");
+            faultState.trace("start " + coordinator.name() + " with an empty directory");
             coordinators.start(coordinator);
             addUntilMember(coordinator);
         }
@@ -60,19 +60,19 @@ final class CoordinatorFaults {
 
     private void addUntilMember(SimHost coordinator) {
         if (!coordinators.member(coordinator).inGroup()) {
-            operate(
+            sendAsOperator(
                     Verb.ADD_COORDINATOR,
                     coordinator.name(),
                     coordinator.name(),
                     Integer.toString(coordinator.port()));
-            world.after(INSISTS_NANOS, () -> addUntilMember(coordinator));
+            world.after(RETRY_NANOS, () -> addUntilMember(coordinator));
         }
     }
 
-    private void operate(Verb verb, String... words) {
+    private void sendAsOperator(Verb verb, String... words) {
         Request.Builder request = Request.builder(verb);
         List.of(words).forEach(request::argument);
-        mending.trace("operator request: " + request.build());
+        faultState.trace("operator request: " + request.build());
         coordinators.sendAsOperator(request.build());
     }
 
@@ -85,7 +85,7 @@ final class CoordinatorFaults {
         SimHost coordinator = any(random);
         boolean happens = coordinator.running();
         if (happens) {
-            mending.trace("kill -9 " + coordinator.name());
+            faultState.trace("kill -9 " + coordinator.name());
             killForAWhile(coordinator, random, false);
         }
         return happens;
@@ -95,7 +95,7 @@ final class CoordinatorFaults {
     void cutPower(SplittableRandom random) {
         for (SimHost coordinator : coordinators.all()) {
             if (coordinator.running()) {
-                mending.trace(coordinator.name() + " loses power");
+                faultState.trace(coordinator.name() + " loses power");
                 killForAWhile(coordinator, random, false);
             }
         }
@@ -108,9 +108,9 @@ final class CoordinatorFaults {
     boolean destroyDisk(SplittableRandom random) {
         SimHost coordinator = any(random);
         boolean happens = coordinator.running()
-                && (isAlone() ? mending.reserveSeveral() : othersHaveTheirDisks(coordinator));
+                && (isAlone() ? faultState.reserveMultipleLosses() : othersHaveTheirDisks(coordinator));
         if (happens) {
-            mending.trace(coordinator.name() + " loses its disk");
+            faultState.trace(coordinator.name() + " loses its disk");
             killForAWhile(coordinator, random, true);
         }
         return happens;
@@ -121,11 +121,11 @@ final class CoordinatorFaults {
     }
 
     /** Whether all other members have their disks, and are a majority. With fewer disks, safety is not guaranteed. */
-    private boolean othersHaveTheirDisks(SimHost than) {
+    private boolean othersHaveTheirDisks(SimHost excluded) {
         List<SimHost> group = coordinators.all().stream()
                 .filter(one -> coordinators.member(one).inGroup())
                 .toList();
-        List<SimHost> others = group.stream().filter(one -> one != than).toList();
+        List<SimHost> others = group.stream().filter(one -> one != excluded).toList();
         return others.size() > group.size() / 2
                 && others.stream()
                         .allMatch(other ->
@@ -142,15 +142,15 @@ final class CoordinatorFaults {
      */
     boolean cut(SplittableRandom random) {
         SimHost coordinator = any(random);
-        long time = aWhile(random, CUT_NANOS_MAX);
+        long time = randomDuration(random, CUT_NANOS_MAX);
         if (random.nextInt(3) == 0) {
-            mending.trace("pause " + coordinator.name());
+            faultState.trace("pause " + coordinator.name());
             coordinator.pause();
             world.after(time, coordinator::resume);
             return true;
         }
         boolean both = random.nextBoolean();
-        mending.trace("cut off " + coordinator.name() + (both ? " both ways" : " one way"));
+        faultState.trace("cut off " + coordinator.name() + (both ? " both ways" : " one way"));
         for (SimHost other : coordinators.all()) {
             if (other != coordinator && random.nextInt(4) != 0) {
                 network.cuts().cut(coordinator, other);
@@ -170,24 +170,24 @@ final class CoordinatorFaults {
         if (diskLost && !isAlone()) {
             coordinators.member(coordinator).loseDisk();
         }
-        world.after(aWhile(random, BACK_NANOS_MAX), () -> {
+        world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
             if (!coordinator.running()) {
-                startAgain(coordinator, diskLost);
+                restart(coordinator, diskLost);
             }
             if (diskLost && isAlone()) {
-                mending.awaitSync();
+                faultState.awaitSync();
             }
         });
     }
 
     /** Restarts a coordinator. An interrupted rebuild starts again. */
-    private void startAgain(SimHost coordinator, boolean diskLost) {
-        boolean carried = cluster.nodes().stream().anyMatch(cluster.disks()::hasView);
-        if (isAlone() && carried && (diskLost || coordinators.log().isEmpty())) {
-            mending.trace("rebuild coordinator");
+    private void restart(SimHost coordinator, boolean diskLost) {
+        boolean anyNodeHasView = cluster.nodes().stream().anyMatch(cluster.disks()::hasView);
+        if (isAlone() && anyNodeHasView && (diskLost || coordinators.log().isEmpty())) {
+            faultState.trace("rebuild coordinator");
             coordinators.rebuild();
         } else {
-            mending.trace("start " + coordinator.name());
+            faultState.trace("start " + coordinator.name());
             coordinators.start(coordinator);
         }
     }

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.fault;
 
-import static io.ringkv.simulation.fault.NodeFaults.aWhile;
+import static io.ringkv.simulation.fault.NodeFaults.randomDuration;
 
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.simulation.cluster.SimCluster;
@@ -13,33 +13,33 @@ import java.util.SplittableRandom;
 
 /** Faults of disks: they lose unsynced changes, fill up, fail, are replaced, or are restored from an old copy. */
 final class DiskFaults {
-    private static final long BACK_NANOS_MAX = 6_000_000_000L;
+    private static final long DOWNTIME_NANOS_MAX = 6_000_000_000L;
 
     private final World world;
     private final SimCluster cluster;
-    private final Mending mending;
+    private final FaultState faultState;
     private final NodeFaults nodes;
     private final CoordinatorFaults coordinator;
 
     DiskFaults(
             World world,
             SimCluster cluster,
-            Mending mending,
+            FaultState faultState,
             NodeFaults nodes,
             CoordinatorFaults coordinator) {
         this.world = world;
         this.cluster = cluster;
-        this.mending = mending;
+        this.faultState = faultState;
         this.nodes = nodes;
         this.coordinator = coordinator;
     }
 
     boolean full(SplittableRandom random) {
         SimHost node = nodes.any(random);
-        mending.trace("the disk of " + node.name() + " is nearly full");
+        faultState.trace("the disk of " + node.name() + " is nearly full");
         cluster.diskFull(node, true);
         cluster.diskExhausted(node, random.nextInt(3) == 0);
-        world.after(aWhile(random, BACK_NANOS_MAX), () -> {
+        world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
             cluster.diskFull(node, false);
             cluster.diskExhausted(node, false);
         });
@@ -49,11 +49,11 @@ final class DiskFaults {
     boolean syncError(SplittableRandom random) {
         SimHost node = nodes.any(random);
         cluster.failSync(node, () -> {
-            boolean fails = mending.reserveCopy();
+            boolean fails = faultState.reserveReplicaLoss();
             if (fails) {
-                mending.trace("a sync of " + node.name() + " fails");
+                faultState.trace("a sync of " + node.name() + " fails");
                 nodes.restartLater(random, node, StoreHealth.DOUBTFUL);
-                mending.awaitSync();
+                faultState.awaitSync();
             }
             return fails;
         });
@@ -62,12 +62,12 @@ final class DiskFaults {
 
     boolean powerCut(SplittableRandom random) {
         SimHost node = nodes.any(random);
-        boolean happens = node.running() && mending.reserveCopy();
+        boolean happens = node.running() && faultState.reserveReplicaLoss();
         if (happens) {
             StoreHealth health = cluster.powerCut(node);
-            world.after(aWhile(random, BACK_NANOS_MAX), () -> {
+            world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
                 nodes.restart(node, health);
-                mending.awaitSync();
+                faultState.awaitSync();
             });
         }
         return happens;
@@ -78,7 +78,7 @@ final class DiskFaults {
      * store restarts as suspect.
      */
     boolean powerCutOfAll(SplittableRandom random) {
-        if (!mending.reserveSeveral()) {
+        if (!faultState.reserveMultipleLosses()) {
             return false;
         }
         for (SimHost node : cluster.nodes()) {
@@ -88,21 +88,21 @@ final class DiskFaults {
         if (random.nextBoolean()) {
             coordinator.cutPower(random);
         }
-        mending.awaitSync();
+        faultState.awaitSync();
         return true;
     }
 
     /** Destroys a node's disk. The node restarts under the same name with an empty disk. */
     boolean wipe(SplittableRandom random) {
         SimHost node = nodes.any(random);
-        boolean happens = node.running() && mending.reserveCopy();
+        boolean happens = node.running() && faultState.reserveReplicaLoss();
         if (happens) {
-            mending.trace("wipe " + node.name());
+            faultState.trace("wipe " + node.name());
             cluster.kill(node);
             cluster.disks().wipe(node);
-            world.after(aWhile(random, BACK_NANOS_MAX), () -> {
+            world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
                 nodes.restart(node, StoreHealth.EMPTY);
-                mending.awaitSync();
+                faultState.awaitSync();
             });
         }
         return happens;
@@ -115,24 +115,24 @@ final class DiskFaults {
     boolean wipeAMajority(SplittableRandom random, int replicas) {
         List<SimHost> all = cluster.nodes();
         int first = random.nextInt(all.size());
-        if (!mending.reserveSeveral()) {
+        if (!faultState.reserveMultipleLosses()) {
             return false;
         }
         for (int i = 0; i < replicas - 1; i++) {
             SimHost node = all.get((first + i) % all.size());
-            mending.trace("wipe " + node.name() + " with others");
+            faultState.trace("wipe " + node.name() + " with others");
             cluster.kill(node);
             cluster.disks().wipe(node);
             nodes.restartLater(random, node, StoreHealth.EMPTY);
         }
         acceptLossUntilInSync();
-        mending.awaitSync();
+        faultState.awaitSync();
         return true;
     }
 
     private void acceptLossUntilInSync() {
         world.after(1_000_000_000L, () -> {
-            if (!mending.allInSync()) {
+            if (!faultState.allInSync()) {
                 cluster.coordinators().acceptLoss();
                 acceptLossUntilInSync();
             }
@@ -140,25 +140,25 @@ final class DiskFaults {
     }
 
     /** Kills a node, copies its disk, restarts it, and later restores that stale copy. */
-    boolean oldCopy(SplittableRandom random) {
+    boolean restoreOldCopy(SplittableRandom random) {
         SimHost node = nodes.any(random);
-        if (!node.running() || !mending.reserveCopy()) {
+        if (!node.running() || !faultState.reserveReplicaLoss()) {
             return false;
         }
-        mending.trace("kill -9 " + node.name() + ", and copy its disk");
+        faultState.trace("kill -9 " + node.name() + ", and copy its disk");
         cluster.kill(node);
         SimDisks.DiskCopy copy = cluster.disks().copy(node);
-        world.after(aWhile(random, 2_000_000_000L), () -> {
+        world.after(randomDuration(random, 2_000_000_000L), () -> {
             nodes.restart(node, StoreHealth.WHOLE);
-            world.after(aWhile(random, BACK_NANOS_MAX), () -> {
-                if (mending.isOver()) {
+            world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
+                if (faultState.isStopped()) {
                     return;
                 }
-                mending.trace("put the old copy back on " + node.name());
+                faultState.trace("put the old copy back on " + node.name());
                 cluster.kill(node);
                 cluster.disks().restore(node, copy);
                 nodes.restart(node, StoreHealth.WHOLE);
-                mending.awaitSync();
+                faultState.awaitSync();
             });
         });
         return true;

@@ -12,13 +12,13 @@ import java.util.function.Consumer;
 
 /** Injects the faults of a run, each kind at its rate from the settings, and heals everything at the end. */
 public final class FaultInjector {
-    private static final long SOON_NANOS_MAX = 2_000_000_000L;
+    private static final long RETRY_NANOS_MAX = 2_000_000_000L;
 
     private final World world;
     private final SimSettings settings;
     private final SimNetwork network;
     private final SimCluster cluster;
-    private final Mending mending;
+    private final FaultState faultState;
     private final NodeFaults nodes;
     private final DiskFaults disks;
     private final NetworkFaults links;
@@ -36,23 +36,23 @@ public final class FaultInjector {
         this.settings = settings;
         this.network = network;
         this.cluster = cluster;
-        mending = new Mending(world, cluster, trace);
-        nodes = new NodeFaults(world, cluster, mending);
-        coordinator = new CoordinatorFaults(world, cluster, network, mending);
-        membership = new MembershipFaults(world, cluster, mending, nodes, settings.cluster());
-        disks = new DiskFaults(world, cluster, mending, nodes, coordinator);
-        links = new NetworkFaults(world, network, cluster, mending, nodes);
+        faultState = new FaultState(world, cluster, trace);
+        nodes = new NodeFaults(world, cluster, faultState);
+        coordinator = new CoordinatorFaults(world, cluster, network, faultState);
+        membership = new MembershipFaults(world, cluster, faultState, nodes, settings.cluster());
+        disks = new DiskFaults(world, cluster, faultState, nodes, coordinator);
+        links = new NetworkFaults(world, network, cluster, faultState, nodes);
     }
 
     public void start() {
         settings.faults().meanNanos().forEach((fault, mean) -> {
             if (mean > 0) {
-                again(fault, mean, world.stream(fault.toString()));
+                scheduleNext(fault, mean, world.stream(fault.toString()));
             }
         });
     }
 
-    private void again(Fault fault, long mean, SplittableRandom random) {
+    private void scheduleNext(Fault fault, long mean, SplittableRandom random) {
         world.after(mean / 2 + random.nextLong(mean), () -> attempt(fault, mean, random));
     }
 
@@ -62,9 +62,9 @@ public final class FaultInjector {
             return;
         }
         if (inject(fault, random)) {
-            again(fault, mean, random);
+            scheduleNext(fault, mean, random);
         } else {
-            world.after(random.nextLong(SOON_NANOS_MAX), () -> attempt(fault, mean, random));
+            world.after(random.nextLong(RETRY_NANOS_MAX), () -> attempt(fault, mean, random));
         }
     }
 
@@ -72,7 +72,7 @@ public final class FaultInjector {
         return switch (fault) {
             case CONNECTION -> links.breakConnection(random);
             case CUT -> links.cut(random);
-            case APART -> links.apart(random);
+            case APART -> links.partialPartition(random);
             case SPLIT -> links.split(random);
             case CRASH -> nodes.crash(random);
             case STOP -> nodes.stop(random);
@@ -84,7 +84,7 @@ public final class FaultInjector {
             case ALL_POWER -> disks.powerCutOfAll(random);
             case WIPE -> disks.wipe(random);
             case WIPE_MAJORITY -> disks.wipeAMajority(random, settings.cluster().replicas());
-            case OLD_COPY -> disks.oldCopy(random);
+            case OLD_COPY -> disks.restoreOldCopy(random);
             case COORDINATOR -> coordinator.crash(random);
             case COORDINATOR_DISK -> coordinator.destroyDisk(random);
             case LEADER -> coordinator.deposeLeader();
@@ -92,8 +92,8 @@ public final class FaultInjector {
             case COORDINATOR_MEMBERS -> coordinator.replace(random);
             case GROW -> membership.grow();
             case DRAIN -> membership.drain(random);
-            case COPIES -> membership.copies(random);
-            case STEER -> membership.steer(random);
+            case COPIES -> membership.changeReplicas(random);
+            case STEER -> membership.interruptRebalance(random);
             case RELOCATE -> membership.relocate(random);
             case REMOVE -> membership.remove(random);
             case APPEND -> throw new IllegalStateException("this fault is injected by the log, not by a timer");
@@ -103,7 +103,7 @@ public final class FaultInjector {
     /** Stops all faults. Processes that are down restart as already scheduled. */
     public void stop() {
         stopped = true;
-        mending.end();
+        faultState.stop();
         cluster.nodes().forEach(node -> cluster.disks().of(node).failSync(() -> false));
         membership.settle();
         network.cuts().healAll();

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.fault;
 
-import static io.ringkv.simulation.fault.NodeFaults.aWhile;
+import static io.ringkv.simulation.fault.NodeFaults.randomDuration;
 
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
@@ -20,14 +20,14 @@ import java.util.SplittableRandom;
  * often changes the plan.
  */
 final class MembershipFaults {
-    private static final int MORE_NODES = 2;
-    private static final long MIND_NANOS_MAX = 15_000_000_000L;
-    private static final long INSISTS_NANOS = 1_000_000_000L;
+    private static final int EXTRA_NODES_MAX = 2;
+    private static final long UNDO_DELAY_NANOS_MAX = 15_000_000_000L;
+    private static final long RETRY_NANOS = 1_000_000_000L;
     private static final List<String> ZONES = List.of("", "a", "b", "c");
 
     private final World world;
     private final SimCluster cluster;
-    private final Mending mending;
+    private final FaultState faultState;
     private final NodeFaults nodes;
     private final ClusterSettings settings;
     private final List<Removal> removals = new ArrayList<>();
@@ -35,20 +35,20 @@ final class MembershipFaults {
     MembershipFaults(
             World world,
             SimCluster cluster,
-            Mending mending,
+            FaultState faultState,
             NodeFaults nodes,
             ClusterSettings settings) {
         this.world = world;
         this.cluster = cluster;
-        this.mending = mending;
+        this.faultState = faultState;
         this.nodes = nodes;
         this.settings = settings;
     }
 
     boolean grow() {
-        if (cluster.nodes().size() < settings.nodes() + MORE_NODES) {
+        if (cluster.nodes().size() < settings.nodes() + EXTRA_NODES_MAX) {
             SimHost node = cluster.addNode();
-            mending.trace(node.name() + " joins");
+            faultState.trace(node.name() + " joins");
             cluster.startNode(node, StoreHealth.EMPTY);
         }
         return true;
@@ -57,10 +57,10 @@ final class MembershipFaults {
     boolean drain(SplittableRandom random) {
         String node =
                 cluster.nodes().get(random.nextInt(cluster.nodes().size())).name();
-        operate(Request.builder(Verb.DRAIN).argument(node));
+        sendAsOperator(Request.builder(Verb.DRAIN).argument(node));
         world.after(
-                aWhile(random, 2 * MIND_NANOS_MAX),
-                () -> operate(Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node)));
+                randomDuration(random, 2 * UNDO_DELAY_NANOS_MAX),
+                () -> sendAsOperator(Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node)));
         return true;
     }
 
@@ -69,15 +69,15 @@ final class MembershipFaults {
         SimHost node = nodes.any(random);
         SimCluster.Site site =
                 new SimCluster.Site(1 + random.nextInt(3), ZONES.get(random.nextInt(ZONES.size())));
-        mending.trace(node.name() + " is to be " + site);
+        faultState.trace(node.name() + " is to be " + site);
         cluster.setSite(node, site);
         return nodes.stop(random, node);
     }
 
     /** Sets the replica count to the configured number, or one more. */
-    boolean copies(SplittableRandom random) {
-        int copies = settings.replicas() + random.nextInt(2);
-        operate(Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(copies)));
+    boolean changeReplicas(SplittableRandom random) {
+        int changeReplicas = settings.replicas() + random.nextInt(2);
+        sendAsOperator(Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(changeReplicas)));
         return true;
     }
 
@@ -91,11 +91,11 @@ final class MembershipFaults {
         boolean possible = cluster.nodes().size() > settings.replicas();
         boolean happens = possible
                 && node.running()
-                && removals.stream().noneMatch(removal -> removal.isUnderWay(node))
-                && (!forced || mending.reserveCopy());
+                && removals.stream().noneMatch(removal -> removal.isRemoving(node))
+                && (!forced || faultState.reserveReplicaLoss());
         if (happens) {
             Removal removal =
-                    new Removal(world, cluster, mending, nodes, node, forced, this::operate);
+                    new Removal(world, cluster, faultState, nodes, node, forced, this::sendAsOperator);
             removals.add(removal);
             removal.begin();
         }
@@ -103,13 +103,13 @@ final class MembershipFaults {
     }
 
     /** Pauses or cancels moves, and later resumes them. Every slot then starts a new term, as before a restore. */
-    boolean steer(SplittableRandom random) {
-        operate(Request.builder(Verb.REBALANCE)
+    boolean interruptRebalance(SplittableRandom random) {
+        sendAsOperator(Request.builder(Verb.REBALANCE)
                 .option(Option.THROTTLE, random.nextLong(2_000))
                 .argument(random.nextBoolean() ? "PAUSE" : "CANCEL"));
-        world.after(aWhile(random, MIND_NANOS_MAX), () -> {
-            operate(Request.builder(Verb.REBALANCE).argument("START"));
-            operate(Request.builder(Verb.RAISE_EPOCH).argument("2000000000"));
+        world.after(randomDuration(random, UNDO_DELAY_NANOS_MAX), () -> {
+            sendAsOperator(Request.builder(Verb.REBALANCE).argument("START"));
+            sendAsOperator(Request.builder(Verb.RAISE_EPOCH).argument("2000000000"));
         });
         return true;
     }
@@ -119,13 +119,13 @@ final class MembershipFaults {
         removals.forEach(Removal::settle);
         cluster.coordinators()
                 .sendAsOperator(Request.builder(Verb.REBALANCE).argument("PLAN").build());
-        operate(Request.builder(Verb.REBALANCE).option(Option.THROTTLE, 0).argument("START"));
-        world.after(INSISTS_NANOS, this::settle);
+        sendAsOperator(Request.builder(Verb.REBALANCE).option(Option.THROTTLE, 0).argument("START"));
+        world.after(RETRY_NANOS, this::settle);
     }
 
-    private void operate(Request.Builder request) {
-        Request asked = request.build();
-        mending.trace("operator request: " + asked);
-        cluster.coordinators().sendAsOperator(asked);
+    private void sendAsOperator(Request.Builder request) {
+        Request built = request.build();
+        faultState.trace("operator request: " + built);
+        cluster.coordinators().sendAsOperator(built);
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.fault;
 
-import static io.ringkv.simulation.fault.NodeFaults.aWhile;
+import static io.ringkv.simulation.fault.NodeFaults.randomDuration;
 
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.Cuts;
@@ -17,29 +17,29 @@ final class NetworkFaults {
     private static final long CUT_NANOS_MAX = 8_000_000_000L;
 
     /** A node that is unreachable for longer is usually replaced as primary. */
-    private static final long REPLACED_NANOS = 3_000_000_000L;
+    private static final long FAILOVER_NANOS = 3_000_000_000L;
 
-    private static final long STAYS_NANOS_MAX = 6_000_000_000L;
-    private static final long GOES_OVER_NANOS_MAX = 3_000_000_000L;
+    private static final long PARTITION_NANOS_MAX = 6_000_000_000L;
+    private static final long SWITCH_NANOS_MAX = 3_000_000_000L;
 
     private final World world;
     private final SimNetwork network;
     private final Cuts cuts;
     private final SimCluster cluster;
-    private final Mending mending;
+    private final FaultState faultState;
     private final NodeFaults nodes;
 
     NetworkFaults(
             World world,
             SimNetwork network,
             SimCluster cluster,
-            Mending mending,
+            FaultState faultState,
             NodeFaults nodes) {
         this.world = world;
         this.network = network;
         this.cuts = network.cuts();
         this.cluster = cluster;
-        this.mending = mending;
+        this.faultState = faultState;
         this.nodes = nodes;
     }
 
@@ -51,7 +51,7 @@ final class NetworkFaults {
     boolean cut(SplittableRandom random) {
         SimHost from = nodes.any(random);
         boolean both = random.nextBoolean();
-        mending.trace("cut off " + from.name() + (both ? " both ways" : " one way"));
+        faultState.trace("cut off " + from.name() + (both ? " both ways" : " one way"));
         for (SimHost to : cluster.nodes()) {
             if (to != from && random.nextInt(4) != 0) {
                 cuts.cut(from, to);
@@ -65,7 +65,7 @@ final class NetworkFaults {
                     .filter(to -> cluster.coordinators().all().size() == 1 || random.nextBoolean())
                     .forEach(to -> cuts.cut(from, to));
         }
-        world.after(aWhile(random, CUT_NANOS_MAX), cuts::healAll);
+        world.after(randomDuration(random, CUT_NANOS_MAX), cuts::healAll);
         return true;
     }
 
@@ -73,17 +73,17 @@ final class NetworkFaults {
      * Partitions two nodes from each other, and one of them from the coordinators. That node learns of the new primary
      * only from nodes that reach both sides, and that know the new primary or soon will.
      */
-    boolean apart(SplittableRandom random) {
+    boolean partialPartition(SplittableRandom random) {
         List<SimHost> others = new ArrayList<>(cluster.nodes());
         SimHost one = others.remove(random.nextInt(others.size()));
         if (others.isEmpty() || cuts.any()) {
             return false;
         }
         SimHost other = others.get(random.nextInt(others.size()));
-        mending.trace("cut " + one.name() + " and " + other.name() + " apart");
+        faultState.trace("cut " + one.name() + " and " + other.name() + " apart");
         cuts.cutApart(one, other);
         cluster.coordinators().all().forEach(to -> cuts.cutApart(one, to));
-        world.after(REPLACED_NANOS + aWhile(random, STAYS_NANOS_MAX), cuts::healAll);
+        world.after(FAILOVER_NANOS + randomDuration(random, PARTITION_NANOS_MAX), cuts::healAll);
         return true;
     }
 
@@ -97,27 +97,27 @@ final class NetworkFaults {
         if (others.isEmpty() || cuts.any()) {
             return false;
         }
-        SimHost comesOver = others.remove(random.nextInt(others.size()));
+        SimHost switching = others.remove(random.nextInt(others.size()));
         others.addAll(cluster.coordinators().all());
-        mending.trace("cut off " + one.name() + " from all");
-        cuts.cutApart(one, comesOver);
+        faultState.trace("cut off " + one.name() + " from all");
+        cuts.cutApart(one, switching);
         others.forEach(other -> cuts.cutApart(one, other));
-        world.after(REPLACED_NANOS + aWhile(random, GOES_OVER_NANOS_MAX), () -> {
-            comeOver(random, comesOver, others);
-            cuts.heal(one, comesOver);
+        world.after(FAILOVER_NANOS + randomDuration(random, SWITCH_NANOS_MAX), () -> {
+            switchSides(random, switching, others);
+            cuts.heal(one, switching);
         });
         return true;
     }
 
-    private void comeOver(SplittableRandom random, SimHost node, List<SimHost> from) {
-        if (mending.isOver()) {
+    private void switchSides(SplittableRandom random, SimHost node, List<SimHost> from) {
+        if (faultState.isStopped()) {
             return;
         }
-        mending.trace("cut off " + node.name() + " on the other side");
+        faultState.trace("cut off " + node.name() + " on the other side");
         from.forEach(other -> cuts.cutApart(node, other));
         if (node.running() && random.nextBoolean()) {
-            nodes.crash(node, aWhile(random, GOES_OVER_NANOS_MAX));
+            nodes.crash(node, randomDuration(random, SWITCH_NANOS_MAX));
         }
-        world.after(aWhile(random, STAYS_NANOS_MAX), cuts::healAll);
+        world.after(randomDuration(random, PARTITION_NANOS_MAX), cuts::healAll);
     }
 }

@@ -9,17 +9,17 @@ import java.util.SplittableRandom;
 
 /** Faults of node processes: they crash, shut down, pause, or hang. */
 final class NodeFaults {
-    private static final long BACK_NANOS_MAX = 6_000_000_000L;
-    private static final long STILL_NANOS_MAX = 8_000_000_000L;
+    private static final long DOWNTIME_NANOS_MAX = 6_000_000_000L;
+    private static final long PAUSE_NANOS_MAX = 8_000_000_000L;
 
     private final World world;
     private final SimCluster cluster;
-    private final Mending mending;
+    private final FaultState faultState;
 
-    NodeFaults(World world, SimCluster cluster, Mending mending) {
+    NodeFaults(World world, SimCluster cluster, FaultState faultState) {
         this.world = world;
         this.cluster = cluster;
-        this.mending = mending;
+        this.faultState = faultState;
     }
 
     SimHost any(SplittableRandom random) {
@@ -27,7 +27,7 @@ final class NodeFaults {
     }
 
     /** Returns a uniformly random duration of at least 1 ms. */
-    static long aWhile(SplittableRandom random, long maxNanos) {
+    static long randomDuration(SplittableRandom random, long maxNanos) {
         return 1_000_000L + random.nextLong(maxNanos);
     }
 
@@ -35,15 +35,15 @@ final class NodeFaults {
         SimHost node = any(random);
         boolean happens = node.running();
         if (happens) {
-            crash(node, aWhile(random, BACK_NANOS_MAX));
+            crash(node, randomDuration(random, DOWNTIME_NANOS_MAX));
         }
         return happens;
     }
 
-    void crash(SimHost node, long backAfterNanos) {
-        mending.trace("kill -9 " + node.name());
+    void crash(SimHost node, long downtimeNanos) {
+        faultState.trace("kill -9 " + node.name());
         cluster.kill(node);
-        world.after(backAfterNanos, () -> restart(node, StoreHealth.WHOLE));
+        world.after(downtimeNanos, () -> restart(node, StoreHealth.WHOLE));
     }
 
     boolean stop(SplittableRandom random) {
@@ -53,7 +53,7 @@ final class NodeFaults {
     boolean stop(SplittableRandom random, SimHost node) {
         boolean happens = node.running();
         if (happens) {
-            mending.trace("stop " + node.name());
+            faultState.trace("stop " + node.name());
             cluster.stop(node, () -> restartLater(random, node, StoreHealth.WHOLE));
         }
         return happens;
@@ -61,27 +61,27 @@ final class NodeFaults {
 
     boolean pause(SplittableRandom random) {
         SimHost node = any(random);
-        mending.trace("pause " + node.name());
+        faultState.trace("pause " + node.name());
         cluster.pause(node);
-        world.after(aWhile(random, STILL_NANOS_MAX), () -> cluster.resume(node));
+        world.after(randomDuration(random, PAUSE_NANOS_MAX), () -> cluster.resume(node));
         return true;
     }
 
     boolean hang(SplittableRandom random) {
         SimHost node = any(random);
-        mending.trace("the disk of " + node.name() + " hangs");
+        faultState.trace("the disk of " + node.name() + " hangs");
         cluster.hang(node);
-        world.after(aWhile(random, STILL_NANOS_MAX), () -> cluster.resume(node));
+        world.after(randomDuration(random, PAUSE_NANOS_MAX), () -> cluster.resume(node));
         return true;
     }
 
     void restartLater(SplittableRandom random, SimHost node, StoreHealth health) {
-        world.after(aWhile(random, BACK_NANOS_MAX), () -> restart(node, health));
+        world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> restart(node, health));
     }
 
     void restart(SimHost node, StoreHealth health) {
         if (!node.running()) {
-            mending.trace("start " + node.name() + " " + health);
+            faultState.trace("start " + node.name() + " " + health);
             cluster.startNode(node, health);
         }
     }

@@ -20,32 +20,32 @@ import java.util.function.Consumer;
  * cancelled.
  */
 final class Removal {
-    private static final long INSISTS_NANOS = 1_000_000_000L;
+    private static final long RETRY_NANOS = 1_000_000_000L;
     private static final int TRIES = 30;
     /** Enough attempts to reach a coordinator that is unavailable for a while. */
-    private static final int TRIES_TO_STAY = 30;
+    private static final int CANCEL_TRIES = 30;
 
     private final World world;
     private final SimCluster cluster;
-    private final Mending mending;
+    private final FaultState faultState;
     private final NodeFaults nodes;
     private final SimHost node;
     private final boolean forced;
     private final Consumer<Request.Builder> operator;
     private int tries;
-    private boolean over;
+    private boolean finished;
 
     Removal(
             World world,
             SimCluster cluster,
-            Mending mending,
+            FaultState faultState,
             NodeFaults nodes,
             SimHost node,
             boolean forced,
             Consumer<Request.Builder> operator) {
         this.world = world;
         this.cluster = cluster;
-        this.mending = mending;
+        this.faultState = faultState;
         this.nodes = nodes;
         this.node = node;
         this.forced = forced;
@@ -54,33 +54,33 @@ final class Removal {
 
     void begin() {
         if (forced) {
-            mending.trace("wipe " + node.name() + ", which is to be removed by force");
+            faultState.trace("wipe " + node.name() + ", which is to be removed by force");
             cluster.kill(node);
             cluster.disks().wipe(node);
         }
-        insist();
+        attempt();
     }
 
-    private void insist() {
+    private void attempt() {
         Member member = cluster.view().member(node.name());
         if (member != null && member.state() == MemberState.REMOVED) {
-            joinAnew();
+            rejoinEmpty();
         } else if (tries < TRIES) {
             operator.accept(remove(member));
-            again();
-        } else if (tries < TRIES + TRIES_TO_STAY) {
-            startAgain(forced ? StoreHealth.EMPTY : StoreHealth.DOUBTFUL);
+            scheduleRetry();
+        } else if (tries < TRIES + CANCEL_TRIES) {
+            restartIfDown(forced ? StoreHealth.EMPTY : StoreHealth.DOUBTFUL);
             operator.accept(
                     Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node.name()));
-            again();
+            scheduleRetry();
         } else {
-            over = true;
+            finished = true;
         }
     }
 
-    private void again() {
+    private void scheduleRetry() {
         tries++;
-        world.after(INSISTS_NANOS, this::insist);
+        world.after(RETRY_NANOS, this::attempt);
     }
 
     private Request.Builder remove(@Nullable Member member) {
@@ -96,24 +96,24 @@ final class Removal {
     /**
      * Whether the given node is still being removed. That removal must finish or be cancelled before another starts.
      */
-    boolean isUnderWay(SimHost some) {
-        return !over && some == node;
+    boolean isRemoving(SimHost other) {
+        return !finished && other == node;
     }
 
-    private void joinAnew() {
-        over = true;
+    private void rejoinEmpty() {
+        finished = true;
         if (node.running()) {
             cluster.kill(node);
         }
         cluster.disks().wipe(node);
-        startAgain(StoreHealth.EMPTY);
+        restartIfDown(StoreHealth.EMPTY);
     }
 
-    private void startAgain(StoreHealth health) {
+    private void restartIfDown(StoreHealth health) {
         if (!node.running()) {
             nodes.restart(node, health);
             if (forced) {
-                mending.awaitSync();
+                faultState.awaitSync();
             }
         }
     }

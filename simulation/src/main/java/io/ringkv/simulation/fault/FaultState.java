@@ -10,26 +10,26 @@ import java.util.function.Consumer;
  * another. Two simultaneous losses can destroy data that only a minority still had, and RingKV makes no guarantee for
  * that case.
  */
-final class Mending {
+final class FaultState {
     private final World world;
     private final SimCluster cluster;
     private final Consumer<String> trace;
-    private boolean copyMissing;
-    private boolean over;
+    private boolean replicaLost;
+    private boolean stopped;
 
-    Mending(World world, SimCluster cluster, Consumer<String> trace) {
+    FaultState(World world, SimCluster cluster, Consumer<String> trace) {
         this.world = world;
         this.cluster = cluster;
         this.trace = trace;
     }
 
     /** Stops all faults, including those in progress. */
-    void end() {
-        over = true;
+    void stop() {
+        stopped = true;
     }
 
-    boolean isOver() {
-        return over;
+    boolean isStopped() {
+        return stopped;
     }
 
     void trace(String what) {
@@ -40,17 +40,17 @@ final class Mending {
      * Reserves the loss of one disk's data. Returns true if no other disk has lost its data; others may be lagging or
      * unavailable. The replica counts as lost until all replicas are in sync again.
      */
-    boolean reserveCopy() {
-        boolean may = !copyMissing;
-        copyMissing = true;
-        return may;
+    boolean reserveReplicaLoss() {
+        boolean allowed = !replicaLost;
+        replicaLost = true;
+        return allowed;
     }
 
     /** Reserves the loss of several replicas. Returns true if all replicas are in sync. */
-    boolean reserveSeveral() {
-        boolean may = !copyMissing && allInSync();
-        copyMissing |= may;
-        return may;
+    boolean reserveMultipleLosses() {
+        boolean allowed = !replicaLost && allInSync();
+        replicaLost |= allowed;
+        return allowed;
     }
 
     boolean allInSync() {
@@ -64,7 +64,7 @@ final class Mending {
     void awaitSync() {
         world.after(500_000_000L, () -> {
             if (allInSync()) {
-                copyMissing = false;
+                replicaLost = false;
             } else {
                 awaitSync();
             }
