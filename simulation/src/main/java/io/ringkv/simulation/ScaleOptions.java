@@ -1,6 +1,6 @@
 package io.ringkv.simulation;
 
-import io.ringkv.simulation.gossip.GossipMeasure;
+import io.ringkv.simulation.gossip.GossipMeasurement;
 import io.ringkv.simulation.scale.ScaleMeasure;
 
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ final class ScaleOptions {
         int[] losses =
                 loss == null ? LOSSES : new int[] {(int) OptionNumber.parse("--loss", loss, 0, 50)};
         for (int percent : losses) {
-            out.println(GossipMeasure.take(number, size, percent, time));
+            out.println(GossipMeasurement.measure(number, size, percent, time));
         }
     }
 }

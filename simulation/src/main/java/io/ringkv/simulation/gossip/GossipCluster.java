@@ -42,7 +42,7 @@ final class GossipCluster {
     }
 
     /** Returns an incarnation with as many digits as a random one, so that message sizes are realistic. */
-    static long start(int number) {
+    static long incarnation(int number) {
         return (1L << 61) + number;
     }
 
@@ -56,7 +56,7 @@ final class GossipCluster {
         for (int i = 1; i <= nodes.size(); i++) {
             String host = address(i).split(":", -1)[0];
             members.add(new Member(
-                    id(i), "d" + i, start(i), host, 5001, "", 1, MemberState.UP, 0, false));
+                    id(i), "d" + i, incarnation(i), host, 5001, "", 1, MemberState.UP, 0, false));
         }
         return new View("sim", "", epoch, 3, 100, members, List.of(), EpochGaps.NONE);
     }
@@ -93,14 +93,14 @@ final class GossipCluster {
     }
 
     /** Returns the seconds until the condition holds, or -1 if it does not hold within this time. */
-    double secondsUntil(long most, BooleanSupplier condition) {
-        long began = world.now();
+    double secondsUntil(long secondsMax, BooleanSupplier condition) {
+        long startedAt = world.now();
         while (!condition.getAsBoolean()) {
-            if (world.now() - began > most * SECOND) {
+            if (world.now() - startedAt > secondsMax * SECOND) {
                 return -1;
             }
             world.runUntil(world.now() + SECOND / 100);
         }
-        return (double) (world.now() - began) / SECOND;
+        return (double) (world.now() - startedAt) / SECOND;
     }
 }

@@ -31,7 +31,7 @@ final class GossipNode implements Gossip.Wire {
         this.cluster = cluster;
         this.id = GossipCluster.id(number);
         GossipEntry own = new GossipEntry(
-                id, GossipCluster.start(number), 0, GossipCluster.address(number), List.of());
+                id, GossipCluster.incarnation(number), 0, GossipCluster.address(number), List.of());
         gossip = new Gossip(own, GossipPace.DEFAULT, random, this);
     }
 
@@ -79,42 +79,42 @@ final class GossipNode implements Gossip.Wire {
     public void ask(String node, GossipMessage message) {
         Request request = message.request();
         RequestEncoder.encode(request, buffer);
-        count();
+        countSentBytes();
         GossipNode to = cluster.node(node);
-        cluster.later(cluster.delays().oneWay(), () -> to.asked(this, request));
+        cluster.later(cluster.delays().oneWay(), () -> to.requested(this, request));
     }
 
-    private void asked(GossipNode from, Request request) {
+    private void requested(GossipNode from, Request request) {
         if (running) {
             Reply reply = gossip.asked(cluster.now(), GossipMessage.of(request)).reply();
             ReplyEncoder.encode(reply, buffer);
-            count();
-            cluster.later(cluster.delays().oneWay(), () -> from.answered(reply));
+            countSentBytes();
+            cluster.later(cluster.delays().oneWay(), () -> from.replied(reply));
         }
     }
 
-    private void answered(Reply reply) {
+    private void replied(Reply reply) {
         if (running) {
             gossip.answered(cluster.now(), GossipMessage.of(reply));
         }
     }
 
-    private void count() {
+    private void countSentBytes() {
         bytes += buffer.readableBytes();
         buffer.clear();
     }
 
     @Override
     public void probe(String helper, String target) {
-        GossipNode asked = cluster.node(helper);
+        GossipNode requested = cluster.node(helper);
         GossipNode probed = cluster.node(target);
         TcpDelays delays = cluster.delays();
         cluster.later(delays.oneWay(), () -> {
-            if (asked.running) {
-                long took = delays.opening() + delays.oneWay() + delays.oneWay();
+            if (requested.running) {
+                long took = delays.handshake() + delays.oneWay() + delays.oneWay();
                 boolean reached = probed.running && took < PROBE_NANOS;
-                long known = (reached ? took : PROBE_NANOS) + delays.oneWay();
-                cluster.later(known, () -> gossip.probed(cluster.now(), target, reached));
+                long resultDelay = (reached ? took : PROBE_NANOS) + delays.oneWay();
+                cluster.later(resultDelay, () -> gossip.probed(cluster.now(), target, reached));
             }
         });
     }

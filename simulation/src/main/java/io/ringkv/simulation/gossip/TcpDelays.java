@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
  */
 final class TcpDelays {
     private static final long ONE_WAY_NANOS_MAX = 1_000_000L;
-    private static final long RESENT_NANOS = 200_000_000L;
-    private static final long OPENED_AGAIN_NANOS = 1_000_000_000L;
+    private static final long RETRANSMIT_NANOS = 200_000_000L;
+    private static final long HANDSHAKE_RETRANSMIT_NANOS = 1_000_000_000L;
 
     private final SplittableRandom random;
     private final int lossPercent;
@@ -20,17 +20,17 @@ final class TcpDelays {
     }
 
     long oneWay() {
-        return packet(RESENT_NANOS);
+        return packet(RETRANSMIT_NANOS);
     }
 
     /** Returns the duration of the TCP handshake. */
-    long opening() {
-        return packet(OPENED_AGAIN_NANOS) + packet(OPENED_AGAIN_NANOS);
+    long handshake() {
+        return packet(HANDSHAKE_RETRANSMIT_NANOS) + packet(HANDSHAKE_RETRANSMIT_NANOS);
     }
 
-    private long packet(long again) {
+    private long packet(long retransmitNanos) {
         long delay = random.nextLong(ONE_WAY_NANOS_MAX);
-        for (long wait = again; random.nextInt(100) < lossPercent; wait *= 2) {
+        for (long wait = retransmitNanos; random.nextInt(100) < lossPercent; wait *= 2) {
             delay += wait;
         }
         return delay;

@@ -16,7 +16,7 @@ import java.util.Locale;
  * @param suspectedSeconds the time until the first node suspects the dead one
  * @param knownSeconds the time until all nodes suspect it
  */
-public record GossipMeasure(
+public record GossipMeasurement(
         int nodes,
         int lossPercent,
         double spreadSeconds,
@@ -31,7 +31,7 @@ public record GossipMeasure(
     private static final int HOUR = 3600;
 
     /** Returns the same result for the same seed. */
-    public static GossipMeasure take(long seed, int size, int lossPercent, long seconds) {
+    public static GossipMeasurement measure(long seed, int size, int lossPercent, long seconds) {
         GossipCluster cluster = new GossipCluster(seed, size, lossPercent);
         cluster.seconds(WARM_UP_SECONDS);
         View newer = cluster.view(2);
@@ -59,7 +59,7 @@ public record GossipMeasure(
                 SECONDS_MAX,
                 () -> cluster.nodes().stream()
                         .allMatch(node -> !node.running() || node.gossip().isSuspected(id)));
-        return new GossipMeasure(
+        return new GossipMeasurement(
                 size,
                 lossPercent,
                 spread,
