@@ -8,18 +8,18 @@ final class Budget {
     static final Budget UNLIMITED = new Budget(Long.MAX_VALUE, Integer.MAX_VALUE);
 
     /** The cost of visiting one configuration, in units of one comparison between two configurations. */
-    private static final int LOOK = 32;
+    private static final int VISIT_COST = 32;
 
     /** The maximum number of configurations in memory, each of about 150 bytes. */
-    private final int atOnceMax;
+    private final int heldMax;
 
-    private long left;
+    private long remaining;
 
-    Budget(long configurationsMax, int atOnceMax) {
-        left = configurationsMax < Long.MAX_VALUE / LOOK
-                ? configurationsMax * LOOK
+    Budget(long configurationsMax, int heldMax) {
+        remaining = configurationsMax < Long.MAX_VALUE / VISIT_COST
+                ? configurationsMax * VISIT_COST
                 : Long.MAX_VALUE;
-        this.atOnceMax = atOnceMax;
+        this.heldMax = heldMax;
     }
 
     /** Returns the budget for all keys of a history together: about a minute. */
@@ -28,16 +28,16 @@ final class Budget {
     }
 
     /** Charges for one more configuration, while {@code held} configurations are in memory. */
-    void spend(int held) {
-        compare(LOOK);
-        if (held > atOnceMax) {
+    void chargeVisit(int held) {
+        chargeComparisons(VISIT_COST);
+        if (held > heldMax) {
             throw new GaveUpException();
         }
     }
 
-    void compare(int comparisons) {
-        left -= comparisons;
-        if (left < 0) {
+    void chargeComparisons(int comparisons) {
+        remaining -= comparisons;
+        if (remaining < 0) {
             throw new GaveUpException();
         }
     }

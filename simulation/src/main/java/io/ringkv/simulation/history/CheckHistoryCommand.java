@@ -54,7 +54,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
 
     private final PrintStream out = System.out;
     private final PrintStream err = System.err;
-    private final long began = System.nanoTime();
+    private final long startedAt = System.nanoTime();
 
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
@@ -68,7 +68,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            return judge(read(String.valueOf(file)));
+            return check(read(String.valueOf(file)));
         } catch (BadHistoryException | GaveUpException e) {
             err.println("kv check-history: " + e.getMessage());
         } catch (IOException e) {
@@ -97,7 +97,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
         }
     }
 
-    private int judge(List<Operation> history) {
+    private int check(List<Operation> history) {
         List<Violation> violations =
                 Linearizability.check(history, done -> progress(done, history.size()));
         violations.stream().limit(SHOWN_MAX).forEach(out::print);
@@ -115,14 +115,14 @@ public final class CheckHistoryCommand implements Callable<Integer> {
                 history.size(),
                 keys,
                 unknown,
-                (System.nanoTime() - began) / 1_000_000);
+                (System.nanoTime() - startedAt) / 1_000_000);
         return violations.isEmpty() ? LINEARIZABLE : NOT_LINEARIZABLE;
     }
 
     /** Shows progress if there is a console, where standard error usually goes. */
     @SuppressWarnings("SystemConsoleNull")
     private void progress(int done, int all) {
-        if (System.console() != null && System.nanoTime() - began > QUIET_NANOS) {
+        if (System.console() != null && System.nanoTime() - startedAt > QUIET_NANOS) {
             err.print(
                     "\rchecked " + done + " of " + all + " operations " + (done == all ? "\n" : ""));
         }

@@ -1,29 +1,29 @@
 package io.ringkv.simulation.history;
 
 /** A state of the linearizability search, with the unknown-outcome accesses that were used to reach it. */
-record Configuration(Point point, Spent spent) {
+record Configuration(SearchState state, UnknownUsage usage) {
 
     int value() {
-        return point.value();
+        return state.value();
     }
 
     boolean done(int slot) {
-        return point.done(slot);
+        return state.done(slot);
     }
 
     boolean covered(int slot) {
-        return point.covered(slot);
+        return state.covered(slot);
     }
 
-    Configuration at(Point other) {
-        return new Configuration(other, spent);
+    Configuration withState(SearchState other) {
+        return new Configuration(other, usage);
     }
 
     Configuration without(int slot) {
-        return at(point.without(slot));
+        return withState(state.without(slot));
     }
 
-    Configuration having(Spent more) {
-        return new Configuration(point, more);
+    Configuration withUsage(UnknownUsage more) {
+        return new Configuration(state, more);
     }
 }

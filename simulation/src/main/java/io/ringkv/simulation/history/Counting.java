@@ -18,11 +18,11 @@ enum Counting {
      * Whether {@code one} dominates {@code other}: every continuation of {@code other} is also possible after {@code
      * one}.
      */
-    boolean asGoodAs(Spent one, Spent other) {
+    boolean dominates(UnknownUsage one, UnknownUsage other) {
         return switch (this) {
             case NONE -> true;
             case WEIGHED -> one.weight() <= other.weight();
-            case EACH -> one.nowhereMoreThan(other);
+            case EACH -> one.isSubsetOf(other);
         };
     }
 }

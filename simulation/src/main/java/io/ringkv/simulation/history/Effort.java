@@ -33,17 +33,17 @@ enum Effort {
     final Counting counting;
     final int heldMax;
     final int stepsMax;
-    final int waysMax;
+    final int pathsMax;
 
     /**
      * @param heldMax the maximum number of configurations that are kept after a return
      * @param stepsMax the maximum number of configurations that are examined for a return, unless that finds none
-     * @param waysMax the maximum number of paths that are kept for one state
+     * @param pathsMax the maximum number of paths that are kept for one state
      */
-    Effort(Counting counting, int heldMax, int stepsMax, int waysMax) {
+    Effort(Counting counting, int heldMax, int stepsMax, int pathsMax) {
         this.counting = counting;
         this.heldMax = heldMax;
         this.stepsMax = stepsMax;
-        this.waysMax = waysMax;
+        this.pathsMax = pathsMax;
     }
 }

@@ -21,12 +21,12 @@ import java.util.function.Predicate;
 // Two different operations may be equal in all fields.
 @SuppressWarnings("ReferenceEquality")
 final class Explanation {
-    private static final int TRIED_MAX = 12;
+    private static final int CANDIDATES_MAX = 12;
 
     /** Each value costs a search, so a long history gets only the likeliest ones. */
-    private static final int SEARCHED_MAX = 400_000;
+    private static final int SEARCHED_OPERATIONS_MAX = 400_000;
 
-    private static final int BEFORE_MAX = 3;
+    private static final int PRECEDING_WRITES_MAX = 3;
 
     private final List<Operation> operations;
     private final List<Operation> returns;
@@ -48,49 +48,49 @@ final class Explanation {
             return explanation.violation(key, stopped);
         } catch (GaveUpException e) {
             // The key is known not to be linearizable, even without the details.
-            return new Violation(key, stopped, List.of(), true, explanation.around(stopped));
+            return new Violation(key, stopped, List.of(), true, explanation.context(stopped));
         }
     }
 
     private Violation violation(String key, Operation stopped) {
-        int last = firstWrong(stopped);
-        Operation wrong = returns.get(last);
-        List<Operation> before = part(last - 1, wrong);
+        int last = firstOffendingReturn(stopped);
+        Operation offending = returns.get(last);
+        List<Operation> before = prefix(last - 1, offending);
         List<@Nullable String> possible = new ArrayList<>();
         List<@Nullable String> candidates = candidates(before);
-        int affordable = Math.max(2, SEARCHED_MAX / (before.size() + 1));
-        int tried = Math.min(Math.min(TRIED_MAX, affordable), candidates.size());
+        int affordable = Math.max(2, SEARCHED_OPERATIONS_MAX / (before.size() + 1));
+        int tried = Math.min(Math.min(CANDIDATES_MAX, affordable), candidates.size());
         for (@Nullable String value : candidates.subList(0, tried)) {
-            if (couldSee(before, wrong, value)) {
+            if (couldSee(before, offending, value)) {
                 possible.add(value);
             }
         }
-        return new Violation(key, wrong, possible, candidates.size() > tried, around(wrong));
+        return new Violation(key, offending, possible, candidates.size() > tried, context(offending));
     }
 
     /**
      * Returns the index of the first return that cannot be linearized. It is near the index where the search stopped,
      * so the method uses an exponential search from there, and then a binary search.
      */
-    private int firstWrong(Operation stopped) {
+    private int firstOffendingReturn(Operation stopped) {
         int near = identityIndexOf(stopped);
-        boolean later = explained(part(near, null));
+        boolean later = isLinearizable(prefix(near, null));
         int low = later ? near + 1 : 0;
         int high = later ? returns.size() - 1 : near;
         for (int step = 1; high - low > step; step *= 4) {
             int tried = later ? low + step - 1 : high - step;
-            boolean explained = explained(part(tried, null));
-            low = explained ? tried + 1 : low;
-            high = explained ? high : tried;
-            if (explained != later) {
+            boolean isLinearizable = isLinearizable(prefix(tried, null));
+            low = isLinearizable ? tried + 1 : low;
+            high = isLinearizable ? high : tried;
+            if (isLinearizable != later) {
                 break;
             }
         }
         while (low < high) {
             int middle = (low + high) >>> 1;
-            boolean explained = explained(part(middle, null));
-            low = explained ? middle + 1 : low;
-            high = explained ? high : middle;
+            boolean isLinearizable = isLinearizable(prefix(middle, null));
+            low = isLinearizable ? middle + 1 : low;
+            high = isLinearizable ? high : middle;
         }
         return low;
     }
@@ -103,31 +103,31 @@ final class Explanation {
         return index;
     }
 
-    private boolean explained(List<Operation> part) {
-        return Search.unexplained(KeyHistory.of(part), budget) == null;
+    private boolean isLinearizable(List<Operation> prefix) {
+        return LinearizationSearch.findViolation(KeyHistory.of(prefix), budget) == null;
     }
 
     /**
      * Returns the operations that had been called at the time of a return. Those that had not returned by then have an
      * unknown outcome.
      */
-    private List<Operation> part(int last, @Nullable Operation without) {
+    private List<Operation> prefix(int last, @Nullable Operation without) {
         long until = (without == null ? returns.get(last) : without).returned();
-        List<Operation> part = new ArrayList<>(returns.subList(0, last + 1));
+        List<Operation> prefix = new ArrayList<>(returns.subList(0, last + 1));
         for (Operation later : returns.subList(last + 1, returns.size())) {
             if (later.called() <= until
                     && later != without
                     && later.kind() != Kind.GET
                     && later.status() == Status.OK) {
-                part.add(pending(later));
+                prefix.add(pending(later));
             }
         }
         for (Operation unknown : operations) {
             if (unknown.status() == Status.UNKNOWN && unknown.called() <= until) {
-                part.add(unknown);
+                prefix.add(unknown);
             }
         }
-        return part;
+        return prefix;
     }
 
     private static Operation pending(Operation one) {
@@ -143,19 +143,19 @@ final class Explanation {
                 Long.MAX_VALUE);
     }
 
-    private boolean couldSee(List<Operation> before, Operation wrong, @Nullable String value) {
+    private boolean couldSee(List<Operation> before, Operation offending, @Nullable String value) {
         List<Operation> tried = new ArrayList<>(before);
         tried.add(new Operation(
-                wrong.client(),
+                offending.client(),
                 Kind.GET,
-                wrong.key(),
+                offending.key(),
                 null,
                 null,
                 value,
                 Status.OK,
-                wrong.called(),
-                wrong.returned()));
-        return explained(tried);
+                offending.called(),
+                offending.returned()));
+        return isLinearizable(tried);
     }
 
     /** Returns the written values, the latest first, and null for absent. */
@@ -177,21 +177,21 @@ final class Explanation {
      * Returns the last writes before the operation, the last ones with an unknown outcome, and the operations that
      * overlap it.
      */
-    private List<Operation> around(Operation wrong) {
-        List<Operation> around = new ArrayList<>();
-        around.addAll(last(returns, one -> writes(one) && one.returned() < wrong.called()));
-        around.addAll(last(
+    private List<Operation> context(Operation offending) {
+        List<Operation> context = new ArrayList<>();
+        context.addAll(last(returns, one -> writes(one) && one.returned() < offending.called()));
+        context.addAll(last(
                 operations,
                 one -> writes(one)
                         && one.status() == Status.UNKNOWN
-                        && one.called() <= wrong.returned()));
+                        && one.called() <= offending.returned()));
         returns.stream()
-                .filter(one -> one != wrong
-                        && one.called() <= wrong.returned()
-                        && one.returned() >= wrong.called())
+                .filter(one -> one != offending
+                        && one.called() <= offending.returned()
+                        && one.returned() >= offending.called())
                 .sorted(Comparator.comparingLong(Operation::called))
-                .forEach(around::add);
-        return around;
+                .forEach(context::add);
+        return context;
     }
 
     private static boolean writes(Operation one) {
@@ -200,6 +200,6 @@ final class Explanation {
 
     private static List<Operation> last(List<Operation> all, Predicate<Operation> which) {
         List<Operation> some = all.stream().filter(which).toList();
-        return some.subList(Math.max(0, some.size() - BEFORE_MAX), some.size());
+        return some.subList(Math.max(0, some.size() - PRECEDING_WRITES_MAX), some.size());
     }
 }

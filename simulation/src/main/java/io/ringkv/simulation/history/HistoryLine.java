@@ -26,11 +26,11 @@ final class HistoryLine {
     private static final String EXPECT = "expect";
     private static final String NEW = "new";
 
-    private final String where;
+    private final String location;
     private final Map<String, @Nullable Object> fields;
 
-    private HistoryLine(String where, Map<String, @Nullable Object> fields) {
-        this.where = where;
+    private HistoryLine(String location, Map<String, @Nullable Object> fields) {
+        this.location = location;
         this.fields = fields;
     }
 
@@ -68,22 +68,22 @@ final class HistoryLine {
         json.writeEndObject();
     }
 
-    /** @param where the file and the line, for errors */
-    static Operation read(JsonFactory factory, String line, String where)
+    /** @param location the file and the line, for errors */
+    static Operation read(JsonFactory factory, String line, String location)
             throws IOException, BadHistoryException {
         try (JsonParser json = factory.createParser(line)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new BadHistoryException(where + ": is not a JSON object; each line is one "
+                throw new BadHistoryException(location + ": is not a JSON object; each line is one "
                         + "operation, such as {\"client\":1,\"op\":\"get\",...}");
             }
-            HistoryLine read = new HistoryLine(where, object(json));
+            HistoryLine read = new HistoryLine(location, object(json));
             if (json.nextToken() != null) {
                 throw read.bad("there is more text after the object; write one operation in "
                         + "each line");
             }
             return read.operation();
         } catch (JsonProcessingException e) {
-            throw new BadHistoryException(where + ": is not JSON: "
+            throw new BadHistoryException(location + ": is not JSON: "
                     + e.getOriginalMessage().lines().findFirst().orElse("")
                     + "; correct or remove the line");
         }
@@ -109,12 +109,12 @@ final class HistoryLine {
                 json.skipChildren();
                 yield new Object[0];
             }
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Digits(json.getText());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new NumberText(json.getText());
             default -> json.getText();
         };
     }
 
-    private record Digits(String text) {}
+    private record NumberText(String text) {}
 
     private Operation operation() throws BadHistoryException {
         Kind kind = kind();
@@ -128,7 +128,7 @@ final class HistoryLine {
                         + "; both are of one clock, the call first");
             }
         }
-        @Nullable String key = text("key", need("key"));
+        @Nullable String key = text("key", required("key"));
         if (key == null) {
             throw bad("key is null; it is a string");
         }
@@ -139,7 +139,7 @@ final class HistoryLine {
             throw bad("the input of a " + (kind == Kind.PUT ? "put is a value" : "delete is null"));
         }
         String expect = text(EXPECT, swap.get(EXPECT));
-        boolean refused = kind == Kind.CAS && refused(status);
+        boolean isConflict = kind == Kind.CAS && isConflict(status);
         String output = observed(kind, status);
         return new Operation(
                 client(),
@@ -148,22 +148,22 @@ final class HistoryLine {
                 input,
                 expect,
                 output,
-                refused ? Status.CONFLICT : status,
+                isConflict ? Status.CONFLICT : status,
                 called,
                 returned);
     }
 
     private @Nullable String observed(Kind kind, Status status) throws BadHistoryException {
         if (kind == Kind.GET && status == Status.OK) {
-            return text("output", need("output"));
+            return text("output", required("output"));
         }
-        boolean found = kind == Kind.CAS && status == Status.FAIL && refused(status);
+        boolean found = kind == Kind.CAS && status == Status.FAIL && isConflict(status);
         Object output = fields.get("output");
         return found && !Boolean.FALSE.equals(output) ? text("output", output) : null;
     }
 
     /** Whether a cas reports that it found another value than expected. */
-    private boolean refused(Status status) throws BadHistoryException {
+    private boolean isConflict(Status status) throws BadHistoryException {
         Object output = fields.get("output");
         if (status == Status.OK && Boolean.FALSE.equals(output)) {
             throw bad("a cas that found another value than expected has the status fail, with "
@@ -173,7 +173,7 @@ final class HistoryLine {
     }
 
     private Map<?, ?> swap() throws BadHistoryException {
-        if (need("input") instanceof Map<?, ?> swap
+        if (required("input") instanceof Map<?, ?> swap
                 && swap.containsKey(EXPECT)
                 && swap.containsKey(NEW)) {
             return swap;
@@ -182,15 +182,15 @@ final class HistoryLine {
     }
 
     private Kind kind() throws BadHistoryException {
-        Object op = need("op");
+        Object op = required("op");
         return Arrays.stream(Kind.values())
                 .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(op))
                 .findFirst()
-                .orElseThrow(() -> bad("op is " + shown(op) + "; it is put, get, delete or cas"));
+                .orElseThrow(() -> bad("op is " + describe(op) + "; it is put, get, delete or cas"));
     }
 
     private Status status() throws BadHistoryException {
-        Object status = need("status");
+        Object status = required("status");
         if (!(status instanceof String text)) {
             throw unknownStatus(status);
         }
@@ -203,11 +203,11 @@ final class HistoryLine {
     }
 
     private BadHistoryException unknownStatus(@Nullable Object status) {
-        return bad("status is " + shown(status) + "; it is ok, fail or info");
+        return bad("status is " + describe(status) + "; it is ok, fail or info");
     }
 
     private int client() throws BadHistoryException {
-        long client = number("client", need("client"));
+        long client = number("client", required("client"));
         if (client != (int) client) {
             throw bad("client is " + client + ", which is too large; it is a number of 32 bits");
         }
@@ -215,32 +215,32 @@ final class HistoryLine {
     }
 
     private long time(String name) throws BadHistoryException {
-        return number(name, need(name));
+        return number(name, required(name));
     }
 
     private long number(String name, @Nullable Object value) throws BadHistoryException {
-        if (value instanceof Digits digits) {
+        if (value instanceof NumberText digits) {
             try {
                 return Long.parseLong(digits.text);
             } catch (NumberFormatException e) {
                 throw bad(name + " is " + digits.text + "; it is a whole number of 64 bits");
             }
         }
-        throw bad(name + " is " + shown(value) + "; it is a whole number");
+        throw bad(name + " is " + describe(value) + "; it is a whole number");
     }
 
     private @Nullable String text(String name, @Nullable Object value) throws BadHistoryException {
-        if (value instanceof Digits digits) {
+        if (value instanceof NumberText digits) {
             return digits.text;
         }
         if (value == null || value instanceof String) {
             return (String) value;
         }
         throw bad(
-                name + " is " + shown(value) + "; a value is a string or a number, null is absent");
+                name + " is " + describe(value) + "; a value is a string or a number, null is absent");
     }
 
-    private @Nullable Object need(String name) throws BadHistoryException {
+    private @Nullable Object required(String name) throws BadHistoryException {
         if (!fields.containsKey(name)) {
             throw bad(
                     "there is no " + name + "; a line has client, op, key, input, output, call_ns,"
@@ -249,11 +249,11 @@ final class HistoryLine {
         return fields.get(name);
     }
 
-    private static String shown(@Nullable Object value) {
+    private static String describe(@Nullable Object value) {
         if (value instanceof String text) {
             return Texts.quoted(text);
         }
-        if (value instanceof Digits digits) {
+        if (value instanceof NumberText digits) {
             return digits.text;
         }
         boolean plain = value == null || value instanceof Boolean;
@@ -261,6 +261,6 @@ final class HistoryLine {
     }
 
     private BadHistoryException bad(String what) {
-        return new BadHistoryException(where + ": " + what);
+        return new BadHistoryException(location + ": " + what);
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.history;
 
-import io.ringkv.simulation.history.Act.Kind;
+import io.ringkv.simulation.history.RegisterAccess.Kind;
 import io.ringkv.simulation.history.Operation.Status;
 
 import org.jspecify.annotations.Nullable;
@@ -19,19 +19,19 @@ import java.util.Map;
 final class KeyHistory {
     static final int ABSENT = 0;
 
-    private final Map<String, Integer> numbers = new HashMap<>();
-    private final List<Act> acts = new ArrayList<>();
-    private final Act[] timeline;
+    private final Map<String, Integer> valueIds = new HashMap<>();
+    private final List<RegisterAccess> accesses = new ArrayList<>();
+    private final RegisterAccess[] timeline;
 
     private KeyHistory(List<Operation> operations) {
         for (Operation operation : operations) {
-            Act act = act(operation);
-            if (act != null) {
-                acts.add(act);
+            RegisterAccess access = access(operation);
+            if (access != null) {
+                accesses.add(access);
             }
         }
-        new Unneeded(acts, numbers.size() + 1).remove();
-        timeline = place();
+        new UnknownWritePruner(accesses, valueIds.size() + 1).prune();
+        timeline = buildTimeline();
     }
 
     static KeyHistory of(List<Operation> operations) {
@@ -39,104 +39,104 @@ final class KeyHistory {
     }
 
     /** Returns the accesses in the order of their calls. */
-    List<Act> acts() {
-        return acts;
+    List<RegisterAccess> accesses() {
+        return accesses;
     }
 
     /** Returns the timeline. Each access appears at its call and, unless its outcome is unknown, at its return. */
-    Act[] timeline() {
+    RegisterAccess[] timeline() {
         return timeline;
     }
 
     boolean allKnown() {
-        return acts.stream().allMatch(Act::known);
+        return accesses.stream().allMatch(RegisterAccess::known);
     }
 
-    int values() {
-        return numbers.size() + 1;
+    int valueCount() {
+        return valueIds.size() + 1;
     }
 
-    private int number(@Nullable String value) {
-        return value == null ? ABSENT : numbers.computeIfAbsent(value, added -> numbers.size() + 1);
+    private int valueId(@Nullable String value) {
+        return value == null ? ABSENT : valueIds.computeIfAbsent(value, added -> valueIds.size() + 1);
     }
 
-    private @Nullable Act act(Operation operation) {
+    private @Nullable RegisterAccess access(Operation operation) {
         Status status = operation.status();
         boolean unknown = status == Status.UNKNOWN;
         if (status == Status.FAIL || unknown && operation.kind() == Operation.Kind.GET) {
             return null;
         }
-        int returned = unknown ? Act.NEVER : 0;
+        int returned = unknown ? RegisterAccess.NEVER : 0;
         return switch (operation.kind()) {
-            case GET -> observing(operation, Kind.READ, number(operation.output()));
+            case GET -> observing(operation, Kind.READ, valueId(operation.output()));
             case PUT, DELETE ->
-                new Act(operation, Kind.WRITE, Act.NONE, number(operation.input()), 0, returned);
+                new RegisterAccess(operation, Kind.WRITE, RegisterAccess.NONE, valueId(operation.input()), 0, returned);
             case CAS -> status == Status.CONFLICT ? conflict(operation) : swap(operation, returned);
         };
     }
 
-    private static Act observing(Operation operation, Kind kind, int value) {
-        return new Act(operation, kind, value, Act.NONE, 0, 0);
+    private static RegisterAccess observing(Operation operation, Kind kind, int value) {
+        return new RegisterAccess(operation, kind, value, RegisterAccess.NONE, 0, 0);
     }
 
     /**
      * Returns the access for a failed compare-and-set. If it reported the current value, it is a read of that value. If
      * that was the expected value, the operation contradicts itself.
      */
-    private Act conflict(Operation operation) {
-        int expected = number(operation.expect());
+    private RegisterAccess conflict(Operation operation) {
+        int expected = valueId(operation.expect());
         if (operation.output() == null) {
             return observing(operation, Kind.DIFFERS, expected);
         }
-        int seen = number(operation.output());
+        int seen = valueId(operation.output());
         return observing(operation, Kind.READ, seen == expected ? Integer.MAX_VALUE : seen);
     }
 
-    private @Nullable Act swap(Operation operation, int returned) {
-        int expected = number(operation.expect());
-        int left = number(operation.input());
-        if (expected != left) {
-            return new Act(operation, Kind.SWAP, expected, left, 0, returned);
+    private @Nullable RegisterAccess swap(Operation operation, int returned) {
+        int expected = valueId(operation.expect());
+        int written = valueId(operation.input());
+        if (expected != written) {
+            return new RegisterAccess(operation, Kind.SWAP, expected, written, 0, returned);
         }
-        return returned == Act.NEVER ? null : observing(operation, Kind.READ, expected);
+        return returned == RegisterAccess.NEVER ? null : observing(operation, Kind.READ, expected);
     }
 
-    private Act[] place() {
-        acts.sort(Comparator.comparingLong(act -> act.operation().called()));
-        Integer[] returns = new Integer[acts.size()];
+    private RegisterAccess[] buildTimeline() {
+        accesses.sort(Comparator.comparingLong(access -> access.operation().called()));
+        Integer[] returns = new Integer[accesses.size()];
         Arrays.setAll(returns, i -> i);
-        returns = Arrays.stream(returns).filter(i -> acts.get(i).known()).toArray(Integer[]::new);
+        returns = Arrays.stream(returns).filter(i -> accesses.get(i).known()).toArray(Integer[]::new);
         Arrays.sort(
-                returns, Comparator.comparingLong(i -> acts.get(i).operation().returned()));
-        Act[] line = new Act[acts.size() + returns.length];
-        int[] called = new int[acts.size()];
-        int[] returned = new int[acts.size()];
-        Arrays.fill(returned, Act.NEVER);
+                returns, Comparator.comparingLong(i -> accesses.get(i).operation().returned()));
+        RegisterAccess[] line = new RegisterAccess[accesses.size() + returns.length];
+        int[] called = new int[accesses.size()];
+        int[] returned = new int[accesses.size()];
+        Arrays.fill(returned, RegisterAccess.NEVER);
         int[] owners = new int[line.length];
         int calls = 0;
         int ends = 0;
         for (int at = 0; at < line.length; at++) {
-            boolean call = calls < acts.size()
+            boolean call = calls < accesses.size()
                     && (ends == returns.length
-                            || acts.get(calls).operation().called()
-                                    <= acts.get(returns[ends]).operation().returned());
-            int act = call ? calls++ : returns[ends++];
-            (call ? called : returned)[act] = at;
-            owners[at] = act;
+                            || accesses.get(calls).operation().called()
+                                    <= accesses.get(returns[ends]).operation().returned());
+            int access = call ? calls++ : returns[ends++];
+            (call ? called : returned)[access] = at;
+            owners[at] = access;
         }
         for (int i = 0; i < called.length; i++) {
-            Act act = acts.get(i);
-            acts.set(
+            RegisterAccess access = accesses.get(i);
+            accesses.set(
                     i,
-                    new Act(
-                            act.operation(),
-                            act.kind(),
-                            act.observes(),
-                            act.writes(),
+                    new RegisterAccess(
+                            access.operation(),
+                            access.kind(),
+                            access.observes(),
+                            access.writes(),
                             called[i],
                             returned[i]));
         }
-        Arrays.setAll(line, at -> acts.get(owners[at]));
+        Arrays.setAll(line, at -> accesses.get(owners[at]));
         return line;
     }
 }

@@ -36,7 +36,7 @@ public final class Linearizability {
         @Override
         public String toString() {
             StringBuilder text = new StringBuilder("key " + Texts.quoted(key)
-                    + " is not linearizable: no order explains\n  " + Texts.told(unexplained)
+                    + " is not linearizable: no order explains\n  " + Texts.describe(unexplained)
                     + "\n  possible then: ");
             possible.forEach(value -> text.append(Texts.quoted(value)).append(", "));
             boolean none = possible.isEmpty();
@@ -46,7 +46,7 @@ public final class Linearizability {
             text.append(around.isEmpty() ? "\n" : "\n  around it:\n");
             around.stream()
                     .limit(AROUND_MAX)
-                    .forEach(one -> text.append("    ").append(Texts.told(one)).append('\n'));
+                    .forEach(one -> text.append("    ").append(Texts.describe(one)).append('\n'));
             if (around.size() > AROUND_MAX) {
                 text.append("    and ").append(around.size() - AROUND_MAX).append(" more\n");
             }
@@ -61,11 +61,11 @@ public final class Linearizability {
      * finish.
      */
     public static List<Violation> check(List<Operation> history) {
-        return check(history, judged -> {});
+        return check(history, progress -> {});
     }
 
     /** Like {@link #check(List)}. Also reports, after each key, how many operations have been checked. */
-    public static List<Violation> check(List<Operation> history, IntConsumer judged) {
+    public static List<Violation> check(List<Operation> history, IntConsumer progress) {
         Map<String, List<Operation>> byKey = new TreeMap<>();
         for (Operation operation : history) {
             byKey.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
@@ -76,15 +76,15 @@ public final class Linearizability {
         int done = 0;
         for (Map.Entry<String, List<Operation>> key : byKey.entrySet()) {
             try {
-                Act wrong = Search.unexplained(KeyHistory.of(key.getValue()), budget);
-                if (wrong != null) {
-                    violations.add(Explanation.of(key.getKey(), key.getValue(), wrong.operation()));
+                RegisterAccess offending = LinearizationSearch.findViolation(KeyHistory.of(key.getValue()), budget);
+                if (offending != null) {
+                    violations.add(Explanation.of(key.getKey(), key.getValue(), offending.operation()));
                 }
             } catch (GaveUpException e) {
                 tooLarge.add(key.getKey());
             }
             done += key.getValue().size();
-            judged.accept(done);
+            progress.accept(done);
         }
         if (violations.isEmpty() && !tooLarge.isEmpty()) {
             throw new GaveUpException(tooLarge.get(0));

@@ -33,15 +33,15 @@ final class Texts {
     }
 
     /** Returns the request with its client and times, and the reply. */
-    static String told(Operation operation) {
+    static String describe(Operation operation) {
         String returned = operation.status() == Status.UNKNOWN
                 ? ", outcome unknown"
                 : ", returned " + operation.returned();
-        return asked(operation) + " by client " + operation.client() + " (called "
-                + operation.called() + returned + ")" + answer(operation);
+        return request(operation) + " by client " + operation.client() + " (called "
+                + operation.called() + returned + ")" + reply(operation);
     }
 
-    private static String asked(Operation operation) {
+    private static String request(Operation operation) {
         String name = operation.kind().name().toLowerCase(Locale.ROOT);
         return switch (operation.kind()) {
             case GET, DELETE -> name;
@@ -51,16 +51,16 @@ final class Texts {
         };
     }
 
-    private static String answer(Operation operation) {
+    private static String reply(Operation operation) {
         if (operation.status() == Status.CONFLICT) {
             return operation.output() == null
                     ? " found another value"
                     : " found " + quoted(operation.output());
         }
-        boolean answered = operation.status() == Status.OK;
+        boolean succeeded = operation.status() == Status.OK;
         return switch (operation.kind()) {
-            case GET -> answered ? " saw " + quoted(operation.output()) : "";
-            case CAS -> answered ? " found what it expected" : "";
+            case GET -> succeeded ? " saw " + quoted(operation.output()) : "";
+            case CAS -> succeeded ? " found what it expected" : "";
             case PUT, DELETE -> "";
         };
     }

@@ -14,52 +14,52 @@ import java.util.Map;
  */
 final class Unknowns {
     /** A class of accesses with the same effect. */
-    final class Kin {
+    final class EquivalenceClass {
         private final int number;
-        private final Act act;
+        private final RegisterAccess access;
         private final long weight;
         private int called;
-        private @Nullable Kin joined;
+        private @Nullable EquivalenceClass mergedInto;
 
-        private Kin(int number, Act act) {
+        private EquivalenceClass(int number, RegisterAccess access) {
             this.number = number;
-            this.act = act;
-            weight = weights.of(number, act);
+            this.access = access;
+            weight = weights.of(number, access);
         }
 
         /** Returns a representative of the class. */
-        Act act() {
-            return act;
+        RegisterAccess access() {
+            return access;
         }
 
-        boolean left(Configuration configuration) {
+        boolean isAvailable(Configuration configuration) {
             return switch (counting) {
                 case NONE -> true;
                 case WEIGHED ->
-                    weight == 0 || configuration.spent().weight() + weight <= calledWeight;
-                case EACH -> there(configuration);
+                    weight == 0 || configuration.usage().weight() + weight <= calledWeight;
+                case EACH -> hasUnused(configuration);
             };
         }
 
-        private boolean there(Configuration configuration) {
-            return called > configuration.spent().used(number);
+        private boolean hasUnused(Configuration configuration) {
+            return called > configuration.usage().used(number);
         }
 
         /** Returns the configuration after one more access of this class. */
-        Configuration used(Configuration before) {
+        Configuration use(Configuration before) {
             return counting == Counting.NONE
                     ? before
-                    : before.having(before.spent().plus(number, weight, there(before)));
+                    : before.withUsage(before.usage().plus(number, weight, hasUnused(before)));
         }
     }
 
-    private record Sort(Act.Kind kind, int observes, int writes) {}
+    private record EffectKey(RegisterAccess.Kind kind, int observes, int writes) {}
 
     private final Counting counting;
     private final Weights weights;
-    private final Map<Sort, Kin> all = new HashMap<>();
-    private final Map<Integer, List<Kin>> byValue = new HashMap<>();
-    private final List<Kin> live = new ArrayList<>();
+    private final Map<EffectKey, EquivalenceClass> all = new HashMap<>();
+    private final Map<Integer, List<EquivalenceClass>> byValue = new HashMap<>();
+    private final List<EquivalenceClass> live = new ArrayList<>();
     private long calledWeight;
 
     Unknowns(Counting counting, Weights weights) {
@@ -75,27 +75,27 @@ final class Unknowns {
     }
 
     /** Returns the classes that have a called access and can still be used. */
-    List<Kin> live() {
+    List<EquivalenceClass> live() {
         return live;
     }
 
-    void called(Act act) {
-        Kin kin = kin(act);
-        if (kin.joined != null) {
-            kin = kin.joined;
+    void called(RegisterAccess access) {
+        EquivalenceClass group = group(access);
+        if (group.mergedInto != null) {
+            group = group.mergedInto;
         }
-        calledWeight += kin.weight;
-        if (kin.called++ == 0) {
-            live.add(kin);
+        calledWeight += group.weight;
+        if (group.called++ == 0) {
+            live.add(group);
         }
     }
 
-    private Kin kin(Act act) {
-        return all.computeIfAbsent(new Sort(act.kind(), act.observes(), act.writes()), sort -> {
-            Kin kin = new Kin(all.size(), act);
-            int value = act.kind() == Act.Kind.WRITE ? act.writes() : act.observes();
-            byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(kin);
-            return kin;
+    private EquivalenceClass group(RegisterAccess access) {
+        return all.computeIfAbsent(new EffectKey(access.kind(), access.observes(), access.writes()), key -> {
+            EquivalenceClass group = new EquivalenceClass(all.size(), access);
+            int value = access.kind() == RegisterAccess.Kind.WRITE ? access.writes() : access.observes();
+            byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(group);
+            return group;
         });
     }
 
@@ -103,39 +103,39 @@ final class Unknowns {
      * Retires a value that no access can observe any more. Its writes are merged into the class of unobserved writes,
      * and the accesses that require it can no longer take effect.
      */
-    List<Kin> end(int value) {
-        List<Kin> kins = byValue.getOrDefault(value, List.of());
-        for (Kin kin : kins) {
-            if (kin.act.kind() == Act.Kind.WRITE) {
-                Kin unasked = kin(kin.act.renamed(Act.NONE, Values.UNASKED));
-                if (unasked.called == 0 && kin.called > 0) {
-                    live.add(unasked);
+    List<EquivalenceClass> retireValue(int value) {
+        List<EquivalenceClass> groups = byValue.getOrDefault(value, List.of());
+        for (EquivalenceClass group : groups) {
+            if (group.access.kind() == RegisterAccess.Kind.WRITE) {
+                EquivalenceClass unobserved = group(group.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
+                if (unobserved.called == 0 && group.called > 0) {
+                    live.add(unobserved);
                 }
-                unasked.called += kin.called;
-                kin.joined = unasked;
+                unobserved.called += group.called;
+                group.mergedInto = unobserved;
             }
         }
-        for (Iterator<Kin> each = live.iterator(); each.hasNext(); ) {
-            if (kins.contains(each.next())) {
+        for (Iterator<EquivalenceClass> each = live.iterator(); each.hasNext(); ) {
+            if (groups.contains(each.next())) {
                 each.remove();
             }
         }
-        return kins;
+        return groups;
     }
 
     /**
-     * Returns the usage after {@link #end}. If all classes share one weight limit, called and used accesses keep their
+     * Returns the usage after {@link #retireValue}. If all classes share one weight limit, called and used accesses keep their
      * weight.
      */
-    Spent after(Spent before, List<Kin> ended) {
-        Spent after = before;
+    UnknownUsage after(UnknownUsage before, List<EquivalenceClass> retired) {
+        UnknownUsage after = before;
         boolean each = counting == Counting.EACH;
-        for (Kin kin : ended) {
-            long weight = each ? kin.weight : 0;
-            Kin joined = kin.joined;
-            after = joined == null
-                    ? after.forgetting(kin.number, weight)
-                    : after.joining(kin.number, weight, joined.number, each ? joined.weight : 0);
+        for (EquivalenceClass group : retired) {
+            long weight = each ? group.weight : 0;
+            EquivalenceClass mergedInto = group.mergedInto;
+            after = mergedInto == null
+                    ? after.withoutClass(group.number, weight)
+                    : after.withClassMerged(group.number, weight, mergedInto.number, each ? mergedInto.weight : 0);
         }
         return after;
     }

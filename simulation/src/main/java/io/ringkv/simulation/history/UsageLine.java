@@ -10,8 +10,8 @@ public final class UsageLine {
 
     public static CommandLine of(Object command) {
         CommandLine line = new CommandLine(command);
-        line.setParameterExceptionHandler((wrong, args) -> {
-            line.getErr().println(line.getCommandName() + ": " + wrong.getMessage());
+        line.setParameterExceptionHandler((error, args) -> {
+            line.getErr().println(line.getCommandName() + ": " + error.getMessage());
             line.getErr().println("See: " + line.getCommandName() + " --help");
             return CommandLine.ExitCode.USAGE;
         });

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * path meets it by using too many accesses of some classes, those classes get heavier.
  */
 final class Weights {
-    private static final long FIRST = 1 << 16;
+    private static final long INITIAL_WEIGHT = 1 << 16;
 
     private long[] weights = {};
     private int rounds;
@@ -18,11 +18,11 @@ final class Weights {
      * When a write's value is retired, the write is merged into the class of unobserved writes. That must not make it
      * heavier, so unobserved writes weigh 0.
      */
-    long of(int kin, Act act) {
-        if (act.kind() == Act.Kind.WRITE && act.writes() == Values.UNASKED) {
+    long of(int classId, RegisterAccess access) {
+        if (access.kind() == RegisterAccess.Kind.WRITE && access.writes() == Values.UNOBSERVED) {
             return 0;
         }
-        return kin < weights.length ? weights[kin] : FIRST;
+        return classId < weights.length ? weights[classId] : INITIAL_WEIGHT;
     }
 
     /**
@@ -30,15 +30,15 @@ final class Weights {
      *
      * @param classes the number of classes, which are numbered from 0
      */
-    void raise(Spent spent, int classes) {
+    void raise(UnknownUsage usage, int classes) {
         int known = weights.length;
         weights = Arrays.copyOf(weights, Math.max(known, classes));
-        Arrays.fill(weights, known, weights.length, FIRST);
+        Arrays.fill(weights, known, weights.length, INITIAL_WEIGHT);
         rounds++;
-        for (int kin = 0; kin < weights.length; kin++) {
-            long weight = weights[kin];
-            long more = Math.min(weight, spent.missing(kin) * (FIRST / rounds));
-            weights[kin] = more > 0 ? weight + more : Math.max(1, weight - weight / (1 + rounds));
+        for (int classId = 0; classId < weights.length; classId++) {
+            long weight = weights[classId];
+            long more = Math.min(weight, usage.missing(classId) * (INITIAL_WEIGHT / rounds));
+            weights[classId] = more > 0 ? weight + more : Math.max(1, weight - weight / (1 + rounds));
         }
     }
 }

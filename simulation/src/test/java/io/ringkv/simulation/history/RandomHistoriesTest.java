@@ -39,10 +39,10 @@ class RandomHistoriesTest {
             boolean linearizable = BruteForce.linearizable(history);
             bad += linearizable ? 0 : 1;
             KeyHistory key = KeyHistory.of(history);
-            assertThat(Search.unexplained(key, Budget.standard()) == null)
+            assertThat(LinearizationSearch.findViolation(key, Budget.standard()) == null)
                     .as(() -> drawn.toString())
                     .isEqualTo(linearizable);
-            assertThat(new Search(key, Effort.ALL, Budget.standard()).unexplained() == null)
+            assertThat(new LinearizationSearch(key, Effort.ALL, Budget.standard()).findViolation() == null)
                     .as(() -> "all of " + drawn)
                     .isEqualTo(linearizable);
         }
@@ -69,7 +69,7 @@ class RandomHistoriesTest {
             List<Operation> history = busy.withOtherAnswers(random, drawn, 0, random.nextInt(4));
             boolean linearizable = BruteForce.linearizable(history);
             bad += linearizable ? 0 : 1;
-            assertThat(Search.unexplained(KeyHistory.of(history), Budget.standard()) == null)
+            assertThat(LinearizationSearch.findViolation(KeyHistory.of(history), Budget.standard()) == null)
                     .as(history::toString)
                     .isEqualTo(linearizable);
             assertThat(explained(history, Effort.ALL))
@@ -95,7 +95,7 @@ class RandomHistoriesTest {
     }
 
     private static boolean explained(List<Operation> history, Effort effort) {
-        return new Search(KeyHistory.of(history), effort, Budget.standard()).unexplained() == null;
+        return new LinearizationSearch(KeyHistory.of(history), effort, Budget.standard()).findViolation() == null;
     }
 
     @Test
@@ -198,7 +198,7 @@ class RandomHistoriesTest {
             List<Operation> drawn = busy.draw(random, 1_000);
             List<Operation> history = busy.withOtherAnswers(random, drawn, 500, 100 + 40 * seed);
             KeyHistory key = KeyHistory.of(history);
-            bad += Search.unexplained(key, Budget.standard()) == null ? 0 : 1;
+            bad += LinearizationSearch.findViolation(key, Budget.standard()) == null ? 0 : 1;
         }
         assertThat(bad).as("histories of both kinds").isBetween(1, 2);
     }
@@ -208,8 +208,8 @@ class RandomHistoriesTest {
         Random random = new Random(3);
         List<Operation> history = new RandomHistories(20, 2, 10, 90).draw(random, "k", 500);
         assertThatThrownBy(
-                        () -> new Search(KeyHistory.of(history), Effort.ALL, new Budget(1_000, 500))
-                                .unexplained())
+                        () -> new LinearizationSearch(KeyHistory.of(history), Effort.ALL, new Budget(1_000, 500))
+                                .findViolation())
                 .isInstanceOf(GaveUpException.class);
     }
 }

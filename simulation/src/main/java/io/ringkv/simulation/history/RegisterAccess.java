@@ -11,7 +11,7 @@ package io.ringkv.simulation.history;
  * @param returned the index of the return; {@link #NEVER} if the outcome is unknown, in which case the access need not
  *     take effect
  */
-record Act(Operation operation, Kind kind, int observes, int writes, int called, int returned) {
+record RegisterAccess(Operation operation, Kind kind, int observes, int writes, int called, int returned) {
 
     enum Kind {
         READ,
@@ -28,20 +28,20 @@ record Act(Operation operation, Kind kind, int observes, int writes, int called,
     }
 
     /** Whether the register must hold the observed value. */
-    boolean wants() {
+    boolean requiresValue() {
         return kind == Kind.READ || kind == Kind.SWAP;
     }
 
-    boolean leaves() {
+    boolean writesValue() {
         return kind == Kind.WRITE || kind == Kind.SWAP;
     }
 
     /** Whether the access can take effect while the register holds this value. */
-    boolean fits(int value) {
-        return kind == Kind.WRITE || wants() == (observes == value);
+    boolean isEnabledBy(int value) {
+        return kind == Kind.WRITE || requiresValue() == (observes == value);
     }
 
-    Act renamed(int newObserves, int newWrites) {
-        return new Act(operation, kind, newObserves, newWrites, called, returned);
+    RegisterAccess withValues(int newObserves, int newWrites) {
+        return new RegisterAccess(operation, kind, newObserves, newWrites, called, returned);
     }
 }

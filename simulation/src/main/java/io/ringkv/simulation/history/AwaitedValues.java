@@ -6,47 +6,47 @@ import java.util.Arrays;
  * The register values that pending accesses wait for in a configuration. Each of these values would let an access take
  * effect right away.
  */
-final class Needs {
+final class AwaitedValues {
     private int[] swapped = new int[8];
     private int[] read = new int[8];
     private int swaps;
     private int reads;
-    private int refused;
-    private boolean anyOther;
-    private boolean any;
+    private int excludedValue;
+    private boolean hasExcludedValue;
+    private boolean acceptsAnyValue;
 
     void clear() {
         swaps = 0;
         reads = 0;
-        anyOther = false;
-        any = false;
+        hasExcludedValue = false;
+        acceptsAnyValue = false;
     }
 
-    void add(Act act) {
-        switch (act.kind()) {
+    void add(RegisterAccess access) {
+        switch (access.kind()) {
             case WRITE -> {}
             case READ -> {
                 read = reads < read.length ? read : Arrays.copyOf(read, 2 * reads);
-                read[reads++] = act.observes();
+                read[reads++] = access.observes();
             }
             case SWAP -> {
                 swapped = swaps < swapped.length ? swapped : Arrays.copyOf(swapped, 2 * swaps);
-                swapped[swaps++] = act.observes();
+                swapped[swaps++] = access.observes();
             }
             case DIFFERS -> {
-                any |= anyOther && refused != act.observes();
-                refused = act.observes();
-                anyOther = true;
+                acceptsAnyValue |= hasExcludedValue && excludedValue != access.observes();
+                excludedValue = access.observes();
+                hasExcludedValue = true;
             }
         }
     }
 
-    boolean include(int value) {
-        return any || anyOther && refused != value || contains(read, reads, value) || swap(value);
+    boolean includes(int value) {
+        return acceptsAnyValue || hasExcludedValue && excludedValue != value || contains(read, reads, value) || isAwaitedBySwap(value);
     }
 
     /** Whether a compare-and-set waits for the value. */
-    boolean swap(int value) {
+    boolean isAwaitedBySwap(int value) {
         return contains(swapped, swaps, value);
     }
 

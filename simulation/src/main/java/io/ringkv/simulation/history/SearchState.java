@@ -9,20 +9,20 @@ import java.util.Arrays;
  * called its slot. An access is done once it is linearized. A write is covered if another write was linearized since
  * its call; it can then be treated as done right before that write.
  */
-final class Point {
+final class SearchState {
     private final int value;
     private final long[] slots;
     private final int hash;
 
-    Point(int value, long[] slots) {
+    SearchState(int value, long[] slots) {
         this.value = value;
         this.slots = slots;
         hash = Arrays.hashCode(slots) * 31 + value;
     }
 
     /** Returns the initial state, in which no access is done, with capacity for this many pending accesses. */
-    static Point first(int value, int open) {
-        return new Point(value, new long[2 * ((open + 63) / 64)]);
+    static SearchState initial(int value, int pendingMax) {
+        return new SearchState(value, new long[2 * ((pendingMax + 63) / 64)]);
     }
 
     int value() {
@@ -51,15 +51,15 @@ final class Point {
         slots[slots.length / 2 + (slot >> 6)] |= 1L << slot;
     }
 
-    Point holding(int newValue) {
-        return new Point(newValue, slots);
+    SearchState withValue(int newValue) {
+        return new SearchState(newValue, slots);
     }
 
-    Point without(int slot) {
+    SearchState without(int slot) {
         long[] rest = slots.clone();
         rest[slot >> 6] &= ~(1L << slot);
         rest[slots.length / 2 + (slot >> 6)] &= ~(1L << slot);
-        return new Point(value, rest);
+        return new SearchState(value, rest);
     }
 
     /**
@@ -67,7 +67,7 @@ final class Point {
      * this state must have the same reads done, or more. Each write must be in the same state or covered, which is
      * best, because a covered write can count as done or not.
      */
-    boolean asGoodAs(Point other, long[] writes, long[] swaps) {
+    boolean dominates(SearchState other, long[] writes, long[] swaps) {
         if (value != other.value) {
             return false;
         }
@@ -86,7 +86,7 @@ final class Point {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Point that
+        return other instanceof SearchState that
                 && hash == that.hash
                 && value == that.value
                 && Arrays.equals(slots, that.slots);

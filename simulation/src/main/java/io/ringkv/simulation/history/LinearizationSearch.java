@@ -1,0 +1,248 @@
+package io.ringkv.simulation.history;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Searches for a linearization of one key's accesses. This is the algorithm of Wing and Gong (1993) with Lowe's cache
+ * of configurations (2016), breadth-first along the timeline instead of depth-first.
+ *
+ * <p>After each return, the search keeps every configuration in which the returned access is done. Accesses are
+ * linearized only when a return requires it. So the search needs memory for one moment only, however long the history
+ * is. If one configuration is left, all others are forgotten. If none is left, the search has found the return that
+ * cannot be linearized.
+ */
+final class LinearizationSearch {
+    /** How often the weights are adjusted before the search tries all paths. */
+    private static final int WEIGHT_ROUNDS_MAX = 50;
+
+    /** The limit of steps for a return, if fewer steps find nothing. */
+    private static final int STEPS_MAX = 20_000;
+
+    private static final int COMPARED_MAX = 1_000;
+
+    private final Values values;
+    private final Unknowns unknowns;
+    private final Transitions transitions;
+    private final Effort effort;
+    private final Budget budget;
+    private final RegisterAccess[] timeline;
+    private List<Configuration> configurations = new ArrayList<>();
+
+    LinearizationSearch(KeyHistory history, Effort effort, Budget budget) {
+        this(history, effort, new Weights(), budget);
+    }
+
+    private LinearizationSearch(KeyHistory history, Effort effort, Weights weights, Budget budget) {
+        this.effort = effort;
+        this.budget = budget;
+        unknowns = new Unknowns(effort.counting, weights);
+        values = new Values(history);
+        timeline = values.timeline();
+        int pendingMax = pendingMax(timeline);
+        transitions = new Transitions(values, unknowns, pendingMax);
+        configurations.add(new Configuration(SearchState.initial(values.first(), pendingMax), UnknownUsage.NOTHING));
+    }
+
+    /**
+     * Like {@link #findViolation()}, but with no more effort than necessary. Accesses with an unknown outcome make a
+     * search large, mostly for nothing. For nearly every history, the verdict is clear without counting them.
+     */
+    static @Nullable RegisterAccess findViolation(KeyHistory history, Budget budget) {
+        boolean known = history.allKnown();
+        if (findsLinearization(history, Effort.A_FEW)
+                || !known && findsLinearization(history, Effort.A_FEW_HELPED)
+                || !known && findsLinearization(history, Effort.MORE_HELPED)) {
+            return null;
+        }
+        RegisterAccess offending = new LinearizationSearch(history, Effort.TOO_MUCH, budget).findViolation();
+        return offending != null || known ? offending : findViolationByWeight(history, budget);
+    }
+
+    /**
+     * Whether a bounded search finds a linearization. It takes a bounded time for each operation, and a failure proves
+     * nothing.
+     */
+    private static boolean findsLinearization(KeyHistory history, Effort effort) {
+        return new LinearizationSearch(history, effort, Budget.UNLIMITED).findViolation() == null;
+    }
+
+    /**
+     * Searches for weights with which either a relaxed search fails or a restricted search succeeds. If no weights
+     * decide, every path is tried.
+     */
+    private static @Nullable RegisterAccess findViolationByWeight(KeyHistory history, Budget budget) {
+        Weights weights = new Weights();
+        for (int i = 0; i < WEIGHT_ROUNDS_MAX; i++) {
+            LinearizationSearch weighed = new LinearizationSearch(history, Effort.BY_WEIGHT, weights, budget);
+            RegisterAccess offending = weighed.findViolation();
+            if (offending != null) {
+                return offending;
+            }
+            UnknownUsage lightest = weighed.lightest();
+            if (lightest.missesNone()
+                    || new LinearizationSearch(history, Effort.LIGHTEST, weights, budget).findViolation()
+                            == null) {
+                return null;
+            }
+            weights.raise(lightest, weighed.unknowns.classes());
+        }
+        return new LinearizationSearch(history, Effort.ALL, budget).findViolation();
+    }
+
+    private UnknownUsage lightest() {
+        return Collections.min(
+                configurations.stream().map(Configuration::usage).toList(),
+                Comparator.comparingLong(UnknownUsage::weight));
+    }
+
+    private static int pendingMax(RegisterAccess[] timeline) {
+        int open = 0;
+        int most = 0;
+        for (int at = 0; at < timeline.length; at++) {
+            boolean call = timeline[at].called() == at;
+            open += !call ? -1 : timeline[at].known() ? 1 : 0;
+            most = Math.max(most, open);
+        }
+        return most;
+    }
+
+    /** Returns the access whose return cannot be linearized, or null if the history is linearizable. */
+    @Nullable
+    RegisterAccess findViolation() {
+        int[][] ends = values.retirements();
+        for (int at = 0; at < timeline.length; at++) {
+            RegisterAccess access = timeline[at];
+            if (access.called() != at) {
+                returned(access);
+                if (configurations.isEmpty()) {
+                    return access;
+                }
+            } else if (access.known()) {
+                called(access);
+            } else {
+                unknowns.called(access);
+            }
+            for (int value : ends[at]) {
+                retireValue(value);
+            }
+        }
+        return null;
+    }
+
+    private void called(RegisterAccess access) {
+        values.called(access);
+        int slot = transitions.open(access);
+        configurations.replaceAll(configuration -> transitions.called(configuration, slot, access));
+    }
+
+    private void retireValue(int value) {
+        values.end(value);
+        List<Unknowns.EquivalenceClass> groups = unknowns.retireValue(value);
+        if (groups.isEmpty() && configurations.stream().noneMatch(one -> one.value() == value)) {
+            return;
+        }
+        Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
+        for (Configuration one : configurations) {
+            SearchState state = one.value() == value ? one.state().withValue(Values.UNOBSERVED) : one.state();
+            after.add(new Configuration(state, unknowns.after(one.usage(), groups)));
+        }
+        configurations = after.all();
+    }
+
+    /**
+     * A configuration on the path to a return, and whether the returning write was already covered in the previous
+     * step.
+     */
+    private record Step(Configuration configuration, boolean wasCovered) {}
+
+    private void returned(RegisterAccess access) {
+        int slot = transitions.slotOf(access);
+        Frontier after = returned(access, slot, effort != Effort.A_FEW, effort.stepsMax);
+        for (int steps = effort.stepsMax; after.isEmpty() && steps < STEPS_MAX; steps *= 4) {
+            after = returned(access, slot, true, steps);
+        }
+        transitions.close(slot);
+        configurations = after.all();
+        if (configurations.size() > 1) {
+            configurations = best(configurations);
+        }
+        if (configurations.size() > effort.heldMax) {
+            configurations = new ArrayList<>(configurations.subList(0, effort.heldMax));
+        }
+    }
+
+    /** Returns the configurations after a return, with or without using accesses of unknown outcome. */
+    private Frontier returned(RegisterAccess access, int slot, boolean usesUnknowns, int stepsMax) {
+        boolean write = access.kind() == RegisterAccess.Kind.WRITE;
+        boolean mayBeCovered = write && !(values.isWrittenOnce(access.writes()) && values.required(access.writes()));
+        Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
+        Frontier seen = new Frontier(effort.counting, effort.pathsMax, budget);
+        Deque<Step> open = new ArrayDeque<>();
+        for (Configuration one : configurations) {
+            seen.add(one);
+            open.add(new Step(one, false));
+        }
+        while (!open.isEmpty()) {
+            Step step = open.remove();
+            Configuration current = step.configuration;
+            if (!seen.contains(current)) {
+                continue;
+            }
+            budget.chargeVisit(seen.size());
+            if (current.done(slot)) {
+                after.add(current.without(slot));
+                continue;
+            }
+            boolean isCovered = mayBeCovered && current.covered(slot);
+            if (isCovered && !step.wasCovered) {
+                after.add(current.without(slot));
+            }
+            if (write) {
+                Configuration linearized = transitions.linearize(current, slot, access);
+                if (linearized != null) {
+                    after.add(linearized.without(slot));
+                }
+            }
+            if (seen.size() <= stepsMax) {
+                for (Configuration next : transitions.next(current, access, usesUnknowns)) {
+                    if (seen.add(next)) {
+                        open.add(new Step(next, isCovered));
+                    }
+                }
+            }
+        }
+        return after;
+    }
+
+    /** Removes the configurations that another one dominates. */
+    private List<Configuration> best(List<Configuration> all) {
+        long[] writes = transitions.slotsOf(RegisterAccess.Kind.WRITE);
+        long[] swaps = transitions.slotsOf(RegisterAccess.Kind.SWAP);
+        all.sort(Comparator.comparingLong(one -> one.usage().weight()));
+        List<Configuration> best = new ArrayList<>();
+        for (Configuration one : all) {
+            int compared = Math.min(best.size(), COMPARED_MAX);
+            boolean worse = false;
+            for (int i = 0; i < compared && !worse; i++) {
+                worse = dominates(best.get(i), one, writes, swaps);
+            }
+            if (!worse) {
+                best.removeIf(other -> dominates(one, other, writes, swaps));
+                best.add(one);
+            }
+        }
+        return best;
+    }
+
+    private boolean dominates(Configuration one, Configuration other, long[] writes, long[] swaps) {
+        return one.state().dominates(other.state(), writes, swaps)
+                && effort.counting.dominates(one.usage(), other.usage());
+    }
+}
