@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.simulation.history.Ran;
+import io.ringkv.simulation.history.CommandRun;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class FailureTest {
                 .contains("1 clients", "faults: none", "last events:", "acknowledged version");
         List<String> command = List.of(parts[parts.length - 1].strip().split(" "));
         assertThat(command).startsWith("bin/kv", "sim", "--seed", "1");
-        Ran again = Ran.of(SimCommand::commandLine, command.subList(2, command.size()));
-        assertThat(again.said()).contains(minimal);
+        CommandRun again = CommandRun.of(SimCommand::commandLine, command.subList(2, command.size()));
+        assertThat(again.output()).contains(minimal);
     }
 }

@@ -19,16 +19,16 @@ final class BruteForce {
         return ordered(new ArrayList<>(operations), null);
     }
 
-    private static boolean ordered(List<Operation> left, String value) {
-        if (left.stream().allMatch(one -> one.status() == Status.UNKNOWN || silent(one))) {
+    private static boolean ordered(List<Operation> remaining, String value) {
+        if (remaining.stream().allMatch(one -> one.status() == Status.UNKNOWN || hasNoEffect(one))) {
             return true;
         }
-        for (Operation next : List.copyOf(left)) {
-            boolean first = left.stream().noneMatch(other -> before(other, next));
-            if (first && !silent(next) && holds(next, value)) {
-                left.remove(next);
-                boolean explained = ordered(left, after(next, value));
-                left.add(next);
+        for (Operation next : List.copyOf(remaining)) {
+            boolean first = remaining.stream().noneMatch(other -> before(other, next));
+            if (first && !hasNoEffect(next) && isLegal(next, value)) {
+                remaining.remove(next);
+                boolean explained = ordered(remaining, after(next, value));
+                remaining.add(next);
                 if (explained) {
                     return true;
                 }
@@ -38,16 +38,16 @@ final class BruteForce {
     }
 
     private static boolean before(Operation one, Operation other) {
-        boolean returned = one.status() != Status.UNKNOWN && !silent(one);
+        boolean returned = one.status() != Status.UNKNOWN && !hasNoEffect(one);
         return returned && one.returned() < other.called();
     }
 
-    private static boolean silent(Operation one) {
+    private static boolean hasNoEffect(Operation one) {
         return one.status() == Status.FAIL
                 || one.kind() == Kind.GET && one.status() == Status.UNKNOWN;
     }
 
-    private static boolean holds(Operation one, String value) {
+    private static boolean isLegal(Operation one, String value) {
         return switch (one.kind()) {
             case PUT, DELETE -> true;
             case GET -> Objects.equals(one.output(), value);

@@ -59,14 +59,14 @@ record BusyHistories(
 
         /** Applies the operation, and returns the register's new value. */
         @Nullable
-        String happen(@Nullable String value) {
+        String apply(@Nullable String value) {
             found = value;
             boolean writes =
                     kind != Kind.GET && (kind != Kind.CAS || Objects.equals(expect, value));
             return writes ? input : value;
         }
 
-        Operation told() {
+        Operation toOperation() {
             boolean refused = kind == Kind.CAS && !Objects.equals(expect, found);
             return new Operation(
                     client,
@@ -92,7 +92,7 @@ record BusyHistories(
         String value = null;
         for (Event event = events.poll(); event != null; event = events.poll()) {
             if (event.effect != null) {
-                value = event.effect.happen(value);
+                value = event.effect.apply(value);
             } else if (all.size() < operations) {
                 Pending next = call(random, event.client, event.time);
                 all.add(next);
@@ -106,7 +106,7 @@ record BusyHistories(
             }
         }
         List<Operation> history = new ArrayList<>();
-        all.forEach(one -> history.add(one.told()));
+        all.forEach(one -> history.add(one.toOperation()));
         return history;
     }
 
@@ -131,7 +131,7 @@ record BusyHistories(
     }
 
     /** Replaces the results of {@code changes} random reads, from index {@code first} on, by random values. */
-    List<Operation> withOtherAnswers(
+    List<Operation> withChangedResults(
             Random random, List<Operation> history, int first, int changes) {
         List<Operation> changed = new ArrayList<>(history);
         List<Integer> reads = new ArrayList<>();

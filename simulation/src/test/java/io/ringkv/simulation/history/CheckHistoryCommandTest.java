@@ -23,15 +23,15 @@ class CheckHistoryCommandTest {
     @TempDir
     private Path dir;
 
-    private static Ran judge(Path file) {
-        return Ran.of(CheckHistoryCommand::commandLine, List.of(file.toString()));
+    private static CommandRun check(Path file) {
+        return CommandRun.of(CheckHistoryCommand::commandLine, List.of(file.toString()));
     }
 
     @ParameterizedTest
     @MethodSource("io.ringkv.simulation.history.HandMadeHistoriesTest#good")
     void a_good_history_exits_with_0(Path file) {
-        Ran ran = judge(file);
-        assertThat(ran.said()).startsWith("linearizable: ");
+        CommandRun ran = check(file);
+        assertThat(ran.output()).startsWith("linearizable: ");
         assertThat(ran.exitCode()).isZero();
     }
 
@@ -42,7 +42,7 @@ class CheckHistoryCommandTest {
         Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {
             Path file = HandMadeHistoriesTest.good().get(0);
-            assertThat(judge(file).said()).matches("linearizable: [0-9]+ operations, 1 keys, .*\n");
+            assertThat(check(file).output()).matches("linearizable: [0-9]+ operations, 1 keys, .*\n");
         } finally {
             Locale.setDefault(before);
         }
@@ -50,19 +50,19 @@ class CheckHistoryCommandTest {
 
     @ParameterizedTest
     @MethodSource("io.ringkv.simulation.history.HandMadeHistoriesTest#bad")
-    void a_bad_one_exits_with_9_and_its_key_is_named(Path file) {
-        Ran ran = judge(file);
-        assertThat(ran.said())
+    void a_bad_history_exits_with_9_and_its_key_is_named(Path file) {
+        CommandRun ran = check(file);
+        assertThat(ran.output())
                 .startsWith("key \"k\" is not linearizable")
                 .contains("\nNOT linearizable: ");
         assertThat(ran.exitCode()).isEqualTo(9);
     }
 
     @Test
-    void what_is_no_history_exits_with_2() throws Exception {
+    void a_malformed_file_exits_with_2() throws Exception {
         Path broken = Files.writeString(dir.resolve("broken.jsonl"), "{\"client\":1}\n");
-        Ran ran = judge(broken);
-        assertThat(ran.said()).startsWith("kv check-history: " + broken + ":1: ");
+        CommandRun ran = check(broken);
+        assertThat(ran.output()).startsWith("kv check-history: " + broken + ":1: ");
         assertThat(ran.exitCode()).isEqualTo(2);
     }
 
@@ -71,7 +71,7 @@ class CheckHistoryCommandTest {
      * that.
      */
     @Test
-    void one_that_has_too_many_orders_exits_with_2() throws Exception {
+    void a_history_with_too_many_orders_exits_with_2() throws Exception {
         List<Operation> history = new ArrayList<>();
         history.add(new Operation(0, Kind.PUT, "k", "0", null, null, Status.OK, 1, 2));
         for (int i = 0; i < 36; i++) {
@@ -82,8 +82,8 @@ class CheckHistoryCommandTest {
         }
         Path file = dir.resolve("large.jsonl");
         HistoryFile.write(history, file);
-        Ran ran = judge(file);
-        assertThat(ran.said()).contains("there is no verdict");
+        CommandRun ran = check(file);
+        assertThat(ran.output()).contains("there is no verdict");
         assertThat(ran.exitCode()).isEqualTo(2);
     }
 }

@@ -41,13 +41,13 @@ class HandMadeHistoriesTest {
 
     @ParameterizedTest
     @MethodSource("good")
-    void a_good_one_is_linearizable(Path file) throws Exception {
+    void a_good_history_is_linearizable(Path file) throws Exception {
         assertThat(Linearizability.check(HistoryFile.read(file))).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("bad")
-    void of_a_bad_one_the_key_and_the_operation_are_named(Path file) throws Exception {
+    void a_bad_history_is_reported_with_its_key_and_operation(Path file) throws Exception {
         List<String> lines = Files.readAllLines(file);
         List<Operation> history = HistoryFile.read(file);
         int wrong = 0;

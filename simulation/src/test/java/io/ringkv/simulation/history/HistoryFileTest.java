@@ -37,7 +37,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void what_is_written_is_read_as_it_was() throws Exception {
+    void a_history_survives_a_round_trip() throws Exception {
         Random random = new Random(1);
         List<Operation> history = new ArrayList<>(
                 new RandomHistories(5, 3, 20, 70).draw(random, "a \"k\"\n\u00e9", 500));
@@ -50,7 +50,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void numbers_are_values_empty_lines_and_other_fields_are_passed_over() throws Exception {
+    void numbers_are_values_and_empty_lines_and_other_fields_are_ignored() throws Exception {
         assertThat(read("\n" + GET.replace("'output':null", "'output':7,'host':{'a':[1]}")
                         + "\n\n"))
                 .singleElement()
@@ -58,7 +58,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void what_is_unknown_needs_no_return() throws Exception {
+    void an_unknown_outcome_needs_no_return_time() throws Exception {
         assertThat(read("{'client':1,'op':'delete','key':'k','call_ns':5,'status':'info'}"))
                 .singleElement()
                 .satisfies(one -> assertThat(one.returned()).isEqualTo(Long.MAX_VALUE));
@@ -88,12 +88,12 @@ class HistoryFileTest {
                 "}|##|is not JSON",
                 "{|[|is not a JSON object",
             })
-    void what_is_wrong_is_said_with_its_line(String right, String wrong, String said) {
+    void an_error_is_reported_with_its_line(String right, String wrong, String message) {
         String line = GET.replace(right, wrong);
         assertThatThrownBy(() -> read(GET + "\n" + line))
                 .isInstanceOf(BadHistoryException.class)
                 .hasMessageStartingWith("f:2: ")
-                .hasMessageContaining(said)
+                .hasMessageContaining(message)
                 .hasMessageNotContaining("\n");
     }
 
@@ -104,7 +104,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void it_may_be_saved_by_any_editor() throws Exception {
+    void a_file_may_have_a_bom_and_crlf() throws Exception {
         String text = "\uFEFF" + (GET + "\r\n").repeat(2).replace('\'', '"');
         for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
             assertThat(HistoryFile.read(new ByteArrayInputStream(text.getBytes(charset)), "f"))
@@ -113,7 +113,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void other_letters_than_utf_8_are_named_with_their_line() {
+    void invalid_utf_8_is_reported_with_its_line() {
         byte[] second =
                 (GET.replace('\'', '"') + "\n" + GET.replace("'k'", "'ü'")).getBytes(ISO_8859_1);
         assertThatThrownBy(() -> HistoryFile.read(new ByteArrayInputStream(second), "f"))

@@ -27,7 +27,7 @@ class RandomHistoriesTest {
     }
 
     @Test
-    void it_agrees_with_the_definition() {
+    void the_checker_agrees_with_the_definition() {
         int bad = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
@@ -54,7 +54,7 @@ class RandomHistoriesTest {
      * definition.
      */
     @Test
-    void it_agrees_with_the_definition_where_the_unknown_must_be_counted() {
+    void the_checker_agrees_with_the_definition_where_unknown_outcomes_must_be_counted() {
         int bad = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
@@ -66,27 +66,27 @@ class RandomHistoriesTest {
                     random.nextInt(90),
                     300);
             List<Operation> drawn = busy.draw(random, 5 + random.nextInt(4));
-            List<Operation> history = busy.withOtherAnswers(random, drawn, 0, random.nextInt(4));
+            List<Operation> history = busy.withChangedResults(random, drawn, 0, random.nextInt(4));
             boolean linearizable = BruteForce.linearizable(history);
             bad += linearizable ? 0 : 1;
             assertThat(LinearizationSearch.findViolation(KeyHistory.of(history), Budget.standard()) == null)
                     .as(history::toString)
                     .isEqualTo(linearizable);
-            assertThat(explained(history, Effort.ALL))
+            assertThat(findsLinearization(history, Effort.ALL))
                     .as(() -> "all of " + history)
                     .isEqualTo(linearizable);
             if (linearizable) {
-                assertThat(explained(history, Effort.TOO_MUCH))
+                assertThat(findsLinearization(history, Effort.TOO_MUCH))
                         .as(history::toString)
                         .isTrue();
-                assertThat(explained(history, Effort.BY_WEIGHT))
+                assertThat(findsLinearization(history, Effort.BY_WEIGHT))
                         .as(history::toString)
                         .isTrue();
             } else {
-                assertThat(explained(history, Effort.MORE_HELPED))
+                assertThat(findsLinearization(history, Effort.MORE_HELPED))
                         .as(history::toString)
                         .isFalse();
-                assertThat(explained(history, Effort.LIGHTEST))
+                assertThat(findsLinearization(history, Effort.LIGHTEST))
                         .as(history::toString)
                         .isFalse();
             }
@@ -94,12 +94,12 @@ class RandomHistoriesTest {
         assertThat(bad).as("histories of both kinds").isBetween(HISTORIES / 10, HISTORIES / 2);
     }
 
-    private static boolean explained(List<Operation> history, Effort effort) {
+    private static boolean findsLinearization(List<Operation> history, Effort effort) {
         return new LinearizationSearch(KeyHistory.of(history), effort, Budget.standard()).findViolation() == null;
     }
 
     @Test
-    void what_it_names_is_the_first_return_that_the_definition_cannot_explain() {
+    void the_reported_operation_is_the_first_return_that_cannot_be_linearized() {
         for (int seed = 0; seed < HISTORIES / 10; seed++) {
             Random random = new Random(seed);
             List<Operation> history = small(random).draw(random, "k", 1 + random.nextInt(8));
@@ -140,7 +140,7 @@ class RandomHistoriesTest {
 
     @Test
     @Tag("slow")
-    void a_large_history_of_many_keys_is_judged() {
+    void a_large_history_of_many_keys_gets_a_verdict() {
         Random random = new Random(1);
         RandomHistories histories = new RandomHistories(15, 0, 1, 60);
         List<Operation> all = new ArrayList<>();
@@ -152,7 +152,7 @@ class RandomHistoriesTest {
 
     @Test
     @Tag("slow")
-    void a_large_history_of_one_key_is_judged_good_or_bad() {
+    void a_large_history_of_one_key_gets_a_verdict_whether_good_or_bad() {
         Random random = new Random(2);
         List<Operation> all = new RandomHistories(15, 0, 1, 60).draw(random, "k", LARGE);
         assertThat(Linearizability.check(all)).isEmpty();
@@ -180,7 +180,7 @@ class RandomHistoriesTest {
 
     @Test
     @Tag("slow")
-    void a_large_history_of_few_values_and_many_unknown_outcomes_is_judged() {
+    void a_large_history_of_few_values_and_many_unknown_outcomes_gets_a_verdict() {
         Random random = new Random(0);
         BusyHistories busy = new BusyHistories(10, 5, 20, 60, 30, 300);
         List<Operation> all = busy.draw(random, LARGE);
@@ -190,13 +190,13 @@ class RandomHistoriesTest {
     /** Borderline histories, which neither a bounded search proves nor a search without counts refutes. */
     @Test
     @Tag("slow")
-    void histories_that_the_unknown_hardly_explains_or_hardly_not_are_judged() {
+    void borderline_histories_get_a_verdict() {
         BusyHistories busy = new BusyHistories(10, 5, 5, 60, 30, 300);
         int bad = 0;
         for (int seed = 0; seed < 3; seed++) {
             Random random = new Random(seed);
             List<Operation> drawn = busy.draw(random, 1_000);
-            List<Operation> history = busy.withOtherAnswers(random, drawn, 500, 100 + 40 * seed);
+            List<Operation> history = busy.withChangedResults(random, drawn, 500, 100 + 40 * seed);
             KeyHistory key = KeyHistory.of(history);
             bad += LinearizationSearch.findViolation(key, Budget.standard()) == null ? 0 : 1;
         }
