@@ -1,7 +1,7 @@
 package io.ringkv.simulation;
 
 import io.ringkv.simulation.gossip.GossipMeasurement;
-import io.ringkv.simulation.scale.ScaleMeasure;
+import io.ringkv.simulation.scale.ScaleMeasurement;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ final class ScaleOptions {
 
     void run(@Nullable String seed, @Nullable String nodes, long seconds, PrintStream out) {
         if (scale) {
-            out.println(ScaleMeasure.take(
+            out.println(ScaleMeasurement.measure(
                     nodes == null
                             ? 1000
                             : (int) OptionNumber.parse("--nodes", nodes, 4, SCALE_NODES_MAX)));

@@ -3,7 +3,7 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.simulation.gossip.GossipMeasurement;
-import io.ringkv.simulation.scale.ScaleMeasure;
+import io.ringkv.simulation.scale.ScaleMeasurement;
 
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,7 @@ class MeasuresTest {
 
     @Test
     void a_death_is_one_entry_of_the_log_however_many_nodes_there_are() {
-        ScaleMeasure measure = ScaleMeasure.take(20);
+        ScaleMeasurement measure = ScaleMeasurement.measure(20);
         assertThat(measure.entries()).isEqualTo(1);
         assertThat(measure.entryBytes()).isLessThan(100_000);
         assertThat(measure.viewBytes()).isGreaterThan(measure.pushBytes());

@@ -32,7 +32,7 @@ final class ScriptedNodes implements Network {
 
     private final int size;
     private final CoordinatorCore core;
-    private final OwnLog log = new OwnLog();
+    private final CountingLog log = new CountingLog();
     private final Deque<Runnable> arrived = new ArrayDeque<>();
     private final List<Integer> pushes = new ArrayList<>();
     private final Map<Integer, Boolean> gone = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ final class ScriptedNodes implements Network {
         heartbeats();
         heartbeats();
         tick();
-        active();
+        reportActive();
     }
 
     View view() {
@@ -130,7 +130,7 @@ final class ScriptedNodes implements Network {
     }
 
     /** Lets every primary report that it is active in its slots. */
-    void active() {
+    void reportActive() {
         Map<String, SlotTerms> byPrimary = new LinkedHashMap<>();
         for (View.Share share : view().shares()) {
             SlotTerms terms =
@@ -166,16 +166,16 @@ final class ScriptedNodes implements Network {
 
     private void request(int node, Request.Builder request) {
         core.request(now, node, ++sequences, request.build());
-        turn();
+        runUntilIdle();
     }
 
     private void tick() {
         core.tick(now);
-        turn();
+        runUntilIdle();
     }
 
     /** Runs event loop turns until the last event has no more consequences. */
-    private void turn() {
+    private void runUntilIdle() {
         core.endTurn(now);
         byte[] entry = log.next();
         while (entry != null || !arrived.isEmpty()) {

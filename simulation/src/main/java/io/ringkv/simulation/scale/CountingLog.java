@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** The log of a single coordinator. It accepts every entry, and counts the bytes. */
-final class OwnLog implements MetadataLog {
+final class CountingLog implements MetadataLog {
     private final Deque<byte[]> appended = new ArrayDeque<>();
     private final List<Integer> sizes = new ArrayList<>();
 

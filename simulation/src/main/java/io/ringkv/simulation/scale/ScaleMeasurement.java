@@ -17,7 +17,7 @@ import java.util.Locale;
  * @param entryBytes the size of all these entries
  * @param deathMillis the coordinator's time from the last heartbeat of the dead node to the push, with one subscriber
  */
-public record ScaleMeasure(
+public record ScaleMeasurement(
         int nodes,
         int viewBytes,
         int ranges,
@@ -31,25 +31,25 @@ public record ScaleMeasure(
     private static final double MICRO = 1e3;
     private static final long MILLI = 1_000_000L;
 
-    public static ScaleMeasure take(int size) {
+    public static ScaleMeasurement measure(int size) {
         ScriptedNodes cluster = new ScriptedNodes(size);
         cluster.seconds(10);
         cluster.subscribe(1);
         int viewBytes = ViewCodec.encode(cluster.view()).length;
         int ranges = cluster.view().shares().size();
         int heartbeatBytes = cluster.heartbeatBytes();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         for (int i = 0; i < ROUNDS; i++) {
             cluster.heartbeats();
         }
-        double micros = (System.nanoTime() - began) / MICRO / ROUNDS / size;
+        double micros = (System.nanoTime() - startedAt) / MICRO / ROUNDS / size;
         cluster.takePushes();
         cluster.takeEntries();
         long death = System.nanoTime();
         cluster.die(size);
         long deathMillis = (System.nanoTime() - death) / MILLI;
         List<Integer> entries = cluster.takeEntries();
-        return new ScaleMeasure(
+        return new ScaleMeasurement(
                 size,
                 viewBytes,
                 ranges,
