@@ -147,7 +147,7 @@ public final class Simulation {
         this.cluster = new SimCluster(world, settings, network, invariants, this::trace);
         this.convergence = new Convergence(settings, cluster);
         this.faults = new FaultInjector(world, settings, network, cluster, this::trace);
-        WorkloadSettings workload = settings.ofClients();
+        WorkloadSettings workload = settings.effectiveWorkload();
         for (int i = 0; i < workload.clients(); i++) {
             SimHost host =
                     new SimHost(world, "client" + i, 1, settings.cluster().driftPpm());
@@ -155,7 +155,7 @@ public final class Simulation {
             RequestSender sender = i % 2 == 0
                     ? new LibrarySender(host, network, cluster, random.split())
                     : new RandomNodeSender(
-                            host, network, cluster, workload.againPercent(), random.split());
+                            host, network, cluster, workload.duplicatePercent(), random.split());
             SimClient client =
                     new SimClient(i, world, sender, random, workload, this::record, this::record);
             host.boot(sender);
@@ -201,7 +201,7 @@ public final class Simulation {
             SplittableRandom random = world.stream("moves" + i);
             RequestSender sender = switch (i % 3) {
                 case 0 -> new LibrarySender(host, network, cluster, random);
-                case 1 -> new RandomNodeSender(host, network, cluster, workload.againPercent(), random);
+                case 1 -> new RandomNodeSender(host, network, cluster, workload.duplicatePercent(), random);
                 default -> new RespAsker(host, network, cluster.nodes(), random);
             };
             transferClients.add(new SimTransferClient(

@@ -50,7 +50,7 @@ class KeptCopyScenarioTest {
                 usual.syncNanosMax(),
                 usual.driftPpm(),
                 usual.clockAheadMs(),
-                usual.sweepNanos(),
+                usual.scrubNanos(),
                 usual.coordinators(),
                 usual.leaseNanos(),
                 usual.slots(),

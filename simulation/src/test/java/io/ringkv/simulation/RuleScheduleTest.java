@@ -105,7 +105,7 @@ class RuleScheduleTest {
             return quiet.cluster(Hunt.withOneClockBehind(quiet.cluster()));
         }
         return rule == Rule.D1 || rule == Rule.D2
-                ? quiet.cluster(quiet.cluster().sessions(4 * PURGE_NANOS))
+                ? quiet.cluster(quiet.cluster().withSessionLife(4 * PURGE_NANOS))
                 : quiet;
     }
 

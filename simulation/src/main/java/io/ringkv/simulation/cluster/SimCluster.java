@@ -186,7 +186,7 @@ public final class SimCluster {
 
     private Housekeeping housekeeping() {
         long sessionLife = settings.cluster().sessionLifeNanos();
-        return new Housekeeping(sessionLife, sessionLife / 4, settings.sweepNanos());
+        return new Housekeeping(sessionLife, sessionLife / 4, settings.scrubNanos());
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * @param syncNanosMax the maximum duration of one disk sync
  * @param driftPpm the largest error of a clock's rate, fast or slow
  * @param clockAheadMs how far the first node's wall clock runs ahead of all others; negative if it is behind
- * @param sweepNanos the period in which nodes scrub all slots, by comparing their replicas
+ * @param scrubNanos the period in which nodes scrub all slots, by comparing their replicas
  * @param coordinators the number of coordinators that keep the metadata log
  * @param leaseNanos the length of read leases; 0 to confirm each read with a majority
  * @param slots the number of slots, a power of two; each slot costs simulation time, and the keys use only a few
@@ -32,14 +32,14 @@ public record ClusterSettings(
         long syncNanosMax,
         int driftPpm,
         long clockAheadMs,
-        long sweepNanos,
+        long scrubNanos,
         int coordinators,
         long leaseNanos,
         int slots,
         StoreLimit storeLimit) {
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
-    static final long SELDOM = 86_400 * SECOND;
+    static final long LONGER_THAN_A_RUN = 86_400 * SECOND;
     /** With fewer slots, a node may have none. */
     public static final int SLOTS_MIN = 64;
 
@@ -53,7 +53,7 @@ public record ClusterSettings(
                 (1 + random.nextInt(10)) * MS,
                 random.nextInt(2_000),
                 random.nextInt(3) == 0 ? random.nextLong(3_600_000) : 0,
-                random.nextInt(3) == 0 ? (5 + random.nextInt(20)) * SECOND : SELDOM,
+                random.nextInt(3) == 0 ? (5 + random.nextInt(20)) * SECOND : LONGER_THAN_A_RUN,
                 1,
                 0,
                 random.nextInt(16) == 0 ? Slots.COUNT : SLOTS_MIN << random.nextInt(6),
@@ -83,7 +83,7 @@ public record ClusterSettings(
         return with(nodes, replicas, sessionLifeNanos, coordinators, nanos, slots, storeLimit);
     }
 
-    public ClusterSettings sessions(long lifeNanos) {
+    public ClusterSettings withSessionLife(long lifeNanos) {
         return with(nodes, replicas, lifeNanos, coordinators, leaseNanos, slots, storeLimit);
     }
 
@@ -103,7 +103,7 @@ public record ClusterSettings(
                 syncNanosMax,
                 driftPpm,
                 -millis,
-                sweepNanos,
+                scrubNanos,
                 coordinators,
                 leaseNanos,
                 slots,
@@ -127,7 +127,7 @@ public record ClusterSettings(
                 syncNanosMax,
                 driftPpm,
                 clockAheadMs,
-                sweepNanos,
+                scrubNanos,
                 newCoordinators,
                 newLeaseNanos,
                 newSlots,
@@ -176,6 +176,6 @@ public record ClusterSettings(
                         ? ""
                         : ", " + storeLimit.eviction().optionName() + " above "
                                 + storeLimit.bytesMax() + " B")
-                + (sweepNanos == SELDOM ? "" : ", a scrub every " + sweepNanos / SECOND + " s");
+                + (scrubNanos == LONGER_THAN_A_RUN ? "" : ", a scrub every " + scrubNanos / SECOND + " s");
     }
 }

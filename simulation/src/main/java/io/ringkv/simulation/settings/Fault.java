@@ -90,7 +90,7 @@ public enum Fault {
     }
 
     /** Whether the fault needs several coordinators. */
-    boolean ofGroups() {
+    boolean needsCoordinatorGroup() {
         return this == COORDINATOR_CUT || this == COORDINATOR_MEMBERS;
     }
 

@@ -22,7 +22,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     static FaultSettings draw(SplittableRandom random, int replicas, boolean survivesPowerCut) {
         Map<Fault, Long> meanNanos = new EnumMap<>(Fault.class);
         for (Fault fault : Fault.values()) {
-            if (fault.isRare() || fault.ofGroups()) {
+            if (fault.isRare() || fault.needsCoordinatorGroup()) {
                 continue;
             }
             // Moves are slow to simulate, and would hide other faults, so two of three runs have
@@ -30,7 +30,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
             boolean happens = random.nextInt(3) == 0 == fault.movesData();
             int seconds =
                     fault.toSeconds == 0 ? 0 : random.nextInt(fault.fromSeconds, fault.toSeconds);
-            if (happens && isSurvived(fault, replicas, survivesPowerCut)) {
+            if (happens && isSurvivable(fault, replicas, survivesPowerCut)) {
                 meanNanos.put(fault, seconds * SECOND);
             }
         }
@@ -46,7 +46,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
         for (Fault fault : Fault.values()) {
             if (fault.isRare() && random.nextInt(6) == 0) {
                 long mean = random.nextInt(fault.fromSeconds, fault.toSeconds) * SECOND;
-                if (isSurvived(fault, replicas, true)) {
+                if (isSurvivable(fault, replicas, true)) {
                     more.put(fault, mean);
                 }
             }
@@ -55,7 +55,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     }
 
     /** Adds the faults that need several coordinators, each in two of three runs. */
-    FaultSettings inGroup(SplittableRandom random) {
+    FaultSettings withGroupFaults(SplittableRandom random) {
         Map<Fault, Long> more = new EnumMap<>(Fault.class);
         more.putAll(meanNanos);
         for (Fault fault : List.of(Fault.COORDINATOR_CUT, Fault.COORDINATOR_MEMBERS)) {
@@ -68,19 +68,19 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     }
 
     /** Returns the settings without faults that need several coordinators. */
-    FaultSettings ofOneCoordinator() {
+    FaultSettings withoutGroupFaults() {
         return only(
-                meanNanos.keySet().stream().filter(fault -> !fault.ofGroups()).toList());
+                meanNanos.keySet().stream().filter(fault -> !fault.needsCoordinatorGroup()).toList());
     }
 
     /** Returns the settings without faults that the cluster does not guarantee to survive. */
-    FaultSettings survived(int replicas, boolean survivesPowerCut) {
+    FaultSettings survivable(int replicas, boolean survivesPowerCut) {
         return only(meanNanos.keySet().stream()
-                .filter(fault -> isSurvived(fault, replicas, survivesPowerCut))
+                .filter(fault -> isSurvivable(fault, replicas, survivesPowerCut))
                 .toList());
     }
 
-    private static boolean isSurvived(Fault fault, int replicas, boolean survivesPowerCut) {
+    private static boolean isSurvivable(Fault fault, int replicas, boolean survivesPowerCut) {
         return switch (fault) {
             case WIPE, WIPE_MAJORITY, OLD_COPY, REMOVE -> replicas >= 3;
             case POWER, ALL_POWER, SYNC_ERROR -> survivesPowerCut;
@@ -100,7 +100,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     }
 
     /** Returns settings with exactly these kinds of faults, at nearly their highest rates. */
-    FaultSettings often(SplittableRandom random, Collection<Fault> kinds) {
+    FaultSettings frequent(SplittableRandom random, Collection<Fault> kinds) {
         Map<Fault, Long> means = new EnumMap<>(Fault.class);
         kinds.forEach(fault ->
                 means.put(fault, (fault.fromSeconds + random.nextInt(fault.fromSeconds)) * SECOND));
@@ -111,7 +111,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
      * Returns settings with three times as many faults. A disabled safety rule causes violations mostly where faults
      * overlap.
      */
-    FaultSettings oftener() {
+    FaultSettings withTripledRates() {
         Map<Fault, Long> shorter = new EnumMap<>(Fault.class);
         meanNanos.forEach((fault, mean) -> shorter.put(fault, mean / 3));
         return new FaultSettings(shorter, appendPercent);

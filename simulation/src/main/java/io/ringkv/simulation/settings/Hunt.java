@@ -39,31 +39,31 @@ public record Hunt(SimSettings drawn, SplittableRandom random) {
                     G3,
                     G4,
                     G5,
-                    G7 -> drawn.faults(drawn.faults().oftener());
+                    G7 -> drawn.faults(drawn.faults().withTripledRates());
             // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))
-                        .faults(drawn.faults().oftener());
+                        .faults(drawn.faults().withTripledRates());
             // Slots are handed off to the node whose clock is behind, and back.
             case G6 ->
                 drawn.cluster(withOneClockBehind(drawn.cluster())
                                 .withSlots(ClusterSettings.SLOTS_MIN))
-                        .faults(drawn.faults().often(random.split(), List.of(Fault.STOP)));
+                        .faults(drawn.faults().frequent(random.split(), List.of(Fault.STOP)));
             // The node that forgot the next term must contact the old primary first. Any other node
             // would inform the primary of that term.
-            case E3 -> amongThree(Fault.SPLIT);
+            case E3 -> onThreeNodes(Fault.SPLIT);
             // The old primary contacts a replica that already knows the next term, and learns of
             // the term a moment later.
-            case E4, Q1_LEFT -> amongThree(Fault.APART);
+            case E4, Q1_LEFT -> onThreeNodes(Fault.APART);
             // The same, but clients send conditional writes that fail against the stale state. A
             // request with an id would count as a write.
-            case I4 -> amongThree(Fault.APART).workload(mostConditionsFail());
+            case I4 -> onThreeNodes(Fault.APART).workload(mostConditionsFail());
             // The next write of a key replaces a leftover value, but not the row of a request id
             // while that row is kept.
             case T8 ->
-                amongThree(Fault.CUT, Fault.APART)
+                onThreeNodes(Fault.CUT, Fault.APART)
                         .workload(drawn.workload().ids(100))
-                        .cluster(drawn.cluster().sized(3, 3).sessions(ClusterSettings.SELDOM));
+                        .cluster(drawn.cluster().sized(3, 3).withSessionLife(ClusterSettings.LONGER_THAN_A_RUN));
         };
     }
 
@@ -73,13 +73,13 @@ public record Hunt(SimSettings drawn, SplittableRandom random) {
      */
     public static ClusterSettings withOneClockBehind(ClusterSettings cluster) {
         return cluster.sized(2, 2)
-                .sessions(4 * CLOCK_BEHIND_MS * 1_000_000)
+                .withSessionLife(4 * CLOCK_BEHIND_MS * 1_000_000)
                 .withClockBehind(CLOCK_BEHIND_MS);
     }
 
     /** Uses three nodes. With more, most replica sets would lack one of the three nodes that the scenario involves. */
-    private SimSettings amongThree(Fault... kinds) {
-        return drawn.sized(3, 3).faults(drawn.faults().often(random.split(), List.of(kinds)));
+    private SimSettings onThreeNodes(Fault... kinds) {
+        return drawn.sized(3, 3).faults(drawn.faults().frequent(random.split(), List.of(kinds)));
     }
 
     private WorkloadSettings mostConditionsFail() {

@@ -25,7 +25,7 @@ public record SimSettings(
         long seconds,
         Rules rules) {
     /** Half of all runs have one coordinator, as most clusters do. */
-    private static final int[] GROUPS = {1, 1, 1, 3, 3, 5};
+    private static final int[] COORDINATOR_COUNTS = {1, 1, 1, 3, 3, 5};
 
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
@@ -41,40 +41,40 @@ public record SimSettings(
         SimSettings drawn =
                 new SimSettings(seed, cluster, network, workload, faults, seconds, rules);
         Rule leftOut = rules.leftOut();
-        long leaseNanos = apart(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
+        long leaseNanos = separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
         return leftOut == null
                 ? drawn.cluster(cluster.withLeases(leaseNanos).withStoreLimit(storeLimit(seed)))
-                        .faults(faults.withRare(apart(seed, 3), cluster.replicas()))
-                        .coordinators(GROUPS[group(seed).nextInt(GROUPS.length)])
+                        .faults(faults.withRare(separateStream(seed, 3), cluster.replicas()))
+                        .coordinators(COORDINATOR_COUNTS[coordinatorStream(seed).nextInt(COORDINATOR_COUNTS.length)])
                 : new Hunt(drawn, random.split()).without(leftOut);
     }
 
     /** In one run of six, the store limit is too small for all keys. */
     private static StoreLimit storeLimit(long seed) {
-        SplittableRandom random = apart(seed, 5);
+        SplittableRandom random = separateStream(seed, 5);
         return random.nextInt(6) == 0
                 ? new StoreLimit(50 + random.nextInt(250), Eviction.ALLKEYS_LRU)
                 : StoreLimit.NONE;
     }
 
-    private static SplittableRandom group(long seed) {
-        return apart(seed, 2);
+    private static SplittableRandom coordinatorStream(long seed) {
+        return separateStream(seed, 2);
     }
 
     /** Returns a separate random stream, so that adding a setting leaves all other random choices unchanged. */
-    private static SplittableRandom apart(long seed, int number) {
+    private static SplittableRandom separateStream(long seed, int number) {
         return new SplittableRandom(seed * 0x9E3779B97F4A7C15L + number);
     }
 
     /** Sets the number of coordinators, and the faults that need several of them. */
     public SimSettings coordinators(int count) {
-        SplittableRandom random = group(seed).split();
+        SplittableRandom random = coordinatorStream(seed).split();
         return new SimSettings(
                 seed,
                 cluster.withCoordinators(count),
                 network,
                 workload,
-                count == 1 ? faults.ofOneCoordinator() : faults.inGroup(random),
+                count == 1 ? faults.withoutGroupFaults() : faults.withGroupFaults(random),
                 seconds,
                 rules);
     }
@@ -92,7 +92,7 @@ public record SimSettings(
                         5 * MS,
                         1_000,
                         3_600_000,
-                        ClusterSettings.SELDOM,
+                        ClusterSettings.LONGER_THAN_A_RUN,
                         1,
                         0,
                         Slots.COUNT,
@@ -129,7 +129,7 @@ public record SimSettings(
      */
     public SimSettings sized(int nodes, int replicas) {
         ClusterSettings other = cluster.sized(nodes, replicas);
-        return cluster(other).faults(faults.survived(other.replicas(), other.survivesPowerCut()));
+        return cluster(other).faults(faults.survivable(other.replicas(), other.survivesPowerCut()));
     }
 
     public SimSettings cluster(ClusterSettings newCluster) {
@@ -142,19 +142,19 @@ public record SimSettings(
     }
 
     /** Returns the scrub period. A run with a disabled rule has no scrubs, because they would repair the damage. */
-    public long sweepNanos() {
-        return compares() ? cluster.sweepNanos() : ClusterSettings.SELDOM;
+    public long scrubNanos() {
+        return comparesReplicas() ? cluster.scrubNanos() : ClusterSettings.LONGER_THAN_A_RUN;
     }
 
     /**
      * Returns the clients' settings. With a disabled rule, no read triggers a replica comparison, for the same reason.
      */
-    public WorkloadSettings ofClients() {
-        return compares() ? workload : workload.withoutChecks();
+    public WorkloadSettings effectiveWorkload() {
+        return comparesReplicas() ? workload : workload.withoutReadsAtAll();
     }
 
     /** Whether replicas are compared: if no rule is disabled, or if the disabled rule is about that comparison. */
-    private boolean compares() {
+    private boolean comparesReplicas() {
         return rules.areAll() || !rules.keep(Rule.B2);
     }
 

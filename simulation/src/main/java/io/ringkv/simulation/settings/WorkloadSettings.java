@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
  *
  * @param hotPercent the percentage of clients that use the same key in a round
  * @param idPercent the percentage of writes with a request id; these are retried after an unknown outcome
- * @param againPercent the percentage of those writes that are delivered once more after their reply
+ * @param duplicatePercent the percentage of those writes that are delivered once more after their reply
  * @param allPercent the percentage of gets at level {@code all}
  */
 public record WorkloadSettings(
@@ -19,7 +19,7 @@ public record WorkloadSettings(
         int putPercent,
         int casPercent,
         int idPercent,
-        int againPercent,
+        int duplicatePercent,
         int allPercent) {
     static WorkloadSettings draw(SplittableRandom random) {
         int get = 20 + random.nextInt(40);
@@ -47,7 +47,7 @@ public record WorkloadSettings(
                 putPercent,
                 casPercent,
                 idPercent,
-                againPercent,
+                duplicatePercent,
                 allPercent);
     }
 
@@ -62,7 +62,7 @@ public record WorkloadSettings(
                 newPutPercent,
                 newCasPercent,
                 idPercent,
-                againPercent,
+                duplicatePercent,
                 allPercent);
     }
 
@@ -77,12 +77,12 @@ public record WorkloadSettings(
                 putPercent,
                 casPercent,
                 newIdPercent,
-                againPercent,
+                duplicatePercent,
                 allPercent);
     }
 
     /** Returns settings without reads at level {@code all}, which make the primary compare the slot's replicas. */
-    WorkloadSettings withoutChecks() {
+    WorkloadSettings withoutReadsAtAll() {
         return new WorkloadSettings(
                 clients,
                 keys,
@@ -92,7 +92,7 @@ public record WorkloadSettings(
                 putPercent,
                 casPercent,
                 idPercent,
-                againPercent,
+                duplicatePercent,
                 0);
     }
 
@@ -107,7 +107,7 @@ public record WorkloadSettings(
                 + " % on one key at a time; get " + getPercent + " %, put " + putPercent
                 + " %, cas "
                 + casPercent + " %, delete " + deletePercent() + " %; " + idPercent
-                + " % of writes with a request id, " + againPercent
+                + " % of writes with a request id, " + duplicatePercent
                 + " % of those delivered again; "
                 + allPercent + " % of gets at level all";
     }

@@ -26,7 +26,7 @@ class SimSettingsTest {
             SimSettings drawn = SimSettings.draw(seed, 60, Rules.ALL);
             inGroups += drawn.faults().has(Fault.COORDINATOR_MEMBERS) ? 1 : 0;
             FaultSettings faults = drawn.coordinators(1).faults();
-            assertThat(faults.meanNanos().keySet()).noneMatch(Fault::ofGroups);
+            assertThat(faults.meanNanos().keySet()).noneMatch(Fault::needsCoordinatorGroup);
         }
         assertThat(inGroups).as("seeds that have a group, and lose one of it").isPositive();
     }
