@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 class HuntTest {
     @ParameterizedTest
     @EnumSource
-    void a_hunt_leaves_to_chance_what_happens_and_draws_the_same_again_from_the_same_seed(
+    void hunt_settings_vary_between_seeds_and_are_deterministic_for_a_seed(
             Rule rule) {
         assertThat(hunting(7, rule)).hasToString(hunting(7, rule).toString());
         assertThat(LongStream.range(0, 20).mapToObj(seed -> hunting(seed, rule).workload()))
@@ -31,7 +31,7 @@ class HuntTest {
 
     @ParameterizedTest
     @EnumSource
-    void clients_of_a_hunt_do_no_more_than_everything(Rule rule) {
+    void the_operation_mix_of_a_hunt_does_not_exceed_100_percent(Rule rule) {
         assertThat(LongStream.range(0, 1_000)
                         .map(seed -> hunting(seed, rule).workload().deletePercent()))
                 .allMatch(deletes -> deletes >= 0);
@@ -39,7 +39,7 @@ class HuntTest {
 
     @ParameterizedTest
     @EnumSource(names = {"APART", "SPLIT", "RELOCATE"})
-    void what_is_rare_happens_to_a_seed_of_six_that_hunts_for_nothing(Fault fault) {
+    void each_rare_fault_is_in_one_of_six_ordinary_runs(Fault fault) {
         assertThat(LongStream.range(0, 1_200)
                         .mapToObj(seed -> SimSettings.draw(seed, 60, Rules.ALL).faults())
                         .filter(faults -> faults.has(fault))
@@ -49,7 +49,7 @@ class HuntTest {
 
     /** With fewer than three replicas, the lost disk may have been half of them. */
     @Test
-    void nodes_are_removed_where_three_copies_are_kept() {
+    void nodes_are_removed_only_with_three_replicas() {
         assertThat(LongStream.range(0, 1_200)
                         .mapToObj(seed -> SimSettings.draw(seed, 60, Rules.ALL))
                         .filter(settings -> settings.faults().has(Fault.REMOVE)))

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SimSettingsTest {
     @Test
-    void with_two_copies_no_disk_is_lost_whatever_the_seed_drew() {
+    void with_two_replicas_no_disk_is_lost_whatever_the_seed_drew() {
         int lost = 0;
         for (long seed = 1; seed <= 50; seed++) {
             SimSettings drawn = SimSettings.draw(seed, 60, Rules.ALL);
@@ -20,7 +20,7 @@ class SimSettingsTest {
     }
 
     @Test
-    void one_coordinator_does_not_meet_what_only_several_do() {
+    void a_single_coordinator_gets_no_faults_that_need_a_group() {
         int inGroups = 0;
         for (long seed = 1; seed <= 50; seed++) {
             SimSettings drawn = SimSettings.draw(seed, 60, Rules.ALL);
