@@ -16,14 +16,14 @@ class CutsTest {
     private final Cuts cuts = new Cuts(Runnable::run);
 
     @Test
-    void a_cut_is_of_one_direction() {
+    void a_cut_blocks_one_direction() {
         cuts.cut(one, other);
         assertThat(cuts.isCut(one, other)).isTrue();
         assertThat(cuts.isCut(other, one)).isFalse();
     }
 
     @Test
-    void two_that_are_healed_get_what_waited_for_them_in_its_order_and_others_wait_on() {
+    void healing_a_link_releases_only_its_messages_in_order() {
         cuts.cutApart(one, other);
         cuts.cutApart(one, third);
         cuts.hold(one, other, () -> passed.add("first"));

@@ -64,10 +64,10 @@ class SimLogTest extends MetadataLogContract {
     }
 
     /** Returns a leading core that has appended one entry with this outcome, and then one that is committed. */
-    private RecordingCore afterOneOf(AppendFate fate) {
+    private RecordingCore afterOneOf(AppendFate outcome) {
         SimProcess process = start(member);
         seconds(1);
-        log.decide(entry -> fate);
+        log.decide(entry -> outcome);
         append(member, "first");
         log.decide(entry -> AppendFate.COMMITTED);
         seconds(0.02);
@@ -81,13 +81,13 @@ class SimLogTest extends MetadataLogContract {
     }
 
     @Test
-    void anAppendWhoseAnswerGotLostIsCommittedAllTheSame() {
+    void anAppendWhoseReplyWasLostIsStillCommitted() {
         assertThat(afterOneOf(AppendFate.FAILED_BUT_COMMITTED).events())
                 .containsExactly("leading", "failed", "first", "second");
     }
 
     @Test
-    void aLateAppendIsCommittedBehindWhatItsProposerDidNext() {
+    void aLateAppendIsCommittedAfterItsProposersNextAppend() {
         assertThat(afterOneOf(AppendFate.FAILED_AND_COMMITTED_LATER).events())
                 .containsExactly("leading", "failed", "second", "first");
     }
@@ -99,18 +99,18 @@ class SimLogTest extends MetadataLogContract {
     }
 
     @Test
-    void anEntryThatWasAppendedAgainBelowIsDeliveredTwice() {
+    void anEntryThatALowerLayerRetriedIsDeliveredTwice() {
         assertThat(afterOneOf(AppendFate.COMMITTED_TWICE).events())
                 .containsExactly("leading", "first", "first", "second");
     }
 
     @Test
-    void aLeaderThatIsDeposedWithAnAppendUnderWayIsToldAndRefusedUntilItLeadsAgain() {
-        List<String> told = afterOneOf(AppendFate.LEADER_LOST).events();
-        assertThat(told).startsWith("leading", "lost");
-        assertThat(told.subList(2, told.size())).contains("failed", "leading");
-        assertThat(told).doesNotContain("second");
-        assertThat(Collections.frequency(told, "first")).isLessThanOrEqualTo(1);
+    void aLeaderDeposedDuringAnAppendIsNotifiedAndRejectedUntilItLeadsAgain() {
+        List<String> events = afterOneOf(AppendFate.LEADER_LOST).events();
+        assertThat(events).startsWith("leading", "lost");
+        assertThat(events.subList(2, events.size())).contains("failed", "leading");
+        assertThat(events).doesNotContain("second");
+        assertThat(Collections.frequency(events, "first")).isLessThanOrEqualTo(1);
     }
 
     @Test
@@ -121,32 +121,32 @@ class SimLogTest extends MetadataLogContract {
             append(member, "e" + i);
         }
         seconds(1);
-        Set<Integer> heardAtFirst = new TreeSet<>();
+        Set<Integer> initialSizes = new TreeSet<>();
         for (int starts = 0; starts < 30; starts++) {
             host.kill();
             RecordingCore core = start(member).core();
-            heardAtFirst.add(core.state().size());
+            initialSizes.add(core.state().size());
             seconds(1);
             assertThat(core.events()).containsExactly("e0", "e1", "e2", "e3", "leading");
         }
-        assertThat(heardAtFirst).containsExactly(0, 1, 2, 3, 4);
+        assertThat(initialSizes).containsExactly(0, 1, 2, 3, 4);
     }
 
     /** Random append outcomes, lost leaders and killed processes, with two proposals in flight most of the time. */
     @Test
-    void whateverTheSeedDrawsEveryStartReplaysTheSameAndNothingIsLostInSilence() {
-        Set<AppendFate> met = EnumSet.noneOf(AppendFate.class);
+    void everyRestartReplaysTheSameLogAndNoEntryIsLostSilently() {
+        Set<AppendFate> seen = EnumSet.noneOf(AppendFate.class);
         for (int seed = 1; seed <= 200; seed++) {
-            World chance = new World(seed);
-            SimHost machine = new SimHost(chance, "coordinator", 5000, 0);
+            World randomWorld = new World(seed);
+            SimHost machine = new SimHost(randomWorld, "coordinator", 5000, 0);
             SimLog unreliable =
-                    new SimLog(chance, SimSettings.draw(seed, 60, Rules.ALL), (from, to) -> false);
+                    new SimLog(randomWorld, SimSettings.draw(seed, 60, Rules.ALL), (from, to) -> false);
             SimLogMember only = unreliable.join(machine);
             List<String> appended = new ArrayList<>();
-            List<AppendFate> fates = new ArrayList<>();
+            List<AppendFate> outcomes = new ArrayList<>();
             unreliable.decide(entry -> {
-                fates.add(AppendFate.draw(chance.machines(), 30));
-                return fates.get(fates.size() - 1);
+                outcomes.add(AppendFate.draw(randomWorld.machines(), 30));
+                return outcomes.get(outcomes.size() - 1);
             });
             List<String> history = List.of();
             for (int starts = 0; starts < 4; starts++) {
@@ -156,21 +156,21 @@ class SimLogTest extends MetadataLogContract {
                         appended.add(starts + "." + i);
                         append(only, starts + "." + i);
                     }
-                    if (chance.machines().nextInt(20) == 0) {
+                    if (randomWorld.machines().nextInt(20) == 0) {
                         unreliable.loseLeader();
                     }
-                    chance.runUntil(chance.now() + chance.machines().nextLong(30_000_000L));
+                    randomWorld.runUntil(randomWorld.now() + randomWorld.machines().nextLong(30_000_000L));
                 }
-                chance.runUntil(chance.now() + chance.machines().nextLong(3 * SECOND));
+                randomWorld.runUntil(randomWorld.now() + randomWorld.machines().nextLong(3 * SECOND));
                 assertThat(core.state()).as("seed %d", seed).isSubsetOf(appended);
                 assertSameOrder(history, core.state());
                 history = core.state();
                 assertSilenceMeansCommitted(core, appended, starts);
-                met.addAll(fates);
+                seen.addAll(outcomes);
                 machine.kill();
             }
         }
-        assertThat(met).containsExactlyInAnyOrder(AppendFate.values());
+        assertThat(seen).containsExactlyInAnyOrder(AppendFate.values());
     }
 
     /** One list must be a prefix of the other: a lagging process has not received the rest yet. */
@@ -186,9 +186,9 @@ class SimLogTest extends MetadataLogContract {
                 .filter(entry -> entry.startsWith(starts + "."))
                 .filter(entry -> !core.state().contains(entry))
                 .count();
-        long excuses = core.events().stream()
+        long failureReports = core.events().stream()
                 .filter(what -> what.equals("failed") || what.equals("lost"))
                 .count();
-        assertThat(missing == 0 || excuses > 0).isTrue();
+        assertThat(missing == 0 || failureReports > 0).isTrue();
     }
 }
