@@ -219,15 +219,15 @@ public final class Simulation {
 
     private void record(Operation operation) {
         history.add(operation);
-        world.happened(operation.kind().name().hashCode() * 31L
+        world.addToFingerprint(operation.kind().name().hashCode() * 31L
                 + operation.status().name().hashCode());
-        world.happened(operation.called());
+        world.addToFingerprint(operation.called());
         trace(operation);
     }
 
     private void record(Addition addition) {
         additions.add(addition);
-        world.happened(addition.called());
+        world.addToFingerprint(addition.called());
         trace(addition);
     }
 

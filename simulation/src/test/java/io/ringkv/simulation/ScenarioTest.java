@@ -12,7 +12,7 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.simulation.world.AppendFate;
+import io.ringkv.simulation.world.AppendOutcome;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Test;
@@ -96,13 +96,13 @@ class ScenarioTest extends Scenario {
         script.waitFor("it to be down", () -> script.memberOf(node).state() == MemberState.DOWN);
         MetadataRecord upRecord = new MetadataRecord.MemberStateChanged(node.name(), MemberState.UP);
         List<LogEntry> lost = new ArrayList<>();
-        script.cluster().coordinators().log().decide(bytes -> {
+        script.cluster().coordinators().log().setOutcomes(bytes -> {
             LogEntry entry = LogEntry.decode(bytes);
             if (lost.size() == 3 || !entry.records().contains(upRecord)) {
-                return AppendFate.COMMITTED;
+                return AppendOutcome.COMMITTED;
             }
             lost.add(entry);
-            return AppendFate.FAILED_AND_LOST;
+            return AppendOutcome.FAILED_AND_LOST;
         });
         script.cluster().startNode(node, StoreHealth.WHOLE);
         script.waitFor("it to be up", () -> script.memberOf(node).state() == MemberState.UP);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.contract.RecordingCore;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.simulation.settings.SimSettings;
-import io.ringkv.simulation.world.AppendFate;
+import io.ringkv.simulation.world.AppendOutcome;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimLog;
 import io.ringkv.simulation.world.SimLogMember;
@@ -35,7 +35,7 @@ class SimLogGroupTest {
     private final Map<String, RecordingCore> cores = new TreeMap<>();
 
     SimLogGroupTest() {
-        log.decide(entry -> AppendFate.COMMITTED);
+        log.setOutcomes(entry -> AppendOutcome.COMMITTED);
         for (String name : List.of("c1", "c2", "c3")) {
             log.join(new SimHost(world, name, 5000, 0));
         }

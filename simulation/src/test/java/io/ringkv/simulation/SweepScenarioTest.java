@@ -227,7 +227,7 @@ class SweepScenarioTest extends Scenario {
         replicas.forEach(script.cluster()::kill);
         for (int i = 0; i < 2; i++) {
             SimDisk disk = script.cluster().disks().of(survivors.get(i));
-            disk.fallBack(SLOT, keys.get(i).getBytes(UTF_8), older.get(i));
+            disk.revertRow(SLOT, keys.get(i).getBytes(UTF_8), older.get(i));
         }
         survivors.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
         script.waitFor("them to serve", () -> survivors.stream().allMatch(script::serves));

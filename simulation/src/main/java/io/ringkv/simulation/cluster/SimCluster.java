@@ -84,7 +84,7 @@ public final class SimCluster {
         nodes.add(node);
         pulses.put(name, new SimHost(world, name, name + ".pulse", PORT, driftPpm));
         network.add(node);
-        node.whenTurned(core -> invariants.turnEnded(name, ((NodeCore) core).backlog()));
+        node.onTurnEnd(core -> invariants.turnEnded(name, ((NodeCore) core).backlog()));
         disks.add(
                 node,
                 new SimDisk(
@@ -93,7 +93,7 @@ public final class SimCluster {
                         settings,
                         (slot, key, row, synced) -> invariants.stored(
                                 new StoredRow(disks.voter(node), slot, key, Row.of(row), synced))));
-        disks.of(node).whenDistrusted(why -> {
+        disks.of(node).onCorruption(why -> {
             trace.accept(name + " ends: " + why);
             kill(node);
         });
@@ -140,7 +140,7 @@ public final class SimCluster {
                 disks.dataId(node),
                 incarnation(disk),
                 disk.lastRegistered(),
-                disk.judge(health),
+                disk.healthAtStart(health),
                 node.name(),
                 node.port(),
                 0,
@@ -251,11 +251,11 @@ public final class SimCluster {
 
     /** @param stopped runs once the process has exited gracefully */
     public void stop(SimHost node, Runnable stopped) {
-        long generation = node.life();
+        long generation = node.generation();
         // Everything that the process has sent still arrives, because a graceful shutdown closes
         // the connections last.
         Runnable gone = () -> world.after(200_000_000L, () -> {
-            if (node.life() == generation) {
+            if (node.generation() == generation) {
                 trace.accept(node.name() + " has left");
                 kill(node);
                 stopped.run();

@@ -72,7 +72,7 @@ public final class SimCoordinators {
         all.add(host);
         log.join(host);
         network.add(host);
-        host.whenTurned(core -> checkView(name, ((CoordinatorCore) core).view()));
+        host.onTurnEnd(core -> checkView(name, ((CoordinatorCore) core).view()));
     }
 
     /** Checks that an epoch has only one view, whichever coordinator adopts it, and however late. */

@@ -44,7 +44,7 @@ final class NetworkFaults {
     }
 
     boolean breakConnection(SplittableRandom random) {
-        network.breakOne(random);
+        network.breakRandomConnection(random);
         return true;
     }
 
@@ -81,8 +81,8 @@ final class NetworkFaults {
         }
         SimHost other = others.get(random.nextInt(others.size()));
         faultState.trace("cut " + one.name() + " and " + other.name() + " apart");
-        cuts.cutApart(one, other);
-        cluster.coordinators().all().forEach(to -> cuts.cutApart(one, to));
+        cuts.cutBothWays(one, other);
+        cluster.coordinators().all().forEach(to -> cuts.cutBothWays(one, to));
         world.after(FAILOVER_NANOS + randomDuration(random, PARTITION_NANOS_MAX), cuts::healAll);
         return true;
     }
@@ -100,8 +100,8 @@ final class NetworkFaults {
         SimHost switching = others.remove(random.nextInt(others.size()));
         others.addAll(cluster.coordinators().all());
         faultState.trace("cut off " + one.name() + " from all");
-        cuts.cutApart(one, switching);
-        others.forEach(other -> cuts.cutApart(one, other));
+        cuts.cutBothWays(one, switching);
+        others.forEach(other -> cuts.cutBothWays(one, other));
         world.after(FAILOVER_NANOS + randomDuration(random, SWITCH_NANOS_MAX), () -> {
             switchSides(random, switching, others);
             cuts.heal(one, switching);
@@ -114,7 +114,7 @@ final class NetworkFaults {
             return;
         }
         faultState.trace("cut off " + node.name() + " on the other side");
-        from.forEach(other -> cuts.cutApart(node, other));
+        from.forEach(other -> cuts.cutBothWays(node, other));
         if (node.running() && random.nextBoolean()) {
             nodes.crash(node, randomDuration(random, SWITCH_NANOS_MAX));
         }

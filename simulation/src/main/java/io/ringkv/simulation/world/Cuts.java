@@ -14,13 +14,13 @@ import java.util.function.Predicate;
 public final class Cuts {
     private record Held(String link, Runnable action) {}
 
-    private final Consumer<Runnable> later;
+    private final Consumer<Runnable> scheduler;
     private final Set<String> cut = new LinkedHashSet<>();
     private final List<Held> held = new ArrayList<>();
 
-    /** @param later schedules a held action shortly after its link was healed */
-    Cuts(Consumer<Runnable> later) {
-        this.later = later;
+    /** @param scheduler schedules a held action shortly after its link was healed */
+    Cuts(Consumer<Runnable> scheduler) {
+        this.scheduler = scheduler;
     }
 
     private static String link(SimHost from, SimHost to) {
@@ -33,7 +33,7 @@ public final class Cuts {
     }
 
     /** Cuts both directions between two hosts. */
-    public void cutApart(SimHost one, SimHost other) {
+    public void cutBothWays(SimHost one, SimHost other) {
         cut(one, other);
         cut(other, one);
     }
@@ -53,19 +53,19 @@ public final class Cuts {
 
     public void healAll() {
         cut.clear();
-        letGo(waiting -> true);
+        release(waiting -> true);
     }
 
     /** Heals both directions between two hosts. Other cuts stay. */
     public void heal(SimHost one, SimHost other) {
         List<String> both = List.of(link(one, other), link(other, one));
         both.forEach(cut::remove);
-        letGo(waiting -> both.contains(waiting.link));
+        release(waiting -> both.contains(waiting.link));
     }
 
-    private void letGo(Predicate<Held> which) {
+    private void release(Predicate<Held> which) {
         List<Held> free = held.stream().filter(which).toList();
         held.removeIf(which);
-        free.forEach(waiting -> later.accept(waiting.action));
+        free.forEach(waiting -> scheduler.accept(waiting.action));
     }
 }

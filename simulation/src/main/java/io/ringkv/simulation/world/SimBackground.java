@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
  * duration depends on the number of its cancellation checks.
  */
 public final class SimBackground implements Background {
-    private static final int ASKED_MAX = 200;
-    private static final long NANOS_OF_A_QUESTION = 25_000_000L;
+    private static final int CHECKS_MAX = 200;
+    private static final long NANOS_PER_CHECK = 25_000_000L;
 
     private final World world;
     private final SimHost host;
@@ -20,7 +20,7 @@ public final class SimBackground implements Background {
     public SimBackground(World world, SimHost host) {
         this.world = world;
         this.host = host;
-        this.random = world.stream("background of " + host.name() + " " + host.life());
+        this.random = world.stream("background of " + host.name() + " " + host.generation());
     }
 
     @Override
@@ -37,9 +37,9 @@ public final class SimBackground implements Background {
 
     private final class Running implements Core, Begun {
         private final Work work;
-        private final long life = host.life();
-        private int asked;
-        private boolean told;
+        private final long generation = host.generation();
+        private int cancellationChecks;
+        private boolean cancelled;
 
         Running(Work work) {
             this.work = work;
@@ -47,9 +47,9 @@ public final class SimBackground implements Background {
 
         /** Runs an action in a later event loop turn of the process, unless the process exits first. */
         void later(Runnable action) {
-            long delay = random.nextLong((1 + asked) * NANOS_OF_A_QUESTION);
+            long delay = random.nextLong((1 + cancellationChecks) * NANOS_PER_CHECK);
             world.after(delay, () -> {
-                if (host.life() == life) {
+                if (host.generation() == generation) {
                     host.deliver(actor -> action.run());
                 }
             });
@@ -62,20 +62,20 @@ public final class SimBackground implements Background {
 
         @Override
         public void end() {
-            told = true;
+            cancelled = true;
         }
 
         @Override
-        public void ask(Runnable question) {
-            if (told) {
+        public void ask(Runnable query) {
+            if (cancelled) {
                 throw new EndedException();
             }
-            question.run();
+            query.run();
         }
 
         @Override
         public boolean isOver() {
-            return told || ++asked > ASKED_MAX;
+            return cancelled || ++cancellationChecks > CHECKS_MAX;
         }
     }
 }

@@ -46,15 +46,15 @@ public final class SimDisk implements NodeDisk {
     private final List<Written> unsynced = new ArrayList<>();
     private final Stored stored;
     private @Nullable View view;
-    private @Nullable View lateView;
+    private @Nullable View delayedView;
     private Users users = Users.UNKNOWN;
     private long lastRegistered;
-    private boolean markedDoubtful;
+    private boolean markedSuspect;
     private boolean bootedBefore;
     private BooleanSupplier syncFails = () -> false;
-    private boolean condemned;
+    private boolean corruptionReported;
     private boolean damaged;
-    private Consumer<String> whenDistrusted = why -> {};
+    private Consumer<String> onCorruption = why -> {};
 
     /** @param stored receives each key's row, when it is written and when it is synced */
     public SimDisk(World world, SimHost host, SimSettings settings, Stored stored) {
@@ -133,7 +133,7 @@ public final class SimDisk implements NodeDisk {
         unsynced.clear();
         view = copy.view;
         lastRegistered = copy.lastRegistered;
-        markedDoubtful = false;
+        markedSuspect = false;
     }
 
     /** Puts a new disk into the same machine. */
@@ -144,7 +144,7 @@ public final class SimDisk implements NodeDisk {
         view = null;
         users = Users.UNKNOWN;
         lastRegistered = 0;
-        markedDoubtful = false;
+        markedSuspect = false;
         bootedBefore = false;
     }
 
@@ -189,11 +189,11 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void saveView(View next) {
-        long life = host.life();
+        long generation = host.generation();
         world.after(settings.syncNanos(world.network()), () -> {
-            if (host.life() == life && syncFails.getAsBoolean()) {
+            if (host.generation() == generation && syncFails.getAsBoolean()) {
                 syncFails = () -> false;
-            } else if (host.life() == life) {
+            } else if (host.generation() == generation) {
                 keepView(next);
                 host.deliver(actor -> ((DiskEvents) actor).viewSaved(host.clock(), next.epoch()));
             }
@@ -202,10 +202,10 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void saveUsers(Users next) {
-        long life = host.life();
+        long generation = host.generation();
         // A fixed time keeps the saves in their order.
         world.after(settings.cluster().syncNanosMax(), () -> {
-            if (host.life() == life) {
+            if (host.generation() == generation) {
                 users = next;
                 host.deliver(actor -> ((DiskEvents) actor).usersSaved(host.clock(), next));
             }
@@ -219,22 +219,22 @@ public final class SimDisk implements NodeDisk {
 
     /** With rule E3 disabled, promises need not survive a crash: the disk lags one view behind. */
     private void keepView(View next) {
-        view = settings.rules().keep(Rule.E3) ? next : lateView;
-        lateView = next;
+        view = settings.rules().keep(Rule.E3) ? next : delayedView;
+        delayedView = next;
     }
 
-    /** @param ends receives the reason when a process reports corrupt rows; the process then exits */
-    public void whenDistrusted(Consumer<String> ends) {
-        whenDistrusted = ends;
+    /** @param listener receives the reason when a process reports corrupt rows; the process then exits */
+    public void onCorruption(Consumer<String> listener) {
+        onCorruption = listener;
     }
 
     @Override
     public void distrust(StoreException why) {
-        long life = host.life();
+        long generation = host.generation();
         world.after(settings.syncNanos(world.network()), () -> {
-            if (host.life() == life) {
-                condemned = true;
-                whenDistrusted.accept(String.valueOf(why.getMessage()));
+            if (host.generation() == generation) {
+                corruptionReported = true;
+                onCorruption.accept(String.valueOf(why.getMessage()));
             }
         });
     }
@@ -251,7 +251,7 @@ public final class SimDisk implements NodeDisk {
     }
 
     /** Silently replaces a row by an older one. */
-    public void fallBack(int slot, byte[] key, byte[] olderRow) {
+    public void revertRow(int slot, byte[] key, byte[] olderRow) {
         damage(batch -> batch.put(RowSpace.DATA, slot, key, olderRow));
     }
 
@@ -274,14 +274,14 @@ public final class SimDisk implements NodeDisk {
     /**
      * Returns the store's health at startup. A suspect store stays suspect across restarts, until it is in sync again.
      */
-    public StoreHealth judge(StoreHealth health) {
-        markedDoubtful |= condemned || health == StoreHealth.DOUBTFUL;
-        condemned = false;
-        return health == StoreHealth.WHOLE && markedDoubtful ? StoreHealth.DOUBTFUL : health;
+    public StoreHealth healthAtStart(StoreHealth health) {
+        markedSuspect |= corruptionReported || health == StoreHealth.DOUBTFUL;
+        corruptionReported = false;
+        return health == StoreHealth.WHOLE && markedSuspect ? StoreHealth.DOUBTFUL : health;
     }
 
     public void markInSync() {
-        markedDoubtful = false;
+        markedSuspect = false;
     }
 
     public long lastRegistered() {
@@ -290,11 +290,11 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void registered(long incarnation, boolean doubtful) {
-        long life = host.life();
+        long generation = host.generation();
         world.after(settings.syncNanos(world.network()), () -> {
-            if (host.life() == life) {
+            if (host.generation() == generation) {
                 lastRegistered = incarnation;
-                markedDoubtful |= doubtful;
+                markedSuspect |= doubtful;
             }
         });
     }
@@ -308,12 +308,12 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void sync(long batch) {
-        long life = host.life();
+        long generation = host.generation();
         int batches = unsynced.size();
         world.after(settings.syncNanos(world.network()), () -> {
-            if (host.life() == life && syncFails.getAsBoolean()) {
+            if (host.generation() == generation && syncFails.getAsBoolean()) {
                 syncFails = () -> false;
-            } else if (host.life() == life) {
+            } else if (host.generation() == generation) {
                 sync(batches);
                 host.deliver(actor -> ((DiskEvents) actor).synced(host.clock(), batch));
             }
@@ -334,7 +334,7 @@ public final class SimDisk implements NodeDisk {
 
         @Override
         public void write(StoreBatch batch) {
-            Written written = ((Batch) batch).taken();
+            Written written = ((Batch) batch).detached();
             live.write(written.changes);
             unsynced.add(written);
             written.rows.forEach(row -> stored.stored(row.slot, row.key, row.row, false));
@@ -426,10 +426,10 @@ public final class SimDisk implements NodeDisk {
         }
 
         /** Returns the changes for the disk to keep, and clears the batch. */
-        Written taken() {
-            Written taken = written;
+        Written detached() {
+            Written detached = written;
             clear();
-            return taken;
+            return detached;
         }
 
         @Override

@@ -24,10 +24,10 @@ public final class SimHost {
     private final long clockOffset;
     private final Deque<Consumer<Actor>> whilePaused = new ArrayDeque<>();
     private @Nullable Actor actor;
-    private long life;
+    private long generation;
     private boolean paused;
-    private Consumer<Actor> turned = current -> {};
-    private Consumer<RefusedByCluster> refused = why -> {
+    private Consumer<Actor> turnObserver = current -> {};
+    private Consumer<RefusedByCluster> refusalObserver = why -> {
         throw why;
     };
     private boolean turnScheduled;
@@ -89,18 +89,18 @@ public final class SimHost {
     public void boot(Actor newActor) {
         actor = newActor;
         turnEndedAt = world.now();
-        life++;
-        long mine = life;
+        generation++;
+        long scheduledGeneration = generation;
         deliver(a -> a.start(clock()));
-        scheduleTick(mine);
+        scheduleTick(scheduledGeneration);
     }
 
-    private void scheduleTick(long ofLife) {
+    private void scheduleTick(long ofGeneration) {
         long jitter = world.network().nextLong(1_000_000);
         world.after(Actor.TICK_NANOS - jitter, () -> {
-            if (life == ofLife && actor != null) {
+            if (generation == ofGeneration && actor != null) {
                 deliver(a -> a.tick(clock()));
-                scheduleTick(ofLife);
+                scheduleTick(ofGeneration);
             }
         });
     }
@@ -108,7 +108,7 @@ public final class SimHost {
     /** Kills the process. Everything that it had not sent or written is lost. */
     public void kill() {
         actor = null;
-        life++;
+        generation++;
         paused = false;
         turnScheduled = false;
         whilePaused.clear();
@@ -138,7 +138,7 @@ public final class SimHost {
         try {
             action.accept(current);
         } catch (RefusedByCluster why) {
-            refused.accept(why);
+            refusalObserver.accept(why);
         }
         if (actor == current) {
             scheduleTurn();
@@ -148,14 +148,14 @@ public final class SimHost {
     private void scheduleTurn() {
         if (!turnScheduled) {
             turnScheduled = true;
-            long mine = life;
-            world.after(world.network().nextLong(TURN_NANOS_MAX), () -> endTurn(mine));
+            long scheduledGeneration = generation;
+            world.after(world.network().nextLong(TURN_NANOS_MAX), () -> endTurn(scheduledGeneration));
         }
     }
 
-    private void endTurn(long ofLife) {
+    private void endTurn(long ofGeneration) {
         Actor current = actor;
-        if (life != ofLife || current == null) {
+        if (generation != ofGeneration || current == null) {
             return;
         }
         if (paused) {
@@ -166,27 +166,27 @@ public final class SimHost {
         turnScheduled = false;
         turnEndedAt = world.now();
         current.endTurn(clock());
-        turned.accept(current);
+        turnObserver.accept(current);
         if (actor == current && current.hasPendingWork()) {
             scheduleTurn();
         }
     }
 
     /** Sets an observer for the end of each turn. */
-    public void whenTurned(Consumer<Actor> observer) {
-        turned = observer;
+    public void onTurnEnd(Consumer<Actor> observer) {
+        turnObserver = observer;
     }
 
     /** Sets an observer for a process that the cluster rejects. Such a process exits. */
     public void whenRefused(Consumer<RefusedByCluster> observer) {
-        refused = observer;
+        refusalObserver = observer;
     }
 
     /**
      * Returns a number that changes with every start and kill. Callbacks compare it so that they never reach a later
      * process.
      */
-    public long life() {
-        return life;
+    public long generation() {
+        return generation;
     }
 }

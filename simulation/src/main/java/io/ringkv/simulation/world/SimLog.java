@@ -23,23 +23,23 @@ import java.util.function.Predicate;
 public final class SimLog {
     private static final long ELECTION_NANOS_MAX = 300_000_000L;
     private static final long LATE_NANOS_MAX = 2_000_000_000L;
-    private static final long WATCH_NANOS = 100_000_000L;
-    private static final long BEHIND_NANOS_MAX = 300_000_000L;
+    private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
+    private static final long LAG_NANOS_MAX = 300_000_000L;
 
     /** One process's term as leader. It lasts until the process dies or is deposed. */
-    record Reign(long number, @Nullable SimLogMember member, long life) {}
+    record LeaderTerm(long number, @Nullable SimLogMember member, long generation) {}
 
     private final World world;
     private final SimSettings settings;
     private final BiPredicate<SimHost, SimHost> cut;
     private final List<byte[]> committed = new ArrayList<>();
     private final List<SimLogMember> members = new ArrayList<>();
-    private Function<byte[], AppendFate> fates;
+    private Function<byte[], AppendOutcome> outcomes;
     private IntConsumer observer = size -> {};
     private @Nullable SimLogMember leader;
-    private long reigns;
-    private long lastSettles;
-    private long lives;
+    private long termNumber;
+    private long lastCompletesAt;
+    private long wipes;
     private boolean electing;
 
     /** @param cut whether messages from the first host to the second are currently blocked */
@@ -47,8 +47,8 @@ public final class SimLog {
         this.world = world;
         this.settings = settings;
         this.cut = cut;
-        this.fates =
-                entry -> AppendFate.draw(world.machines(), settings.faults().appendFaults());
+        this.outcomes =
+                entry -> AppendOutcome.draw(world.machines(), settings.faults().appendFaults());
     }
 
     /** Adds a member for the process on this host. The second member starts the periodic failure detection. */
@@ -62,8 +62,8 @@ public final class SimLog {
     }
 
     /** Sets the outcomes of later appends, which are random otherwise. */
-    public void decide(Function<byte[], AppendFate> decided) {
-        fates = decided;
+    public void setOutcomes(Function<byte[], AppendOutcome> decided) {
+        outcomes = decided;
     }
 
     /**
@@ -101,9 +101,9 @@ public final class SimLog {
 
     /** Removes all committed entries, as if all disks were lost. Appends in flight are dropped. */
     public void wipe() {
-        reigns++;
+        termNumber++;
         leader = null;
-        lives++;
+        wipes++;
         committed.clear();
         members.forEach(SimLogMember::forget);
     }
@@ -121,23 +121,23 @@ public final class SimLog {
     }
 
     private void depose() {
-        reigns++;
+        termNumber++;
         leader = null;
     }
 
-    private Reign reign() {
+    private LeaderTerm currentTerm() {
         SimLogMember now = leader == null && isAlone() ? members.get(0) : leader;
-        return new Reign(reigns, now, now == null ? 0 : now.host().life());
+        return new LeaderTerm(termNumber, now, now == null ? 0 : now.host().generation());
     }
 
     private void elect() {
         electing = true;
-        Reign next = reign();
+        LeaderTerm next = currentTerm();
         long delay =
                 settings.syncNanos(world.network()) + world.network().nextLong(ELECTION_NANOS_MAX);
         world.after(delay, () -> {
             electing = false;
-            SimLogMember elected = next.equals(reign()) ? candidate() : null;
+            SimLogMember elected = next.equals(currentTerm()) ? candidate() : null;
             if (elected != null) {
                 leader = elected;
                 elected.lead();
@@ -159,49 +159,49 @@ public final class SimLog {
     boolean reachesMajority(SimLogMember member) {
         List<SimLogMember> all = group();
         long reached = all.stream()
-                .filter(other -> other.votes() && reach(member, other))
+                .filter(other -> other.votes() && canReach(member, other))
                 .count();
         return member.inGroup() && member.votes() && reached > all.size() / 2;
     }
 
-    boolean reach(SimLogMember one, SimLogMember other) {
-        return one.lives()
-                && other.lives()
+    boolean canReach(SimLogMember one, SimLogMember other) {
+        return one.isResponsive()
+                && other.isResponsive()
                 && !cut.test(one.host(), other.host())
                 && !cut.test(other.host(), one.host());
     }
 
     /** Periodically detects a leader without a majority, starts elections, and updates the members. */
     private void watch() {
-        world.after(WATCH_NANOS + world.network().nextLong(WATCH_NANOS), () -> {
-            SimLogMember leads = leader;
-            if (leads != null && !reachesMajority(leads)) {
+        world.after(CHECK_INTERVAL_NANOS + world.network().nextLong(CHECK_INTERVAL_NANOS), () -> {
+            SimLogMember currentLeader = leader;
+            if (currentLeader != null && !reachesMajority(currentLeader)) {
                 // The deposed member may believe for a while that it is still the leader.
                 depose();
             }
             if (leader == null && !electing) {
                 elect();
             }
-            members.forEach(this::enlighten);
+            members.forEach(this::informOfLeader);
             watch();
         });
     }
 
-    private void enlighten(SimLogMember member) {
-        SimLogMember leads = leader;
-        if (member.isLeading() && member != leads && world.network().nextInt(4) == 0) {
+    private void informOfLeader(SimLogMember member) {
+        SimLogMember currentLeader = leader;
+        if (member.isLeading() && member != currentLeader && world.network().nextInt(4) == 0) {
             member.deposed();
         }
-        if (leads != null && leads.isLeading() && reach(leads, member)) {
-            member.hearOf(leads);
+        if (currentLeader != null && currentLeader.isLeading() && canReach(currentLeader, member)) {
+            member.catchUpFrom(currentLeader);
         }
     }
 
     /** Deposes the leader. Another election follows a little later. */
     public void loseLeader() {
-        SimLogMember loses = leader;
-        if (loses != null && loses.believesToLead()) {
-            loses.deposed();
+        SimLogMember oldLeader = leader;
+        if (oldLeader != null && oldLeader.believesItLeads()) {
+            oldLeader.deposed();
             depose();
             elect();
         }
@@ -213,18 +213,18 @@ public final class SimLog {
     }
 
     LogGroup groupAsSeenBy(SimLogMember member) {
-        SimLogMember leads = leader;
-        boolean known = leads != null && member.inGroup() && reach(member, leads);
+        SimLogMember currentLeader = leader;
+        boolean known = currentLeader != null && member.inGroup() && canReach(member, currentLeader);
         String who =
-                member.isLeading() ? member.name() : known && leads != null ? leads.name() : "";
+                member.isLeading() ? member.name() : known && currentLeader != null ? currentLeader.name() : "";
         List<Coordinator> all = isAlone()
                 ? List.of()
-                : group().stream().map(SimLogMember::place).toList();
-        List<String> away = group().stream()
-                .filter(other -> member.isLeading() && !reach(member, other))
+                : group().stream().map(SimLogMember::address).toList();
+        List<String> unreachable = group().stream()
+                .filter(other -> member.isLeading() && !canReach(member, other))
                 .map(SimLogMember::name)
                 .toList();
-        return new LogGroup(member.name(), who, all, away);
+        return new LogGroup(member.name(), who, all, unreachable);
     }
 
     // ---- members
@@ -232,92 +232,92 @@ public final class SimLog {
     /**
      * Changes the group after a delay, if the proposer is still the leader then. The result may not reach the proposer.
      */
-    void change(SimLogMember proposer, long number, String id, Predicate<SimLogMember> made) {
+    void change(SimLogMember proposer, long number, String id, Predicate<SimLogMember> modification) {
         long delay =
-                settings.syncNanos(world.network()) + world.network().nextLong(BEHIND_NANOS_MAX);
+                settings.syncNanos(world.network()) + world.network().nextLong(LAG_NANOS_MAX);
         world.after(delay, () -> {
             boolean able = proposer == leader && proposer.isLeading() && reachesMajority(proposer);
             SimLogMember changed = members.stream()
                     .filter(member -> member.name().equals(id))
                     .findFirst()
                     .orElse(null);
-            boolean isMade = able && changed != null && made.test(changed);
-            boolean told = isMade && world.machines().nextInt(8) != 0;
-            proposer.changed(number, told ? "" : "it was not agreed");
+            boolean isApplied = able && changed != null && modification.test(changed);
+            boolean isReported = isApplied && world.machines().nextInt(8) != 0;
+            proposer.changed(number, isReported ? "" : "it was not agreed");
         });
     }
 
     // ---- appends
 
     void append(SimLogMember proposer, byte[] entry) {
-        Reign mine = new Reign(reigns, proposer, proposer.host().life());
+        LeaderTerm proposerTerm = new LeaderTerm(termNumber, proposer, proposer.host().generation());
         if (!proposer.isLeading()) {
-            world.after(0, () -> fail(mine));
+            world.after(0, () -> fail(proposerTerm));
             return;
         }
         if (proposer != leader) {
             // The append has no effect, which the proposer learns when it is deposed.
             return;
         }
-        AppendFate fate = fates.apply(entry);
+        AppendOutcome outcome = outcomes.apply(entry);
         // Appends complete in order.
-        lastSettles = Math.max(lastSettles, world.now() + settings.syncNanos(world.network()));
-        long life = lives;
-        world.after(lastSettles - world.now(), () -> settle(entry, fate, mine, life));
+        lastCompletesAt = Math.max(lastCompletesAt, world.now() + settings.syncNanos(world.network()));
+        long generation = wipes;
+        world.after(lastCompletesAt - world.now(), () -> complete(entry, outcome, proposerTerm, generation));
     }
 
-    private void settle(byte[] entry, AppendFate fate, Reign mine, long life) {
-        if (fate == AppendFate.LEADER_LOST && mine.equals(reign())) {
+    private void complete(byte[] entry, AppendOutcome outcome, LeaderTerm proposerTerm, long generation) {
+        if (outcome == AppendOutcome.LEADER_LOST && proposerTerm.equals(currentTerm())) {
             loseLeader();
         }
-        SimLogMember leads = leader;
-        if (leads != null && !isAlone() && mine.equals(reign()) && !reachesMajority(leads)) {
+        SimLogMember currentLeader = leader;
+        if (currentLeader != null && !isAlone() && proposerTerm.equals(currentTerm()) && !reachesMajority(currentLeader)) {
             depose();
         }
-        boolean deposed = !mine.equals(reign());
-        if (fate.isReportedAsFailed()) {
-            fail(mine);
+        boolean deposed = !proposerTerm.equals(currentTerm());
+        if (outcome.isReportedAsFailed()) {
+            fail(proposerTerm);
         }
-        switch (fate) {
+        switch (outcome) {
             case COMMITTED, FAILED_BUT_COMMITTED, LEADER_LOST -> {
                 if (!deposed || world.machines().nextBoolean()) {
-                    commit(entry, life);
+                    commit(entry, generation);
                 }
             }
             case COMMITTED_TWICE -> {
-                commit(entry, life);
-                commit(entry, life);
+                commit(entry, generation);
+                commit(entry, generation);
             }
             case FAILED_AND_COMMITTED_LATER ->
-                world.after(world.machines().nextLong(LATE_NANOS_MAX), () -> commit(entry, life));
+                world.after(world.machines().nextLong(LATE_NANOS_MAX), () -> commit(entry, generation));
             case FAILED_AND_LOST -> {
                 // No process will ever see the entry.
             }
         }
     }
 
-    private void fail(Reign proposer) {
+    private void fail(LeaderTerm proposer) {
         SimLogMember member = proposer.member;
-        if (member != null && proposer.life == member.host().life()) {
-            member.tell(core -> core.appendFailed(member.host().clock()));
+        if (member != null && proposer.generation == member.host().generation()) {
+            member.dispatch(core -> core.appendFailed(member.host().clock()));
         }
     }
 
-    private void commit(byte[] entry, long life) {
-        if (life != lives) {
+    private void commit(byte[] entry, long generation) {
+        if (generation != wipes) {
             return;
         }
         committed.add(entry);
         observer.accept(committed.size());
-        SimLogMember leads = leader;
+        SimLogMember currentLeader = leader;
         int upTo = committed.size();
-        if (leads != null && leads.isLeading()) {
-            leads.deliver(upTo);
+        if (currentLeader != null && currentLeader.isLeading()) {
+            currentLeader.deliver(upTo);
             for (SimLogMember other : members) {
-                if (other != leads && reach(leads, other)) {
+                if (other != currentLeader && canReach(currentLeader, other)) {
                     world.after(
-                            world.network().nextLong(BEHIND_NANOS_MAX),
-                            () -> other.hearUpTo(upTo, life, lives));
+                            world.network().nextLong(LAG_NANOS_MAX),
+                            () -> other.deliverUnlessWiped(upTo, generation, wipes));
                 }
             }
         }

@@ -41,11 +41,11 @@ public final class SimLogMember implements MetadataLog {
         return host.name();
     }
 
-    Coordinator place() {
+    Coordinator address() {
         return new Coordinator(host.name(), host.name(), host.port());
     }
 
-    boolean lives() {
+    boolean isResponsive() {
         return host.running() && !host.paused();
     }
 
@@ -77,16 +77,16 @@ public final class SimLogMember implements MetadataLog {
      * it.
      */
     boolean enter(SimLogMember leader) {
-        if (!log.reach(leader, this)) {
+        if (!log.canReach(leader, this)) {
             return false;
         }
         inGroup = true;
-        hearOf(leader);
+        catchUpFrom(leader);
         return true;
     }
 
     /** Whether the member believes that it is the leader, which it does until it learns otherwise or restarts. */
-    boolean believesToLead() {
+    boolean believesItLeads() {
         return leading;
     }
 
@@ -131,7 +131,7 @@ public final class SimLogMember implements MetadataLog {
         delivered = snapshotAt;
         byte[] state = snapshot;
         if (state != null) {
-            tell(core -> core.restored(host.clock(), state));
+            dispatch(core -> core.restored(host.clock(), state));
         }
         if (votes) {
             int known = log.committed().size() - delivered;
@@ -146,16 +146,16 @@ public final class SimLogMember implements MetadataLog {
         }
         deliver(log.committed().size());
         leading = true;
-        tell(core -> core.leading(host.clock(), true));
+        dispatch(core -> core.leading(host.clock(), true));
     }
 
     void deposed() {
         leading = false;
-        tell(core -> core.leading(host.clock(), false));
+        dispatch(core -> core.leading(host.clock(), false));
     }
 
     /** Brings the member up to date when the leader reaches it, from a snapshot if its disk was lost. */
-    void hearOf(SimLogMember leader) {
+    void catchUpFrom(SimLogMember leader) {
         if (!inGroup) {
             return;
         }
@@ -166,7 +166,7 @@ public final class SimLogMember implements MetadataLog {
             delivered = snapshotAt;
             byte[] state = snapshot;
             if (state != null) {
-                tell(core -> core.restored(host.clock(), state));
+                dispatch(core -> core.restored(host.clock(), state));
             }
         } else if (leader != this && log.world().network().nextInt(3) == 0) {
             deliver(leader.delivered);
@@ -174,8 +174,8 @@ public final class SimLogMember implements MetadataLog {
     }
 
     /** Delivers entries some time after their commit, unless the log was wiped meanwhile. */
-    void hearUpTo(int upTo, long life, long lifeNow) {
-        if (life == lifeNow && votes) {
+    void deliverUnlessWiped(int upTo, long wipesAtCommit, long wipesNow) {
+        if (wipesAtCommit == wipesNow && votes) {
             deliver(upTo);
         }
     }
@@ -201,7 +201,7 @@ public final class SimLogMember implements MetadataLog {
     }
 
     void changed(long number, String problem) {
-        tell(core -> core.membersChanged(host.clock(), number, problem));
+        dispatch(core -> core.membersChanged(host.clock(), number, problem));
     }
 
     @Override
@@ -218,7 +218,7 @@ public final class SimLogMember implements MetadataLog {
         while (host.running() && delivered < upTo) {
             byte[] entry = log.committed().get(delivered++);
             int through = delivered;
-            tell(core -> {
+            dispatch(core -> {
                 core.committed(host.clock(), entry);
                 if (through % SNAPSHOT_EVERY == 0) {
                     snapshot = core.snapshot();
@@ -228,7 +228,7 @@ public final class SimLogMember implements MetadataLog {
         }
     }
 
-    void tell(Consumer<LogEvents> event) {
+    void dispatch(Consumer<LogEvents> event) {
         host.deliver(actor -> event.accept((LogEvents) actor));
     }
 }

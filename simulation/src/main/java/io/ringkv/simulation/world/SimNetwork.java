@@ -50,12 +50,12 @@ public final class SimNetwork {
     private final SimSettings settings;
     private final Invariants invariants;
     private final Map<String, SimHost> byAddress = new TreeMap<>();
-    private final Map<Long, End> ends = new TreeMap<>();
+    private final Map<Long, ConnectionEnd> endpoints = new TreeMap<>();
     /** The user list that each running process enforces, by host name. */
     private final Map<String, Users> users = new TreeMap<>();
 
     private final Cuts cuts;
-    private long nextEnd = 1;
+    private long nextEndpointId = 1;
 
     public SimNetwork(World world, SimSettings settings, Invariants invariants) {
         this.invariants = invariants;
@@ -81,13 +81,13 @@ public final class SimNetwork {
     /** Opens a RESP connection. The receiver consumes as many of the arriving bytes as it can parse. */
     public long connectResp(SimHost from, SimHost to, Consumer<ByteBuf> receiver) {
         long connection = of(from).connect(to.name(), to.port());
-        Objects.requireNonNull(ends.get(connection)).redisClient = receiver;
+        Objects.requireNonNull(endpoints.get(connection)).redisClient = receiver;
         return connection;
     }
 
     /** Sends bytes on a connection from {@link #connectResp}. */
     public void send(long connection, ByteBuf bytes) {
-        End end = ends.get(connection);
+        ConnectionEnd end = endpoints.get(connection);
         if (end != null && end.other != end) {
             end.send(bytes);
         }
@@ -100,37 +100,37 @@ public final class SimNetwork {
      */
     public void died(SimHost host, boolean silently) {
         users.remove(host.name());
-        for (End end : List.copyOf(ends.values())) {
+        for (ConnectionEnd end : List.copyOf(endpoints.values())) {
             if (end.owner == host) {
                 end.open = false;
-                ends.remove(end.id);
+                endpoints.remove(end.id);
                 if (!silently) {
-                    breakLater(end.other);
+                    disconnectLater(end.other);
                 } else {
-                    world.after(settings.network().silentBreakNanos(), () -> broken(end.other));
+                    world.after(settings.network().silentBreakNanos(), () -> disconnect(end.other));
                 }
             }
         }
     }
 
     /** Breaks a random connection. */
-    public void breakOne(SplittableRandom random) {
-        if (!ends.isEmpty()) {
-            List<End> all = List.copyOf(ends.values());
-            End end = all.get(random.nextInt(all.size()));
-            broken(end);
-            broken(end.other);
+    public void breakRandomConnection(SplittableRandom random) {
+        if (!endpoints.isEmpty()) {
+            List<ConnectionEnd> all = List.copyOf(endpoints.values());
+            ConnectionEnd end = all.get(random.nextInt(all.size()));
+            disconnect(end);
+            disconnect(end.other);
         }
     }
 
-    private void breakLater(End end) {
-        route(end.other.owner, end.owner, () -> broken(end));
+    private void disconnectLater(ConnectionEnd end) {
+        route(end.other.owner, end.owner, () -> disconnect(end));
     }
 
-    private void broken(End end) {
+    private void disconnect(ConnectionEnd end) {
         if (end.open) {
             end.open = false;
-            ends.remove(end.id);
+            endpoints.remove(end.id);
             end.owner.deliver(actor -> actor.disconnected(end.owner.clock(), end.id));
         }
     }
@@ -139,9 +139,9 @@ public final class SimNetwork {
         NetworkSettings network = settings.network();
         long base = world.network().nextLong(network.delayNanosMax());
         boolean lost = world.network().nextInt(100) < network.lostPercent();
-        long again = lost ? world.network().nextLong(network.delayNanosMax() * 20) : 0;
+        long retransmitDelay = lost ? world.network().nextLong(network.delayNanosMax() * 20) : 0;
         boolean slow = isSlow(one) || isSlow(other);
-        return (20_000 + base + again) * (slow ? network.slowFactor() : 1);
+        return (20_000 + base + retransmitDelay) * (slow ? network.slowFactor() : 1);
     }
 
     private boolean isSlow(SimHost host) {
@@ -164,19 +164,19 @@ public final class SimNetwork {
     }
 
     /** One end of a connection. */
-    private final class End {
+    private final class ConnectionEnd {
         final long id;
         final SimHost owner;
         final boolean initiator;
         final ByteBuf received = Unpooled.buffer();
         final ReplyOrder order = new ReplyOrder();
-        final Map<Long, Invariants.TrackedRequest> asked = new TreeMap<>();
+        final Map<Long, Invariants.TrackedRequest> tracked = new TreeMap<>();
         final RequestDecoder requests = new RequestDecoder(LIMITS);
         final ReplyDecoder replies = new ReplyDecoder(LIMITS);
-        final List<Runnable> heldHere = new ArrayList<>();
-        End other = this;
+        final List<Runnable> heldByPartition = new ArrayList<>();
+        ConnectionEnd other = this;
         boolean open = true;
-        final SimDoor door;
+        final SimAccessControl accessControl;
         long deliverNotBefore;
 
         /** Receives the bytes that arrive at a Redis client's end; null for every other end. */
@@ -187,15 +187,15 @@ public final class SimNetwork {
         @Nullable
         RespCodec resp;
 
-        End(SimHost owner, boolean initiator) {
-            this.door = new SimDoor(users.getOrDefault(owner.name(), Users.NONE));
-            this.id = nextEnd++;
+        ConnectionEnd(SimHost owner, boolean initiator) {
+            this.accessControl = new SimAccessControl(users.getOrDefault(owner.name(), Users.NONE));
+            this.id = nextEndpointId++;
             this.owner = owner;
             this.initiator = initiator;
         }
 
         void send(ByteBuf bytes) {
-            End to = other;
+            ConnectionEnd to = other;
             if (!open || !to.open) {
                 return;
             }
@@ -205,19 +205,19 @@ public final class SimNetwork {
         }
 
         /** Preserves the order across a cut: once some bytes are held back, later bytes are held back too. */
-        private void arrive(End to, ByteBuf bytes) {
-            if (cuts.isCut(owner, to.owner) || !to.heldHere.isEmpty()) {
+        private void arrive(ConnectionEnd to, ByteBuf bytes) {
+            if (cuts.isCut(owner, to.owner) || !to.heldByPartition.isEmpty()) {
                 Runnable later = () -> to.read(bytes);
-                to.heldHere.add(later);
+                to.heldByPartition.add(later);
                 cuts.hold(owner, to.owner, () -> release(to));
                 return;
             }
             to.read(bytes);
         }
 
-        private void release(End to) {
-            List<Runnable> all = List.copyOf(to.heldHere);
-            to.heldHere.clear();
+        private void release(ConnectionEnd to) {
+            List<Runnable> all = List.copyOf(to.heldByPartition);
+            to.heldByPartition.clear();
             all.forEach(Runnable::run);
         }
 
@@ -227,8 +227,8 @@ public final class SimNetwork {
             }
             owner.deliver(actor -> {
                 while (open && bytes.isReadable()) {
-                    int piece = 1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
-                    received.writeBytes(bytes, piece);
+                    int fragmentBytes = 1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
+                    received.writeBytes(bytes, fragmentBytes);
                     decode(actor);
                 }
             });
@@ -293,13 +293,13 @@ public final class SimNetwork {
                         in = requests.next(received)) {
                     if (in instanceof Request request) {
                         long sequence = order.arrived(request.tag());
-                        Reply refusal = door.answer(request);
+                        Reply refusal = accessControl.intercept(request);
                         if (refusal != null) {
                             answer(sequence, refusal);
                             continue;
                         }
                         if (request.verb().isData() && request.hasKey()) {
-                            asked.put(sequence, invariants.requested(request));
+                            tracked.put(sequence, invariants.requested(request));
                         }
                         actor.request(owner.clock(), id, sequence, request);
                     } else if (in instanceof Refusal refusal) {
@@ -321,37 +321,37 @@ public final class SimNetwork {
 
         @Override
         public long connect(String toHost, int port) {
-            End mine = new End(host, true);
-            ends.put(mine.id, mine);
+            ConnectionEnd local = new ConnectionEnd(host, true);
+            endpoints.put(local.id, local);
             SimHost to = byAddress.get(toHost + ":" + port);
-            long life = host.life();
+            long generation = host.generation();
             if (to == null) {
-                world.after(delay(host, host), () -> broken(mine));
-                return mine.id;
+                world.after(delay(host, host), () -> disconnect(local));
+                return local.id;
             }
-            route(host, to, () -> accept(mine, to, life));
-            return mine.id;
+            route(host, to, () -> accept(local, to, generation));
+            return local.id;
         }
 
-        private void accept(End mine, SimHost to, long life) {
-            if (!mine.open || host.life() != life) {
+        private void accept(ConnectionEnd local, SimHost to, long generation) {
+            if (!local.open || host.generation() != generation) {
                 return;
             }
             if (!to.running()) {
-                route(to, host, () -> broken(mine));
+                route(to, host, () -> disconnect(local));
                 return;
             }
-            End theirs = new End(to, false);
-            theirs.other = mine;
-            if (mine.redisClient != null) {
-                theirs.resp = RespCodec.forClient(LIMITS, () -> world.now() / 1_000_000);
+            ConnectionEnd remote = new ConnectionEnd(to, false);
+            remote.other = local;
+            if (local.redisClient != null) {
+                remote.resp = RespCodec.forClient(LIMITS, () -> world.now() / 1_000_000);
             }
-            mine.other = theirs;
-            ends.put(theirs.id, theirs);
-            to.deliver(actor -> actor.accepted(to.clock(), theirs.id, true));
+            local.other = remote;
+            endpoints.put(remote.id, remote);
+            to.deliver(actor -> actor.accepted(to.clock(), remote.id, true));
             route(to, host, () -> {
-                if (mine.open) {
-                    host.deliver(actor -> actor.connected(host.clock(), mine.id));
+                if (local.open) {
+                    host.deliver(actor -> actor.connected(host.clock(), local.id));
                 }
             });
         }
@@ -361,7 +361,7 @@ public final class SimNetwork {
             if (request.verb() == Verb.ACTIVE) {
                 invariants.activated(host.name(), SlotTerms.decode(request.requiredValue()));
             }
-            End end = ends.get(connection);
+            ConnectionEnd end = endpoints.get(connection);
             if (end != null && end.other != end) {
                 ByteBuf bytes = Unpooled.buffer();
                 RequestEncoder.encode(request, bytes);
@@ -371,11 +371,11 @@ public final class SimNetwork {
 
         @Override
         public void sendReply(long connection, long sequence, Reply reply) {
-            End end = ends.get(connection);
+            ConnectionEnd end = endpoints.get(connection);
             if (end != null) {
-                Invariants.TrackedRequest question = end.asked.remove(sequence);
-                if (question != null) {
-                    invariants.replied(host.name(), question, reply);
+                Invariants.TrackedRequest trackedRequest = end.tracked.remove(sequence);
+                if (trackedRequest != null) {
+                    invariants.replied(host.name(), trackedRequest, reply);
                 }
                 end.answer(sequence, reply);
             }
@@ -383,7 +383,7 @@ public final class SimNetwork {
 
         @Override
         public void allowOutOfOrderReplies(long connection) {
-            End end = ends.get(connection);
+            ConnectionEnd end = endpoints.get(connection);
             if (end != null) {
                 end.order.allowOutOfOrder();
             }
@@ -391,7 +391,7 @@ public final class SimNetwork {
 
         @Override
         public void push(long connection, Push push) {
-            End end = ends.get(connection);
+            ConnectionEnd end = endpoints.get(connection);
             if (end != null) {
                 ByteBuf bytes = Unpooled.buffer();
                 PushEncoder.encode(push, bytes);
@@ -402,9 +402,9 @@ public final class SimNetwork {
         @Override
         public void enforceUsers(Users changed) {
             users.put(host.name(), changed);
-            for (End end : ends.values()) {
+            for (ConnectionEnd end : endpoints.values()) {
                 if (end.owner == host) {
-                    end.door.admit(changed);
+                    end.accessControl.updateUsers(changed);
                 }
             }
         }
@@ -412,14 +412,14 @@ public final class SimNetwork {
         /** Bytes that were sent before the close still arrive. */
         @Override
         public void close(long connection) {
-            End end = ends.remove(connection);
+            ConnectionEnd end = endpoints.remove(connection);
             if (end != null && end.open) {
                 end.open = false;
-                End other = end.other;
+                ConnectionEnd other = end.other;
                 if (other != end) {
                     long at =
                             Math.max(end.deliverNotBefore, world.now() + delay(host, other.owner));
-                    route(host, other.owner, at - world.now(), () -> broken(other));
+                    route(host, other.owner, at - world.now(), () -> disconnect(other));
                 }
             }
         }

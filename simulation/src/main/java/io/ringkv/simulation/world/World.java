@@ -23,7 +23,7 @@ public final class World {
     private final SplittableRandom machines;
     private final SplittableRandom workload;
     private long now;
-    private long numbers;
+    private long nextEventNumber;
     private long fingerprint;
 
     public World(long seed) {
@@ -62,7 +62,7 @@ public final class World {
 
     /** Runs the action after the delay. */
     public void after(long delayNanos, Runnable action) {
-        events.add(new Event(now + Math.max(0, delayNanos), numbers++, action));
+        events.add(new Event(now + Math.max(0, delayNanos), nextEventNumber++, action));
     }
 
     /** Runs events up to this time. */
@@ -76,7 +76,7 @@ public final class World {
     }
 
     /** Mixes an event into the fingerprint, by which two runs of a seed are compared. */
-    public void happened(long what) {
+    public void addToFingerprint(long what) {
         fingerprint = (fingerprint ^ what ^ now) * 0x9E3779B97F4A7C15L;
         fingerprint ^= fingerprint >>> 29;
     }

@@ -24,8 +24,8 @@ class CutsTest {
 
     @Test
     void healing_a_link_releases_only_its_messages_in_order() {
-        cuts.cutApart(one, other);
-        cuts.cutApart(one, third);
+        cuts.cutBothWays(one, other);
+        cuts.cutBothWays(one, third);
         cuts.hold(one, other, () -> passed.add("first"));
         cuts.hold(third, one, () -> passed.add("of the third"));
         cuts.hold(other, one, () -> passed.add("second"));

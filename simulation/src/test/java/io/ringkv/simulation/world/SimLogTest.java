@@ -29,7 +29,7 @@ class SimLogTest extends MetadataLogContract {
     private final SimLogMember member = log.join(host);
 
     SimLogTest() {
-        log.decide(entry -> AppendFate.COMMITTED);
+        log.setOutcomes(entry -> AppendOutcome.COMMITTED);
     }
 
     private record SimProcess(RecordingCore core, SimHost host, SimLogMember log)
@@ -64,12 +64,12 @@ class SimLogTest extends MetadataLogContract {
     }
 
     /** Returns a leading core that has appended one entry with this outcome, and then one that is committed. */
-    private RecordingCore afterOneOf(AppendFate outcome) {
+    private RecordingCore afterOneOf(AppendOutcome outcome) {
         SimProcess process = start(member);
         seconds(1);
-        log.decide(entry -> outcome);
+        log.setOutcomes(entry -> outcome);
         append(member, "first");
-        log.decide(entry -> AppendFate.COMMITTED);
+        log.setOutcomes(entry -> AppendOutcome.COMMITTED);
         seconds(0.02);
         append(member, "second");
         seconds(4);
@@ -82,31 +82,31 @@ class SimLogTest extends MetadataLogContract {
 
     @Test
     void anAppendWhoseReplyWasLostIsStillCommitted() {
-        assertThat(afterOneOf(AppendFate.FAILED_BUT_COMMITTED).events())
+        assertThat(afterOneOf(AppendOutcome.FAILED_BUT_COMMITTED).events())
                 .containsExactly("leading", "failed", "first", "second");
     }
 
     @Test
     void aLateAppendIsCommittedAfterItsProposersNextAppend() {
-        assertThat(afterOneOf(AppendFate.FAILED_AND_COMMITTED_LATER).events())
+        assertThat(afterOneOf(AppendOutcome.FAILED_AND_COMMITTED_LATER).events())
                 .containsExactly("leading", "failed", "second", "first");
     }
 
     @Test
     void aLostAppendIsReportedAndNeverSeen() {
-        assertThat(afterOneOf(AppendFate.FAILED_AND_LOST).events())
+        assertThat(afterOneOf(AppendOutcome.FAILED_AND_LOST).events())
                 .containsExactly("leading", "failed", "second");
     }
 
     @Test
     void anEntryThatALowerLayerRetriedIsDeliveredTwice() {
-        assertThat(afterOneOf(AppendFate.COMMITTED_TWICE).events())
+        assertThat(afterOneOf(AppendOutcome.COMMITTED_TWICE).events())
                 .containsExactly("leading", "first", "first", "second");
     }
 
     @Test
     void aLeaderDeposedDuringAnAppendIsNotifiedAndRejectedUntilItLeadsAgain() {
-        List<String> events = afterOneOf(AppendFate.LEADER_LOST).events();
+        List<String> events = afterOneOf(AppendOutcome.LEADER_LOST).events();
         assertThat(events).startsWith("leading", "lost");
         assertThat(events.subList(2, events.size())).contains("failed", "leading");
         assertThat(events).doesNotContain("second");
@@ -135,7 +135,7 @@ class SimLogTest extends MetadataLogContract {
     /** Random append outcomes, lost leaders and killed processes, with two proposals in flight most of the time. */
     @Test
     void everyRestartReplaysTheSameLogAndNoEntryIsLostSilently() {
-        Set<AppendFate> seen = EnumSet.noneOf(AppendFate.class);
+        Set<AppendOutcome> seen = EnumSet.noneOf(AppendOutcome.class);
         for (int seed = 1; seed <= 200; seed++) {
             World randomWorld = new World(seed);
             SimHost machine = new SimHost(randomWorld, "coordinator", 5000, 0);
@@ -143,9 +143,9 @@ class SimLogTest extends MetadataLogContract {
                     new SimLog(randomWorld, SimSettings.draw(seed, 60, Rules.ALL), (from, to) -> false);
             SimLogMember only = unreliable.join(machine);
             List<String> appended = new ArrayList<>();
-            List<AppendFate> outcomes = new ArrayList<>();
-            unreliable.decide(entry -> {
-                outcomes.add(AppendFate.draw(randomWorld.machines(), 30));
+            List<AppendOutcome> outcomes = new ArrayList<>();
+            unreliable.setOutcomes(entry -> {
+                outcomes.add(AppendOutcome.draw(randomWorld.machines(), 30));
                 return outcomes.get(outcomes.size() - 1);
             });
             List<String> history = List.of();
@@ -170,7 +170,7 @@ class SimLogTest extends MetadataLogContract {
                 machine.kill();
             }
         }
-        assertThat(seen).containsExactlyInAnyOrder(AppendFate.values());
+        assertThat(seen).containsExactlyInAnyOrder(AppendOutcome.values());
     }
 
     /** One list must be a prefix of the other: a lagging process has not received the rest yet. */

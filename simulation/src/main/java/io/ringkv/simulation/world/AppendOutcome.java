@@ -3,7 +3,7 @@ package io.ringkv.simulation.world;
 import java.util.SplittableRandom;
 
 /** The possible outcomes of an append to the metadata log. Its contract allows all of them. */
-public enum AppendFate {
+public enum AppendOutcome {
     COMMITTED,
     /** A layer below the log appended the entry again. */
     COMMITTED_TWICE,
@@ -15,7 +15,7 @@ public enum AppendFate {
     /** The leader is deposed before it replies. The entry is committed or lost. */
     LEADER_LOST;
 
-    private static final AppendFate[] FAULTS = {
+    private static final AppendOutcome[] FAULTS = {
         COMMITTED_TWICE,
         FAILED_BUT_COMMITTED,
         FAILED_AND_COMMITTED_LATER,
@@ -23,7 +23,7 @@ public enum AppendFate {
         LEADER_LOST
     };
 
-    static AppendFate draw(SplittableRandom faults, int faultPercent) {
+    static AppendOutcome draw(SplittableRandom faults, int faultPercent) {
         return faults.nextInt(100) < faultPercent
                 ? FAULTS[faults.nextInt(FAULTS.length)]
                 : COMMITTED;

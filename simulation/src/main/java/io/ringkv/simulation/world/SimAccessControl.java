@@ -16,28 +16,28 @@ import org.jspecify.annotations.Nullable;
  * Authenticates and authorizes the requests of one simulated connection, as the transport does in a real server. Users
  * log in without passwords.
  */
-final class SimDoor {
+final class SimAccessControl {
     private Login login;
-    private boolean isOfServer;
+    private boolean isServerConnection;
 
-    SimDoor(Users users) {
+    SimAccessControl(Users users) {
         login = new Login(users);
     }
 
-    void admit(Users users) {
-        if (!isOfServer) {
+    void updateUsers(Users users) {
+        if (!isServerConnection) {
             boolean unused = login.updateUsers(users);
         }
     }
 
     /** Returns the reply if the request is handled or rejected here; null if it is passed on to the process. */
     @Nullable
-    Reply answer(Request request) {
+    Reply intercept(Request request) {
         if (request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request)) {
-            isOfServer = true;
+            isServerConnection = true;
             login = Login.ofServer();
         }
-        if (request.verb() == Verb.AUTH && !isOfServer) {
+        if (request.verb() == Verb.AUTH && !isServerConnection) {
             User user = login.users().find(request.argument(0));
             if (user != null && user.on() && user.nopass()) {
                 login.logInAs(user);
