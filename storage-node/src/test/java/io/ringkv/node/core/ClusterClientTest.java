@@ -25,46 +25,46 @@ class ClusterClientTest {
     }
 
     /** Returns a node whose term has had time to propagate to all nodes. */
-    private static ScriptedNode settled(View view) {
+    private static ScriptedNode nodeWithPropagatedTerm(View view) {
         ScriptedNode node = ScriptedNode.in(view);
         node.seconds(1);
         return node;
     }
 
-    private static Request.Builder following(Request.Builder request) {
+    private static Request.Builder followingRedirects(Request.Builder request) {
         return request.option(Option.FORWARDED);
     }
 
-    private static void assertSentTo(String node, Reply reply) {
+    private static void assertRedirectedTo(String node, Reply reply) {
         assertThat(reply.errorCode()).isEqualTo("NOT_PRIMARY");
         assertThat(reply.longField("slot", -1)).isEqualTo(ScriptedNode.SLOT);
         assertThat(reply.field("cluster-addr")).isEqualTo(node + ":15000");
     }
 
     @Test
-    void a_client_is_sent_to_the_port_of_the_primary_for_such_clients() {
-        ScriptedNode node = settled(view(5, "n2", 15_000));
-        node.client(following(Messages.put("a")));
-        assertSentTo("n2", node.clientAnswer());
+    void a_client_is_redirected_to_the_cluster_port_of_the_primary() {
+        ScriptedNode node = nodeWithPropagatedTerm(view(5, "n2", 15_000));
+        node.client(followingRedirects(Messages.put("a")));
+        assertRedirectedTo("n2", node.lastClientReply());
         assertThat(node.sentTo("n2", Verb.PUT)).isEmpty();
     }
 
     @Test
-    void a_request_to_a_primary_without_such_a_port_is_forwarded() {
-        ScriptedNode node = settled(view(5, "n2", 0));
-        node.client(following(Messages.put("a")));
+    void a_request_to_a_primary_without_a_cluster_port_is_forwarded() {
+        ScriptedNode node = nodeWithPropagatedTerm(view(5, "n2", 0));
+        node.client(followingRedirects(Messages.put("a")));
         Request forwarded = node.newestTo("n2", Verb.PUT);
         assertThat(forwarded.has(Option.EPOCH)).isTrue();
-        node.answers("n2", forwarded, Reply.ok().with("v", "5.1"));
-        assertThat(node.clientAnswer().field("v")).isEqualTo("5.1");
+        node.replies("n2", forwarded, Reply.ok().with("v", "5.1"));
+        assertThat(node.lastClientReply().field("v")).isEqualTo("5.1");
     }
 
     @Test
     void while_the_primary_cannot_be_reached_a_client_waits_for_the_next_one() {
-        ScriptedNode node = settled(view(5, "n2", 15_000));
-        node.breaks(node.to("n2"));
-        node.client(following(Messages.put("a")));
-        assertThat(node.clientAnswers()).isEmpty();
+        ScriptedNode node = nodeWithPropagatedTerm(view(5, "n2", 15_000));
+        node.disconnect(node.to("n2"));
+        node.client(followingRedirects(Messages.put("a")));
+        assertThat(node.clientReplies()).isEmpty();
         node.push(view(6, "n3", 15_000));
         assertThat(node.sentTo("n3", Verb.PUT)).hasSize(1);
     }
@@ -72,21 +72,21 @@ class ClusterClientTest {
     /** The new primary may not know the term yet, and would redirect the client back. */
     @Test
     void in_a_term_that_has_just_begun_requests_are_forwarded() {
-        ScriptedNode node = settled(view(5, "n2", 15_000));
+        ScriptedNode node = nodeWithPropagatedTerm(view(5, "n2", 15_000));
         node.push(view(6, "n3", 15_000));
-        node.client(following(Messages.put("a")));
+        node.client(followingRedirects(Messages.put("a")));
         Request forwarded = node.newestTo("n3", Verb.PUT);
-        node.answers("n3", forwarded, Reply.ok().with("v", "6.1"));
-        assertThat(node.clientAnswer().isOk()).isTrue();
+        node.replies("n3", forwarded, Reply.ok().with("v", "6.1"));
+        assertThat(node.lastClientReply().isOk()).isTrue();
         node.seconds(1);
-        node.client(following(Messages.put("b")));
-        assertSentTo("n3", node.clientAnswer());
+        node.client(followingRedirects(Messages.put("b")));
+        assertRedirectedTo("n3", node.lastClientReply());
     }
 
     @Test
     void the_view_comes_with_the_name_of_the_node_that_answers() {
         ScriptedNode node = ScriptedNode.in(view(5, "n2", 15_000));
-        Reply reply = node.ask(9, Request.of(Verb.GET_VIEW));
+        Reply reply = node.send(9, Request.of(Verb.GET_VIEW));
         assertThat(reply.field("node")).isEqualTo("n1");
         assertThat(reply.field("cluster-port")).isEqualTo("0");
     }

@@ -49,7 +49,7 @@ import java.util.List;
 /** Slot transfers between two replicas: chunks are read at the source and applied at the target, fully or partly. */
 class CopyTest {
     private static final Key KEY = new Key(SLOT, ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8));
-    private static final Key BESIDE = new Key(SLOT, new byte[] {'b'});
+    private static final Key OTHER_KEY = new Key(SLOT, new byte[] {'b'});
     private static final RequestId FIRST = new RequestId(1000, 1, 1);
     private static final RequestId SECOND = new RequestId(1000, 1, 2);
 
@@ -128,13 +128,13 @@ class CopyTest {
         }
     }
 
-    private boolean applied(CopyChunk chunk) {
+    private boolean applyChunk(CopyChunk chunk) {
         return writer.apply(target.slot, 7, chunk);
     }
 
     /** @param held the version that the target has, so that only newer rows are sent; null for all rows */
-    private CopyChunk copy(@Nullable Version held) {
-        return Pieces.read(
+    private CopyChunk readChunk(@Nullable Version held) {
+        return TestChunks.read(
                 reader, source.slot, null, held == null ? null : new CopiedPart(null, held));
     }
 
@@ -145,112 +145,112 @@ class CopyTest {
     }
 
     @Test
-    void it_brings_another_replica_to_the_same_content_floor_included() {
+    void a_transfer_gives_the_target_the_same_content_and_session_floor() {
         source.put(1, null);
         source.note(2, 3000);
         source.floor(3, 2000);
         target.note(9, 1000);
-        assertThat(applied(copy(null))).isTrue();
+        assertThat(applyChunk(readChunk(null))).isTrue();
         assertSameContent();
         assertThat(target.slot.marks().floorMs()).isEqualTo(2000);
         assertThat(target.remembered(new RequestId(1000, 1, 9))).isNull();
     }
 
     @Test
-    void an_id_of_a_key_without_a_row_is_copied_too() {
+    void the_request_id_of_a_key_without_a_row_is_transferred_too() {
         source.note(1, 3000);
-        assertThat(applied(copy(null))).isTrue();
+        assertThat(applyChunk(readChunk(null))).isTrue();
         assertSameContent();
         assertThat(target.remembered(new RequestId(3000, 1, 1))).isNotNull();
     }
 
     @Test
-    void a_tail_brings_a_replica_that_has_the_tombstones_past_a_purge() {
-        Row tombstone = Row.tombstone(SLOT, BESIDE.bytes(), new Version(5, 1), null);
-        source.apply(BESIDE, tombstone, Version.NONE, null);
-        applied(copy(null));
+    void an_incremental_transfer_applies_a_purge_to_a_replica_that_has_the_tombstones() {
+        Row tombstone = Row.tombstone(SLOT, OTHER_KEY.bytes(), new Version(5, 1), null);
+        source.apply(OTHER_KEY, tombstone, Version.NONE, null);
+        applyChunk(readChunk(null));
         source.put(2, null);
         source.purge(3, 1);
-        assertThat(applied(copy(new Version(5, 1)))).isTrue();
-        assertThat(target.rows.find(SLOT, BESIDE)).isNull();
+        assertThat(applyChunk(readChunk(new Version(5, 1)))).isTrue();
+        assertThat(target.rows.find(SLOT, OTHER_KEY)).isNull();
         assertSameContent();
     }
 
     @Test
-    void a_tail_has_only_the_keys_of_which_something_is_newer() {
-        source.apply(BESIDE, Replica.row(BESIDE, 1, null), Version.NONE, null);
+    void an_incremental_transfer_has_only_the_keys_with_newer_data() {
+        source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.put(2, FIRST);
         source.note(3, 1000);
-        assertThat(copy(new Version(5, 2)).keys()).hasSize(1);
-        assertThat(copy(new Version(5, 3)).keys()).isEmpty();
+        assertThat(readChunk(new Version(5, 2)).keys()).hasSize(1);
+        assertThat(readChunk(new Version(5, 3)).keys()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_tail_is_enough_where_an_id_was_settled_and_so_is_kept_nowhere(boolean othersAreKept) {
+    void an_incremental_transfer_suffices_when_an_acknowledged_id_was_dropped(boolean othersAreKept) {
         source.put(1, FIRST);
         target.put(1, FIRST);
         source.apply(KEY, Replica.row(2, SECOND), new Version(5, 1), null);
         if (othersAreKept) {
             source.note(3, 1000);
         }
-        assertThat(applied(copy(new Version(5, 1)))).isTrue();
+        assertThat(applyChunk(readChunk(new Version(5, 1)))).isTrue();
         assertThat(target.remembered(FIRST)).isNull();
         assertSameContent();
     }
 
     @Test
-    void one_that_was_interrupted_goes_on_where_it_was_and_brings_what_was_missed() {
+    void an_interrupted_transfer_resumes_and_includes_the_missed_writes() {
         Key first = new Key(SLOT, new byte[] {'a'});
         source.apply(first, Replica.row(first, 1, null), Version.NONE, null);
-        source.apply(BESIDE, Replica.row(BESIDE, 2, null), Version.NONE, null);
+        source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 2, null), Version.NONE, null);
         source.put(3, null);
         CopyReader small = new CopyReader(source.rows, 1, 1);
-        applied(Pieces.read(small, source.slot, null, null));
-        applied(Pieces.read(small, source.slot, first.bytes(), null));
-        CopiedPart has = new CopiedPart(BESIDE.bytes(), new Version(5, 3));
+        applyChunk(TestChunks.read(small, source.slot, null, null));
+        applyChunk(TestChunks.read(small, source.slot, first.bytes(), null));
+        CopiedPart synced = new CopiedPart(OTHER_KEY.bytes(), new Version(5, 3));
         source.apply(first, Replica.row(first, 4, null), new Version(5, 1), null);
-        CopyChunk missed = Pieces.read(reader, source.slot, null, has);
+        CopyChunk missed = TestChunks.read(reader, source.slot, null, synced);
         assertThat(missed.keys()).extracting(StoredKey::key).containsExactly(first.bytes());
         assertThat(missed.last()).isFalse();
-        CopyChunk rest = Pieces.read(reader, source.slot, missed.through(), has);
+        CopyChunk rest = TestChunks.read(reader, source.slot, missed.through(), synced);
         assertThat(rest.keys()).extracting(StoredKey::key).containsExactly(KEY.bytes());
-        assertThat(applied(missed)).isTrue();
-        assertThat(applied(rest)).isTrue();
+        assertThat(applyChunk(missed)).isTrue();
+        assertThat(applyChunk(rest)).isTrue();
         assertSameContent();
     }
 
     @Test
-    void half_way_what_is_written_to_a_key_that_no_piece_has_reached_waits_for_that_piece() {
-        source.apply(BESIDE, Replica.row(BESIDE, 1, null), Version.NONE, null);
+    void during_a_transfer_a_write_beyond_the_transferred_range_waits_for_its_chunk() {
+        source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.put(2, FIRST);
-        applied(Pieces.read(new CopyReader(source.rows, 1, 1), source.slot, null, null));
-        assertThat(target.slot.isToBeCopied(BESIDE.bytes())).isFalse();
+        applyChunk(TestChunks.read(new CopyReader(source.rows, 1, 1), source.slot, null, null));
+        assertThat(target.slot.isToBeCopied(OTHER_KEY.bytes())).isFalse();
         assertThat(target.slot.isToBeCopied(KEY.bytes())).isTrue();
-        applied(Pieces.read(reader, source.slot, BESIDE.bytes(), null));
+        applyChunk(TestChunks.read(reader, source.slot, OTHER_KEY.bytes(), null));
         assertThat(target.slot.isToBeCopied(KEY.bytes())).isFalse();
     }
 
     @Test
-    void an_id_that_no_recovery_knew_goes_with_its_row() {
+    void a_request_id_that_no_recovery_saw_is_removed_with_its_row() {
         RequestId leftover = new RequestId(1000, 1, 9);
         source.put(1, FIRST);
         source.overwrite(2, null, FIRST);
         target.put(9, leftover);
-        applied(copy(null));
+        applyChunk(readChunk(null));
         assertThat(target.remembered(leftover)).isNull();
     }
 
     @Test
-    void half_way_what_the_sender_has_forgotten_is_too_old_already() {
+    void a_partial_transfer_already_applies_the_session_floor_of_the_source() {
         target.note(1, 1000);
         target.rows.flush();
-        source.apply(BESIDE, Replica.row(BESIDE, 1, null), Version.NONE, null);
+        source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.note(2, 3000);
         source.floor(7, 2000);
-        CopyChunk piece = Pieces.read(new CopyReader(source.rows, 1, 1), source.slot, null, null);
-        assertThat(piece.last()).isFalse();
-        applied(piece);
+        CopyChunk firstChunk = TestChunks.read(new CopyReader(source.rows, 1, 1), source.slot, null, null);
+        assertThat(firstChunk.last()).isFalse();
+        applyChunk(firstChunk);
         target.rows.flush();
         assertThat(target.slot.marks().floorMs()).isEqualTo(2000);
         assertThat(SlotTable.load(target.store, StoreHealth.WHOLE)
@@ -261,16 +261,16 @@ class CopyTest {
     }
 
     @Test
-    void of_a_piece_with_a_row_that_is_not_what_was_written_nothing_is_applied() {
+    void nothing_of_a_chunk_with_a_corrupt_row_is_applied() {
         target.put(9, null);
         long before = target.slot.digest();
-        byte[] broken = Replica.row(BESIDE, 1, null).bytes().clone();
+        byte[] broken = Replica.row(OTHER_KEY, 1, null).bytes().clone();
         broken[broken.length - 1] ^= 1;
         StoredKey good = new StoredKey(KEY.bytes(), Replica.row(2, null).bytes(), List.of());
-        StoredKey bad = new StoredKey(BESIDE.bytes(), broken, List.of());
+        StoredKey bad = new StoredKey(OTHER_KEY.bytes(), broken, List.of());
         CopyChunk chunk =
                 new CopyChunk(false, 2, 0, SlotMarks.NONE, null, null, List.of(bad, good));
-        assertThat(applied(chunk)).isFalse();
+        assertThat(applyChunk(chunk)).isFalse();
         assertThat(target.slot.copying()).isFalse();
         assertThat(target.slot.digest()).isEqualTo(before);
         assertThat(target.rows.find(SLOT, KEY).sequence()).isEqualTo(9);
@@ -278,10 +278,10 @@ class CopyTest {
 
     /** After a crash within the turn, storing only one of them would make this replica differ from the others. */
     @Test
-    void a_floor_and_what_it_lets_go_are_stored_together() {
+    void a_floor_and_the_deletions_that_it_causes_are_stored_atomically() {
         source.note(1, 1000);
-        Row tombstone = Row.tombstone(SLOT, BESIDE.bytes(), new Version(5, 2), null);
-        source.apply(BESIDE, tombstone, Version.NONE, null);
+        Row tombstone = Row.tombstone(SLOT, OTHER_KEY.bytes(), new Version(5, 2), null);
+        source.apply(OTHER_KEY, tombstone, Version.NONE, null);
         source.rows.flush();
         long before = source.slot.digest();
         source.floor(3, 2000);
@@ -299,7 +299,7 @@ class CopyTest {
     void two_contents_of_one_version_stop_the_node() {
         target.put(1, null);
         target.rows.flush();
-        Row lie = Row.put(SLOT, KEY.bytes(), new Version(5, 1), null, new byte[] {9});
+        Row conflicting = Row.put(SLOT, KEY.bytes(), new Version(5, 1), null, new byte[] {9});
         CopyChunk chunk = new CopyChunk(
                 false,
                 1,
@@ -307,17 +307,17 @@ class CopyTest {
                 SlotMarks.NONE,
                 null,
                 null,
-                List.of(new StoredKey(KEY.bytes(), lie.bytes(), List.of())));
-        assertThatThrownBy(() -> applied(chunk))
+                List.of(new StoredKey(KEY.bytes(), conflicting.bytes(), List.of())));
+        assertThatThrownBy(() -> applyChunk(chunk))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("two contents");
     }
 
     @Test
-    void it_mends_a_row_that_is_not_what_was_written() {
+    void a_transfer_repairs_a_corrupt_row() {
         source.put(1, null);
-        CopyChunk whole = copy(null);
-        applied(whole);
+        CopyChunk whole = readChunk(null);
+        applyChunk(whole);
         target.rows.flush();
         byte[] row = target.rows.find(SLOT, KEY).bytes().clone();
         row[row.length - 5] ^= 1;
@@ -326,25 +326,25 @@ class CopyTest {
             target.store.write(batch);
         }
         assertThat(new SlotScan(target.rows, target.slot).readAll().isAsKept()).isFalse();
-        assertThat(applied(whole)).isTrue();
+        assertThat(applyChunk(whole)).isTrue();
         assertSameContent();
     }
 
     @Test
-    void a_higher_floor_reads_no_rows_where_no_tombstone_can_go() {
+    void a_higher_floor_scans_no_data_rows_when_no_tombstone_can_be_dropped() {
         List<RowSpace> scanned = new ArrayList<>();
-        KeyValueStore watched = watched(source.store, scanned);
-        Row tombstone = Row.tombstone(SLOT, BESIDE.bytes(), new Version(5, 2), SECOND);
-        source.apply(BESIDE, tombstone, Version.NONE, null);
+        KeyValueStore recordingScans = recordingScans(source.store, scanned);
+        Row tombstone = Row.tombstone(SLOT, OTHER_KEY.bytes(), new Version(5, 2), SECOND);
+        source.apply(OTHER_KEY, tombstone, Version.NONE, null);
         source.note(3, 400);
         source.rows.flush();
-        MarkCleanup.raise(new Rows(watched, 1 << 20), source.slot, SlotMarks.NONE.withFloor(500));
+        MarkCleanup.raise(new Rows(recordingScans, 1 << 20), source.slot, SlotMarks.NONE.withFloor(500));
         assertThat(scanned).containsExactly(RowSpace.REQUEST);
         assertThat(source.slot.sessions().mayHave(SECOND)).isTrue();
     }
 
     /** Wraps the store, and records each scanned row space in the list. */
-    private static KeyValueStore watched(KeyValueStore store, List<RowSpace> scanned) {
+    private static KeyValueStore recordingScans(KeyValueStore store, List<RowSpace> scanned) {
         return (KeyValueStore) Proxy.newProxyInstance(
                 KeyValueStore.class.getClassLoader(),
                 new Class<?>[] {KeyValueStore.class},
@@ -362,15 +362,15 @@ class CopyTest {
             Key key = new Key(SLOT, new byte[] {'k', (byte) i});
             source.apply(key, Replica.row(key, i, null), Version.NONE, null);
         }
-        applied(copy(null));
+        applyChunk(readChunk(null));
         target.rows.flush();
         Version held = new Version(5, 100);
         Key changed = new Key(SLOT, new byte[] {'k', 50});
         source.apply(changed, Replica.row(changed, 101, FIRST), new Version(5, 50), null);
 
         List<RowSpace> scanned = new ArrayList<>();
-        Rows rows = new Rows(watched(target.store, scanned), 1 << 20);
-        assertThat(new CopyWriter(rows, Rules.ALL).apply(target.slot, 7, copy(held)))
+        Rows rows = new Rows(recordingScans(target.store, scanned), 1 << 20);
+        assertThat(new CopyWriter(rows, Rules.ALL).apply(target.slot, 7, readChunk(held)))
                 .isTrue();
         rows.flush();
         assertThat(scanned).containsOnly(RowSpace.REQUEST);

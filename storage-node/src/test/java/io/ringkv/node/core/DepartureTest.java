@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** n1 is the active primary of the slot in term 5, with n2 in sync, and is asked to shut down gracefully. */
 class DepartureTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
-    private final AtomicBoolean gone = new AtomicBoolean();
+    private final AtomicBoolean stopped = new AtomicBoolean();
 
     @BeforeEach
     void becomesPrimary() {
@@ -28,13 +28,13 @@ class DepartureTest {
     }
 
     private void leave() {
-        node.turn(() -> node.core.leave(node.now(), () -> gone.set(true)));
+        node.turn(() -> node.core.leave(node.now(), () -> stopped.set(true)));
     }
 
     /** The coordinator hands the slot off to n2, as requested. */
-    private void handsOver() {
+    private void completeHandoff() {
         node.seconds(0.1);
-        node.coordinatorAnswers(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
+        node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
         node.push(view(6, 6, "n2", "n2"));
         node.seconds(0.1);
     }
@@ -46,45 +46,45 @@ class DepartureTest {
     }
 
     @Test
-    void it_says_so_hands_over_and_signs_off() {
+    void it_reports_leaving_then_hands_off_and_unregisters() {
         leave();
         assertThat(node.toCoordinator(Verb.HEARTBEAT).option(Option.SICK)).isEqualTo("leaving");
-        handsOver();
-        byte[] asked = node.toCoordinator(Verb.HAND_OVER).requiredValue();
-        assertThat(new String(asked, StandardCharsets.UTF_8)).isEqualTo("n2 " + SLOT);
-        Request goodbye = node.toCoordinator(Verb.UNREGISTER_NODE);
-        assertThat(goodbye.argument(0)).isEqualTo("n1");
-        assertThat(gone).isFalse();
-        node.coordinatorAnswers(goodbye, Reply.ok());
-        assertThat(gone).isTrue();
+        completeHandoff();
+        byte[] handoff = node.toCoordinator(Verb.HAND_OVER).requiredValue();
+        assertThat(new String(handoff, StandardCharsets.UTF_8)).isEqualTo("n2 " + SLOT);
+        Request unregister = node.toCoordinator(Verb.UNREGISTER_NODE);
+        assertThat(unregister.argument(0)).isEqualTo("n1");
+        assertThat(stopped).isFalse();
+        node.coordinatorReplies(unregister, Reply.ok());
+        assertThat(stopped).isTrue();
     }
 
     @Test
-    void while_it_signs_off_requests_are_refused_before_anything_is_done() {
+    void while_it_unregisters_requests_are_refused_with_nothing_applied() {
         leave();
-        handsOver();
+        completeHandoff();
         node.client(put("a"));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("UNAVAILABLE");
-        Reply toNode = node.ask(
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
+        Reply toNode = node.send(
                 ScriptedNode.from("n3"),
                 put("a").option(Option.FORWARDED).option(Option.EPOCH, 5).build());
         assertThat(toNode.errorCode()).as("it tries again elsewhere").isEqualTo("NOT_PRIMARY");
     }
 
     @Test
-    void no_heartbeat_follows_the_goodbye() {
+    void no_heartbeat_is_sent_after_unregistering() {
         leave();
-        handsOver();
+        completeHandoff();
         long before = heartbeats();
         node.seconds(0.8);
         assertThat(heartbeats()).isEqualTo(before);
     }
 
     @Test
-    void without_a_coordinator_it_goes_all_the_same() {
-        node.breaks(node.coordinator());
+    void without_a_coordinator_it_still_stops() {
+        node.disconnect(node.coordinator());
         leave();
         node.seconds(0.1);
-        assertThat(gone).isTrue();
+        assertThat(stopped).isTrue();
     }
 }

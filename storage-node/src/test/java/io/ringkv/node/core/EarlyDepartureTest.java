@@ -15,69 +15,69 @@ class EarlyDepartureTest {
     private static final Reply ADMITTED = Reply.ok().with("epoch", 7).with("store", "whole");
 
     private final ScriptedNode node = new ScriptedNode();
-    private final AtomicBoolean gone = new AtomicBoolean();
+    private final AtomicBoolean stopped = new AtomicBoolean();
 
     private void leave() {
-        node.turn(() -> node.core.leave(node.now(), () -> gone.set(true)));
+        node.turn(() -> node.core.leave(node.now(), () -> stopped.set(true)));
         node.seconds(0.1);
     }
 
-    private void connects() {
+    private void connect() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
     }
 
-    private void registrationIsAnswered(Reply reply) {
-        node.coordinatorAnswers(node.toCoordinator(Verb.REGISTER_NODE), reply);
+    private void replyToRegistration(Reply reply) {
+        node.coordinatorReplies(node.toCoordinator(Verb.REGISTER_NODE), reply);
     }
 
-    private void signsOff() {
-        assertThat(gone).isFalse();
-        node.coordinatorAnswers(node.toCoordinator(Verb.UNREGISTER_NODE), Reply.ok());
-        assertThat(gone).isTrue();
-    }
-
-    @Test
-    void it_waits_for_the_answer_and_signs_off() {
-        connects();
-        leave();
-        assertThat(gone).isFalse();
-        registrationIsAnswered(ADMITTED);
-        signsOff();
+    private void assertUnregisters() {
+        assertThat(stopped).isFalse();
+        node.coordinatorReplies(node.toCoordinator(Verb.UNREGISTER_NODE), Reply.ok());
+        assertThat(stopped).isTrue();
     }
 
     @Test
-    void an_answer_that_was_lost_is_asked_for_again() {
-        connects();
+    void it_waits_for_the_registration_reply_and_unregisters() {
+        connect();
         leave();
-        node.breaks(node.coordinator());
+        assertThat(stopped).isFalse();
+        replyToRegistration(ADMITTED);
+        assertUnregisters();
+    }
+
+    @Test
+    void it_registers_again_if_the_reply_was_lost() {
+        connect();
+        leave();
+        node.disconnect(node.coordinator());
         node.seconds(0.5);
-        assertThat(gone).isFalse();
-        connects();
-        registrationIsAnswered(ADMITTED);
-        signsOff();
+        assertThat(stopped).isFalse();
+        connect();
+        replyToRegistration(ADMITTED);
+        assertUnregisters();
     }
 
     @Test
-    void a_node_that_was_refused_goes_at_once() {
-        connects();
-        registrationIsAnswered(Reply.error(ErrorCode.STARTING, "another one is alive"));
+    void a_node_that_was_refused_stops_at_once() {
+        connect();
+        replyToRegistration(Reply.error(ErrorCode.STARTING, "another one is alive"));
         leave();
-        assertThat(gone).isTrue();
+        assertThat(stopped).isTrue();
     }
 
     @Test
-    void a_node_that_reached_no_coordinator_goes_at_once() {
+    void a_node_that_reached_no_coordinator_stops_at_once() {
         leave();
-        assertThat(gone).isTrue();
+        assertThat(stopped).isTrue();
     }
 
     @Test
-    void a_coordinator_that_never_answers_is_not_waited_for_for_ever() {
-        connects();
+    void the_wait_for_a_silent_coordinator_times_out() {
+        connect();
         leave();
         node.seconds(4.5);
-        assertThat(gone).isFalse();
+        assertThat(stopped).isFalse();
         node.seconds(1);
-        assertThat(gone).isTrue();
+        assertThat(stopped).isTrue();
     }
 }

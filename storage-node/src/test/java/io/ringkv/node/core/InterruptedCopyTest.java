@@ -29,25 +29,25 @@ class InterruptedCopyTest {
                 .value(new byte[300 << 10]);
     }
 
-    private void reports(boolean copying) {
+    private void replyToDigest(boolean transferring) {
         node.seconds(0.2);
-        SlotReport report = new SlotReport(SLOT, 1, 0, copying, false, 7);
-        node.answers(
+        SlotReport report = new SlotReport(SLOT, 1, 0, transferring, false, 7);
+        node.replies(
                 "n3",
                 node.newestTo("n3", Verb.DIGEST),
                 Reply.ok().withBlock(SlotReport.encode(List.of(report))));
     }
 
-    private List<CopyChunk> pieces() {
+    private List<CopyChunk> chunks() {
         return node.sentTo("n3", Verb.SYNC_SLOT).stream()
                 .map(request -> CopyChunk.decode(request.requiredValue()))
                 .toList();
     }
 
     /** Returns the last digit of each key in the chunks that were sent. */
-    private List<String> copied() {
-        return pieces().stream()
-                .flatMap(piece -> piece.keys().stream())
+    private List<String> transferredKeys() {
+        return chunks().stream()
+                .flatMap(chunk -> chunk.keys().stream())
                 .map(one -> new String(one.key(), StandardCharsets.UTF_8))
                 .map(key -> key.substring(key.length() - 1))
                 .toList();
@@ -55,45 +55,45 @@ class InterruptedCopyTest {
 
     /** Before that, n3 would get everything in one chunk (rule G3). */
     private void haveN2SyncTheTerm() {
-        reports(false);
+        replyToDigest(false);
         node.syncs("n2");
-        node.breaks(node.to("n3"));
+        node.disconnect(node.to("n3"));
         node.seconds(0.3);
-        node.peer("n3");
+        node.connectPeer("n3");
     }
 
     @BeforeEach
-    void interrupted() {
+    void interruptTransfer() {
         node.becomesPrimary();
         haveN2SyncTheTerm();
         for (int i = 0; i < 6; i++) {
             node.client(put(i));
         }
-        reports(false);
-        assertThat(pieces()).hasSize(4);
+        replyToDigest(false);
+        assertThat(chunks()).hasSize(4);
         node.acknowledges("n3", 2);
-        node.breaks(node.to("n3"));
+        node.disconnect(node.to("n3"));
         node.client(put(0));
         node.seconds(1);
         node.syncs("n2");
-        node.peer("n3");
+        node.connectPeer("n3");
     }
 
     @Test
-    void it_goes_on_behind_what_had_arrived_with_what_was_written_since() {
-        reports(true);
-        assertThat(copied()).containsExactly("0", "2", "3");
+    void it_resumes_after_the_acknowledged_chunks_and_includes_newer_writes() {
+        replyToDigest(true);
+        assertThat(transferredKeys()).containsExactly("0", "2", "3");
     }
 
     @Test
-    void a_replica_that_has_nothing_of_it_any_more_gets_it_from_the_beginning() {
-        reports(false);
-        assertThat(copied()).containsExactly("0", "1", "2", "3");
+    void a_replica_that_lost_the_partial_transfer_gets_it_from_the_start() {
+        replyToDigest(false);
+        assertThat(transferredKeys()).containsExactly("0", "1", "2", "3");
     }
 
     @Test
-    void what_was_refused_did_not_arrive() {
-        reports(true);
+    void a_refused_chunk_does_not_count_as_transferred() {
+        replyToDigest(true);
         Reply refusing = Reply.ok()
                 .with("pos", 1)
                 .withItem(Item.of("REFUSED").with("slot", SLOT).with("pos", 0))
@@ -101,7 +101,7 @@ class InterruptedCopyTest {
         node.turn(() -> node.core.reply(node.now(), node.to("n3"), refusing));
         node.seconds(0.2);
         node.acknowledges("n3", 4);
-        reports(true);
-        assertThat(copied()).endsWith("0", "1", "2", "3");
+        replyToDigest(true);
+        assertThat(transferredKeys()).endsWith("0", "1", "2", "3");
     }
 }

@@ -26,33 +26,33 @@ class ManySlotsTest {
         return new View("c", "", 5, 3, 100, one.members(), List.of(share), EpochGaps.NONE);
     }
 
-    private static SlotReport[] everywhere(long syncedTerm, long position) {
+    private static SlotReport[] reportsForAllSlots(long syncedTerm, long position) {
         return IntStream.range(0, SlotSet.SLOTS)
                 .mapToObj(slot -> new SlotReport(slot, syncedTerm, position, false, false, 77))
                 .toArray(SlotReport[]::new);
     }
 
     @Test
-    void while_much_is_copied_to_a_majority_requests_can_still_be_refused_with_nothing_applied() {
+    void during_a_large_sync_to_a_majority_requests_can_still_be_refused_with_nothing_applied() {
         ScriptedNode node = ScriptedNode.in(everySlot());
-        node.takesOverWith("n2", everywhere(0, 0));
+        node.promiseFrom("n2", reportsForAllSlots(0, 0));
         node.client(put("a"));
-        for (int half = 0; half < 12; half++) {
+        for (int halfSeconds = 0; halfSeconds < 12; halfSeconds++) {
             node.seconds(0.5);
-            node.coordinatorAnswers(
+            node.coordinatorReplies(
                     node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
         }
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("UNAVAILABLE");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
     }
 
     @Test
-    void the_source_of_every_slot_goes_away_while_most_of_them_wait_to_be_fetched() {
+    void the_source_of_every_slot_disconnects_while_most_slots_wait_to_be_fetched() {
         ScriptedNode node = ScriptedNode.in(everySlot());
-        node.takesOverWith("n2", everywhere(4, 9));
+        node.promiseFrom("n2", reportsForAllSlots(4, 9));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).isNotEmpty();
-        node.breaks(node.to("n2"));
+        node.disconnect(node.to("n2"));
         assertThat(node.core.recovering()).isEqualTo(SlotSet.SLOTS);
-        node.takesOverWith("n3", everywhere(4, 9));
+        node.promiseFrom("n3", reportsForAllSlots(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).isNotEmpty();
     }
 }

@@ -90,12 +90,12 @@ public final class Messages {
                 .build();
     }
 
-    public static Request raise(long position, long term, long slotPosition, long digest) {
-        SlotReport raised = new SlotReport(SLOT, term, slotPosition, false, false, digest);
+    public static Request termBump(long position, long term, long slotPosition, long digest) {
+        SlotReport report = new SlotReport(SLOT, term, slotPosition, false, false, digest);
         return Request.builder(Verb.SYNC_SLOT)
                 .tag("s")
                 .option(Option.POS, position)
-                .value(SlotReport.encode(List.of(raised)))
+                .value(SlotReport.encode(List.of(report)))
                 .build();
     }
 }

@@ -28,7 +28,7 @@ class PrimaryTest {
 
     private Reply putAtLevelOne(String value) {
         node.client(put(value).option(Option.LEVEL, "one"));
-        return node.clientAnswer();
+        return node.lastClientReply();
     }
 
     private String valueOf(Reply reply) {
@@ -38,12 +38,12 @@ class PrimaryTest {
     // ---- writes (W2 to W5)
 
     @Test
-    void at_level_one_a_majority_has_to_have_said_lately_that_the_term_stands() {
+    void level_one_needs_a_recent_confirmation_of_the_term_by_a_majority() {
         node.becomesPrimary();
         node.confirms("n2");
         assertThat(putAtLevelOne("a").isOk()).isTrue();
         Request asked = node.newestTo("n2", Verb.CONFIRM);
-        node.answers(
+        node.replies(
                 "n2",
                 asked,
                 Reply.error(ErrorCode.STALE_EPOCH, "a slot has left you").with("epoch", 6));
@@ -51,7 +51,7 @@ class PrimaryTest {
         node.confirms("n2");
         assertThat(putAtLevelOne("c").isOk()).isTrue();
         node.seconds(2);
-        node.answers("n2", asked, Reply.ok().with("round", asked.option(Option.ROUND)));
+        node.replies("n2", asked, Reply.ok().with("round", asked.option(Option.ROUND)));
         assertThat(putAtLevelOne("d").errorCode())
                 .as("an answer to an old question")
                 .isEqualTo("UNAVAILABLE");
@@ -61,10 +61,10 @@ class PrimaryTest {
     void a_put_is_answered_once_a_majority_holds_it() {
         node.becomesPrimary();
         node.client(put("a"));
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswer().field("v")).isEqualTo("5.1");
-        assertThat(node.clientAnswer().field("acks")).isEqualTo("2/3");
+        assertThat(node.lastClientReply().field("v")).isEqualTo("5.1");
+        assertThat(node.lastClientReply().field("acks")).isEqualTo("2/3");
     }
 
     @Test
@@ -72,12 +72,12 @@ class PrimaryTest {
         node.becomesPrimary();
         node.client(put("a").option(Option.TIMEOUT, "300ms"));
         node.seconds(0.4);
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("TIMEOUT");
-        assertThat(node.clientAnswer().toString()).contains("UNKNOWN").contains("acks=1 need=2");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("TIMEOUT");
+        assertThat(node.lastClientReply().toString()).contains("UNKNOWN").contains("acks=1 need=2");
     }
 
     @Test
-    void a_refusal_is_named_first_and_the_record_behind_it_does_not_count() {
+    void a_record_of_a_refused_slot_is_not_counted_as_acknowledged() {
         node.becomesPrimary();
         node.client(put("a"));
         Reply refusing = Reply.ok()
@@ -85,22 +85,22 @@ class PrimaryTest {
                 .withItem(Item.of("REFUSED").with("slot", SLOT).with("pos", 1))
                 .withTag("s");
         node.turn(() -> node.core.reply(node.now(), node.to("n2"), refusing));
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
     }
 
     @Test
-    void a_replica_that_refuses_every_time_is_asked_less_and_less_often() {
+    void a_replica_that_keeps_refusing_is_retried_with_backoff() {
         node.becomesPrimary();
         int asked = 0;
         for (int i = 0; i < 300; i++) {
             node.seconds(0.1);
-            List<Request> questions = node.sentTo("n3", Verb.DIGEST);
-            if (questions.size() > asked) {
-                asked = questions.size();
+            List<Request> digestRequests = node.sentTo("n3", Verb.DIGEST);
+            if (digestRequests.size() > asked) {
+                asked = digestRequests.size();
                 SlotReport equal = new SlotReport(SLOT, 4, 0, false, false, node.core.digest(SLOT));
-                node.answers(
+                node.replies(
                         "n3",
-                        questions.get(asked - 1),
+                        digestRequests.get(asked - 1),
                         Reply.ok().withBlock(SlotReport.encode(List.of(equal))));
                 long position = node.newestTo("n3", Verb.SYNC_SLOT).longOption(Option.POS, 0);
                 Reply refusing = Reply.ok()
@@ -116,32 +116,32 @@ class PrimaryTest {
     @Test
     void a_write_is_refused_before_it_has_a_version_when_no_majority_can_be_reached() {
         node.becomesPrimary();
-        node.breaks(node.to("n2"));
-        node.breaks(node.to("n3"));
+        node.disconnect(node.to("n2"));
+        node.disconnect(node.to("n3"));
         node.client(put("a"));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("UNAVAILABLE");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
         assertThat(node.core.describe(SLOT)).contains("last 0");
     }
 
     @Test
-    void on_a_full_disk_puts_are_refused_and_deletes_go_on() {
+    void on_a_full_disk_puts_are_refused_and_deletes_succeed() {
         node.becomesPrimary();
         node.client(put("a"));
         node.acknowledges("n2", 2);
         node.turn(() -> node.core.diskFull(true));
         node.client(put("b"));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("DISK_FULL");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("DISK_FULL");
         node.client(delete());
         node.acknowledges("n2", 3);
-        assertThat(node.clientAnswer().field("existed")).isEqualTo("1");
+        assertThat(node.lastClientReply().field("existed")).isEqualTo("1");
     }
 
     @Test
-    void open_writes_end_unknown_when_the_term_ends() {
+    void pending_writes_fail_as_unknown_when_the_term_ends() {
         node.becomesPrimary();
         node.client(put("a"));
         node.push(view(6, 6, "n2", "n1"));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("TERM_ENDED");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("TERM_ENDED");
     }
 
     // ---- reads (Q1)
@@ -150,21 +150,21 @@ class PrimaryTest {
     void a_read_is_answered_when_a_majority_confirmed_after_it_began() {
         node.becomesPrimary();
         node.client(get());
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         node.confirms("n2");
-        assertThat(node.clientAnswer().status()).isEqualTo(Status.NOT_FOUND);
+        assertThat(node.lastClientReply().status()).isEqualTo(Status.NOT_FOUND);
     }
 
     @Test
-    void a_confirmation_that_was_asked_for_before_the_read_does_not_count() {
+    void a_confirmation_requested_before_the_read_does_not_count() {
         node.becomesPrimary();
         node.seconds(0.6);
         Request earlier = node.newestTo("n2", Verb.CONFIRM);
         node.client(get());
-        node.answers("n2", earlier, Reply.ok().with("round", earlier.option(Option.ROUND)));
-        assertThat(node.clientAnswers()).isEmpty();
+        node.replies("n2", earlier, Reply.ok().with("round", earlier.option(Option.ROUND)));
+        assertThat(node.clientReplies()).isEmpty();
         node.confirms("n2");
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
@@ -174,10 +174,10 @@ class PrimaryTest {
         node.client(get());
         node.confirms("n2");
         node.confirms("n3");
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswers()).hasSize(2);
-        assertThat(valueOf(node.clientAnswer())).isEqualTo("a");
+        assertThat(node.clientReplies()).hasSize(2);
+        assertThat(valueOf(node.lastClientReply())).isEqualTo("a");
     }
 
     @Test
@@ -185,36 +185,36 @@ class PrimaryTest {
         node.becomesPrimary();
         node.client(get().option(Option.TIMEOUT, "300ms"));
         node.seconds(0.4);
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("UNAVAILABLE");
-        assertThat(node.clientAnswer().toString()).contains("RETRY");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
+        assertThat(node.lastClientReply().toString()).contains("RETRY");
     }
 
     @Test
-    void a_read_whose_term_ended_goes_on_to_the_next_primary() {
+    void a_read_whose_term_ended_is_forwarded_to_the_next_primary() {
         node.becomesPrimary();
         node.client(get());
         node.push(view(6, 6, "n2", "n1"));
         node.seconds(0.1);
         node.confirms("n3");
-        assertThat(node.clientAnswers()).isEmpty();
-        node.answers("n2", node.newestTo("n2", Verb.GET), Reply.notFound());
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).isEmpty();
+        node.replies("n2", node.newestTo("n2", Verb.GET), Reply.notFound());
+        assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
-    void what_a_later_write_has_overtaken_is_not_decided_anew_when_the_term_ends() {
+    void a_request_that_a_later_write_overtook_is_not_restarted_when_the_term_ends() {
         node.becomesPrimary();
         node.client(delete());
         node.client(get());
         node.client(put("a"));
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswers()).as("the put").hasSize(1);
+        assertThat(node.clientReplies()).as("the put").hasSize(1);
         node.push(view(6, 6, "n2", "n1"));
         node.seconds(0.1);
         assertThat(node.sentTo("n2", Verb.DELETE)).isEmpty();
         assertThat(node.sentTo("n2", Verb.GET)).isEmpty();
-        assertThat(node.clientAnswers()).extracting(Reply::errorCode).contains("UNAVAILABLE");
-        assertThat(node.clientAnswers()).hasSize(3);
+        assertThat(node.clientReplies()).extracting(Reply::errorCode).contains("UNAVAILABLE");
+        assertThat(node.clientReplies()).hasSize(3);
     }
 
     @Test
@@ -224,16 +224,16 @@ class PrimaryTest {
         for (int put = 0; put < 40; put++) {
             node.client(put(large));
         }
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("OVERLOADED");
-        int refused = node.clientAnswers().size();
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("OVERLOADED");
+        int refused = node.clientReplies().size();
         node.acknowledges("n2", 1 + 40 - refused);
         node.client(put("small"));
         node.acknowledges("n2", 2 + 40 - refused);
-        assertThat(node.clientAnswer().isOk()).isTrue();
+        assertThat(node.lastClientReply().isOk()).isTrue();
     }
 
     @Test
-    void under_a_new_view_open_reads_are_asked_for_again_at_once() {
+    void a_new_view_sends_a_new_confirm_for_pending_reads_at_once() {
         node.becomesPrimary();
         node.client(get());
         long before = node.sentTo("n2", Verb.CONFIRM).size();
@@ -244,11 +244,11 @@ class PrimaryTest {
     }
 
     @Test
-    void a_negative_answer_is_confirmed_like_a_read() {
+    void a_failed_condition_is_confirmed_like_a_read() {
         node.becomesPrimary();
         node.client(put("a").option(Option.IF, "present"));
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         node.confirms("n2");
-        assertThat(node.clientAnswer().status()).isEqualTo(Status.CONFLICT);
+        assertThat(node.lastClientReply().status()).isEqualTo(Status.CONFLICT);
     }
 }

@@ -72,9 +72,9 @@ class RandomCopiesTest {
             return new KeyState(row == null ? Version.NONE : row.version(), results);
         }
 
-        void assertThatItIsAsKept(String which) {
+        void assertConsistent(String which) {
             assertThat(new SlotScan(rows, slot).readAll().isAsKept()).as(which).isTrue();
-            assertThat(notedTombstones()).as(which).isEqualTo(tombstones());
+            assertThat(indexedTombstones()).as(which).isEqualTo(tombstones());
         }
 
         private Map<String, Version> tombstones() {
@@ -90,11 +90,11 @@ class RandomCopiesTest {
             return found;
         }
 
-        private Map<String, Version> notedTombstones() {
+        private Map<String, Version> indexedTombstones() {
             Map<String, Version> found = new TreeMap<>();
-            try (RowCursor noted = Tombstones.after(rows, SLOT, Version.NONE)) {
-                while (noted.next()) {
-                    found.put(HexFormat.of().formatHex(noted.row()), Tombstones.version(noted));
+            try (RowCursor index = Tombstones.after(rows, SLOT, Version.NONE)) {
+                while (index.next()) {
+                    found.put(HexFormat.of().formatHex(index.row()), Tombstones.version(index));
                 }
             }
             return found;
@@ -110,22 +110,22 @@ class RandomCopiesTest {
         }
     }
 
-    private static final class Copying {
+    private static final class TransferScenario {
         private final String name;
         private final SplittableRandom random;
         private final Replica target = new Replica();
         private final CopyWriter writer = new CopyWriter(target.rows, Rules.ALL);
         private final Set<RequestId> requests = new HashSet<>();
-        private final Set<RequestId> settled = new HashSet<>();
+        private final Set<RequestId> acknowledged = new HashSet<>();
         private final Map<Key, KeyState> before =
                 new TreeMap<>((one, other) -> one.bytes()[0] - other.bytes()[0]);
         private Replica source = new Replica();
         private long term = 5;
         private long sequence;
         /** The range of the source that the target already has. */
-        private @Nullable CopiedPart copied;
+        private @Nullable CopiedPart syncedRange;
 
-        Copying(long seed) {
+        TransferScenario(long seed) {
             name = "case " + seed;
             random = new SplittableRandom(seed);
         }
@@ -133,34 +133,34 @@ class RandomCopiesTest {
         void run() {
             Replica other = new Replica();
             for (int i = random.nextInt(20); i > 0; i--) {
-                ReplicatedRecord record = written();
+                ReplicatedRecord record = writeAtSource();
                 target.apply(record);
                 other.apply(record);
             }
             target.slot.label(term, sequence);
-            copied =
+            syncedRange =
                     random.nextBoolean() ? new CopiedPart(null, new Version(term, sequence)) : null;
-            if (copied == null) {
-                leftovers();
+            if (syncedRange == null) {
+                addUncommittedWrites();
                 term++;
             }
-            boolean whole = copyAfterMore();
-            while (!whole && random.nextInt(3) == 0) {
-                whole = copyAfterMore();
+            boolean completed = writeThenTransfer();
+            while (!completed && random.nextInt(3) == 0) {
+                completed = writeThenTransfer();
             }
-            if (!whole && random.nextBoolean()) {
+            if (!completed && random.nextBoolean()) {
                 source = other;
                 term = 7;
-                copied = null;
-                whole = copyAfterMore();
+                syncedRange = null;
+                completed = writeThenTransfer();
             }
-            if (!whole) {
+            if (!completed) {
                 becomesPrimary();
             }
         }
 
         /** Adds uncommitted writes that only the target has, and that no term recovery saw. */
-        private void leftovers() {
+        private void addUncommittedWrites() {
             long common = sequence;
             for (int i = random.nextInt(4); i > 0; i--) {
                 target.apply(write(target));
@@ -168,7 +168,7 @@ class RandomCopiesTest {
             sequence = common;
         }
 
-        private ReplicatedRecord written() {
+        private ReplicatedRecord writeAtSource() {
             ReplicatedRecord record = random.nextInt(12) == 0 ? floor() : write(source);
             source.apply(record);
             return record;
@@ -199,9 +199,9 @@ class RandomCopiesTest {
                     ? Row.tombstone(SLOT, key.bytes(), version, id)
                     : Row.put(SLOT, key.bytes(), version, id, new byte[random.nextInt(30)]);
             if (previous != null && previous.requestId() != null && random.nextInt(3) == 0) {
-                settled.add(previous.requestId());
+                acknowledged.add(previous.requestId());
             }
-            RememberedId displaced = previous == null || settled.contains(previous.requestId())
+            RememberedId displaced = previous == null || acknowledged.contains(previous.requestId())
                     ? null
                     : RequestIds.kept(previous, primary.slot.marks().floorMs());
             return new ReplicatedRecord(
@@ -222,38 +222,38 @@ class RandomCopiesTest {
             return id;
         }
 
-        private boolean copyAfterMore() {
+        private boolean writeThenTransfer() {
             for (int i = random.nextInt(10); i > 0; i--) {
-                written();
+                writeAtSource();
             }
             for (int i = 0; i < KEYS; i++) {
                 before.put(key(i), target.state(key(i), requests));
             }
-            return copy();
+            return transfer();
         }
 
         /** Returns true if the transfer completed. Otherwise the next transfer may resume it. */
-        private boolean copy() {
-            CopiedPart has = copied;
+        private boolean transfer() {
+            CopiedPart synced = syncedRange;
             CopyReader reader = new CopyReader(source.rows, 1 << random.nextInt(10), 1);
-            int piecesMost = random.nextInt(3) == 0 ? random.nextInt(1, 6) : Integer.MAX_VALUE;
+            int chunksMax = random.nextInt(3) == 0 ? random.nextInt(1, 6) : Integer.MAX_VALUE;
             byte[] after = null;
-            for (int pieces = 0; pieces < piecesMost; pieces++) {
-                CopyChunk chunk = read(reader, after, has);
+            for (int chunks = 0; chunks < chunksMax; chunks++) {
+                CopyChunk chunk = read(reader, after, synced);
                 boolean same = writer.apply(target.slot, term, CopyChunk.decode(chunk.encode()));
-                assertThat(same).as(name + ", piece " + pieces).isTrue();
+                assertThat(same).as(name + ", piece " + chunks).isTrue();
                 assertThatEachKeyIsOldOrNew();
                 if (chunk.last()) {
                     assertThat(target.slot.digest()).as(name).isEqualTo(source.slot.digest());
-                    target.assertThatItIsAsKept(name);
+                    target.assertConsistent(name);
                     return true;
                 }
                 after = chunk.through();
-                if (has == null || !has.continuesAfter(after)) {
-                    copied = new CopiedPart(after, new Version(term, sequence));
+                if (synced == null || !synced.continuesAfter(after)) {
+                    syncedRange = new CopiedPart(after, new Version(term, sequence));
                 }
                 for (int i = random.nextInt(3); i > 0; i--) {
-                    ReplicatedRecord between = written();
+                    ReplicatedRecord between = writeAtSource();
                     if (!target.slot.isToBeCopied(between.key())) {
                         target.apply(between);
                     }
@@ -265,12 +265,12 @@ class RandomCopiesTest {
 
         /** Reads a chunk in steps, while the source continues to write. */
         private CopyChunk read(
-                CopyReader reader, byte @Nullable [] after, @Nullable CopiedPart has) {
-            try (PieceReading reading = reader.begin(source.slot, after, has)) {
+                CopyReader reader, byte @Nullable [] after, @Nullable CopiedPart synced) {
+            try (PieceReading reading = reader.begin(source.slot, after, synced)) {
                 while (!reading.done()) {
                     reading.read(random.nextInt(1, 4));
                     if (random.nextInt(4) == 0) {
-                        ReplicatedRecord between = written();
+                        ReplicatedRecord between = writeAtSource();
                         if (after != null && !target.slot.isToBeCopied(between.key())) {
                             target.apply(between);
                         }
@@ -293,14 +293,14 @@ class RandomCopiesTest {
             for (int i = 0; i < 2 * KEYS; i++) {
                 target.apply(write(target));
             }
-            target.assertThatItIsAsKept(name + ", taken half way");
+            target.assertConsistent(name + ", taken half way");
         }
     }
 
     @Test
-    void wherever_a_copy_ends_each_key_is_whole() {
+    void each_key_is_consistent_wherever_a_transfer_stops() {
         for (long seed = 0; seed < CASES; seed++) {
-            new Copying(seed).run();
+            new TransferScenario(seed).run();
         }
     }
 }

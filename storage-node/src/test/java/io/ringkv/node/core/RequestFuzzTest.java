@@ -15,9 +15,9 @@ class RequestFuzzTest {
         ScriptedPrimary primary = ScriptedPrimary.create();
         new RandomRequests(seed).send(1_000, request -> {
             primary.node.client(request.toBuilder());
-            primary.follows();
+            primary.acknowledgeAndConfirm();
         });
-        primary.livesFor(2);
-        assertThat(primary.node.clientAnswers()).hasSizeGreaterThan(500);
+        primary.runFor(2);
+        assertThat(primary.node.clientReplies()).hasSizeGreaterThan(500);
     }
 }

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 
 /** Runs background work when the test says so. Work times out after too many cancellation checks. */
 public final class ScriptedBackground implements Background {
-    private static final int ASKED_MAX = 2_000;
+    private static final int CHECKS_MAX = 2_000;
 
     private final Consumer<Runnable> turn;
-    private final Deque<Running> begun = new ArrayDeque<>();
-    private final Deque<Running> ran = new ArrayDeque<>();
+    private final Deque<Running> submitted = new ArrayDeque<>();
+    private final Deque<Running> finished = new ArrayDeque<>();
 
     /** @param turn runs an input of the core as an event loop turn of its own */
     ScriptedBackground(Consumer<Runnable> turn) {
@@ -27,52 +27,52 @@ public final class ScriptedBackground implements Background {
     @Override
     public Begun begin(Work work) {
         Running running = new Running(work);
-        begun.add(running);
+        submitted.add(running);
         return running;
     }
 
     /** Returns the number of tasks that have not been run. */
     public int waiting() {
-        return begun.size();
+        return submitted.size();
     }
 
     /** Runs the oldest task, without notifying the core yet. */
-    public void runs() {
-        Running next = begun.remove();
+    public void runNext() {
+        Running next = submitted.remove();
         next.work.run(next);
-        ran.add(next);
+        finished.add(next);
     }
 
     /** Notifies the core that the task which ran first has finished. */
-    public void ends(long now) {
-        Running next = ran.remove();
+    public void notifyFinished(long now) {
+        Running next = finished.remove();
         turn.accept(() -> next.work.ended(now));
     }
 
     private final class Running implements Core, Begun {
         private final Work work;
-        private int asked;
+        private int checks;
 
         Running(Work work) {
             this.work = work;
         }
 
         @Override
-        public void ask(Runnable question) {
+        public void ask(Runnable action) {
             if (isOver()) {
                 throw new EndedException();
             }
-            turn.accept(question);
+            turn.accept(action);
         }
 
         @Override
         public boolean isOver() {
-            return ++asked > ASKED_MAX;
+            return ++checks > CHECKS_MAX;
         }
 
         @Override
         public void end() {
-            asked = ASKED_MAX;
+            checks = CHECKS_MAX;
         }
     }
 }

@@ -54,9 +54,9 @@ public final class ScriptedNode implements NodeDisk {
     private final Deque<Runnable> heldSyncs = new ArrayDeque<>();
     private boolean holdsSyncs;
     private boolean savesViews = true;
-    private boolean markedDoubtful;
-    private View known = View.none();
-    private String distrusted = "";
+    private boolean markedSuspect;
+    private View pushedView = View.none();
+    private String corruptionReason = "";
     private long coordinatorMillis;
 
     public ScriptedNode() {
@@ -92,8 +92,8 @@ public final class ScriptedNode implements NodeDisk {
 
     public ScriptedNode joined(View view) {
         register(view);
-        peer("n2");
-        peer("n3");
+        connectPeer("n2");
+        connectPeer("n3");
         return this;
     }
 
@@ -104,9 +104,9 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     /** Runs the oldest background script to completion, and notifies the core. */
-    public void runsScript() {
-        background.runs();
-        background.ends(now);
+    public void runScript() {
+        background.runNext();
+        background.notifyFinished(now);
     }
 
     public void turn(Runnable input) {
@@ -147,23 +147,23 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     @Override
-    public void registered(long incarnation, boolean doubtful) {
-        markedDoubtful = doubtful;
+    public void registered(long incarnation, boolean suspect) {
+        markedSuspect = suspect;
     }
 
     /** Whether the disk was marked as suspect, because it is an older copy. */
-    public boolean markedDoubtful() {
-        return markedDoubtful;
+    public boolean markedSuspect() {
+        return markedSuspect;
     }
 
     @Override
     public void distrust(StoreException why) {
-        distrusted = String.valueOf(why.getMessage());
+        corruptionReason = String.valueOf(why.getMessage());
     }
 
     /** Returns why the disk was marked as corrupt; empty if it was not. */
-    public String distrusted() {
-        return distrusted;
+    public String corruptionReason() {
+        return corruptionReason;
     }
 
     @Override
@@ -178,7 +178,7 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     /** Completes the held syncs. */
-    void endSyncs() {
+    void releaseSyncs() {
         holdsSyncs = false;
         diskEvents.addAll(heldSyncs);
         heldSyncs.clear();
@@ -212,16 +212,16 @@ public final class ScriptedNode implements NodeDisk {
                 .with("epoch", epoch)
                 .with("store", store)
                 .with("clock", coordinatorMillis);
-        coordinatorAnswers(toCoordinator(Verb.REGISTER_NODE), reply);
-        known = View.none();
+        coordinatorReplies(toCoordinator(Verb.REGISTER_NODE), reply);
+        pushedView = View.none();
     }
 
     /** The first view on a connection is the reply to the node's subscription; later ones are pushed as changes. */
     public void push(View view) {
-        View before = known;
-        known = view;
+        View before = pushedView;
+        pushedView = view;
         if (before.epoch() == 0) {
-            coordinatorAnswers(
+            coordinatorReplies(
                     toCoordinator(Verb.SUBSCRIBE_VIEW), ViewReplies.view(view, before.epoch()));
             return;
         }
@@ -236,14 +236,14 @@ public final class ScriptedNode implements NodeDisk {
         return newest(coordinator(), verb);
     }
 
-    public void coordinatorAnswers(Request request, Reply reply) {
+    public void coordinatorReplies(Request request, Reply reply) {
         turn(() -> core.reply(now, coordinator(), reply.withTag(request.tag())));
     }
 
     // ---- peers
 
     /** The peer accepts our connection, and opens its own to us. */
-    public void peer(String id) {
+    public void connectPeer(String id) {
         long out = to(id);
         turn(() -> core.connected(now, out));
         turn(() -> core.reply(
@@ -254,12 +254,12 @@ public final class ScriptedNode implements NodeDisk {
                         .with("data-id", "d" + id.substring(1))
                         .with("incarnation", id.substring(1))
                         .withTag("h")));
-        greet(id, from(id));
+        handshake(id, from(id));
     }
 
-    void greet(String id, long connection) {
+    void handshake(String id, long connection) {
         turn(() -> core.accepted(now, connection, true));
-        ask(connection, Messages.hello(id, Long.parseLong(id.substring(1))));
+        send(connection, Messages.hello(id, Long.parseLong(id.substring(1))));
     }
 
     /** Our connection to the peer. */
@@ -273,24 +273,24 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     /** Sends a request from the peer, and returns the reply. */
-    public Reply asks(String id, Request request) {
-        return ask(from(id), request);
+    public Reply requestFrom(String id, Request request) {
+        return send(from(id), request);
     }
 
     /** Sends a request from the peer without expecting an immediate reply. */
-    void begins(String id, Request request) {
+    void sendFrom(String id, Request request) {
         turn(() -> core.request(now, from(id), ++sequences, request));
     }
 
     /** Sends a request, and returns the reply, which must come in the same turn. */
-    public Reply ask(long connection, Request request) {
+    public Reply send(long connection, Request request) {
         int before = network.repliesOn(connection).size();
         turn(() -> core.request(now, connection, ++sequences, request));
-        List<Reply> answers = network.repliesOn(connection);
-        if (answers.size() == before) {
+        List<Reply> replies = network.repliesOn(connection);
+        if (replies.size() == before) {
             throw new AssertionError("no answer to " + request);
         }
-        return answers.get(answers.size() - 1);
+        return replies.get(replies.size() - 1);
     }
 
     /** Returns all requests with this verb that were sent to the peer. */
@@ -311,7 +311,7 @@ public final class ScriptedNode implements NodeDisk {
                 .orElseThrow(() -> new AssertionError("no " + verb + " was sent"));
     }
 
-    public void answers(String id, Request request, Reply reply) {
+    public void replies(String id, Request request, Reply reply) {
         turn(() -> core.reply(now, to(id), reply.withTag(request.tag())));
     }
 
@@ -323,7 +323,7 @@ public final class ScriptedNode implements NodeDisk {
     /** The peer confirms the newest round that was sent to it. */
     public void confirms(String id) {
         Request confirm = newestTo(id, Verb.CONFIRM);
-        answers(
+        replies(
                 id,
                 confirm,
                 Reply.ok().with("round", Objects.requireNonNull(confirm.option(Option.ROUND))));
@@ -331,19 +331,19 @@ public final class ScriptedNode implements NodeDisk {
 
     /** The peer reports that it has synced the transferred data to disk. */
     public void syncs(String id) {
-        answers(id, newestTo(id, Verb.DIGEST), Reply.ok());
+        replies(id, newestTo(id, Verb.DIGEST), Reply.ok());
     }
 
-    public void breaks(long connection) {
+    public void disconnect(long connection) {
         turn(() -> core.disconnected(now, connection));
     }
 
     /** The peer replies to TAKE_OVER with its promise and these slot reports. */
-    public void takesOverWith(String id, SlotReport... reports) {
-        Request question = newestTo(id, Verb.TAKE_OVER);
-        answers(
+    public void promiseFrom(String id, SlotReport... reports) {
+        Request takeOver = newestTo(id, Verb.TAKE_OVER);
+        replies(
                 id,
-                question,
+                takeOver,
                 Reply.ok()
                         .with("epoch", core.epoch())
                         .withBlock(SlotReport.encode(List.of(reports))));
@@ -351,27 +351,27 @@ public final class ScriptedNode implements NodeDisk {
 
     /** Completes term recovery with n2: n2 promises with an empty slot, and acknowledges the term bump. */
     public void becomesPrimary() {
-        takesOverWith("n2", new SlotReport(SLOT, 0, 0, false, false, 0));
+        promiseFrom("n2", new SlotReport(SLOT, 0, 0, false, false, 0));
         acknowledges("n2", 1);
     }
 
     // ---- clients
 
-    /** Sends a client request without waiting; the reply is added to {@link #clientAnswers} when it comes. */
+    /** Sends a client request without waiting; the reply is added to {@link #clientReplies} when it comes. */
     public void client(Request.Builder request) {
         turn(() -> core.request(now, CLIENT, ++sequences, request.build()));
     }
 
-    public List<Reply> clientAnswers() {
+    public List<Reply> clientReplies() {
         return network.repliesOn(CLIENT);
     }
 
-    public Reply clientAnswer() {
+    public Reply lastClientReply() {
         return network.lastReplyOn(CLIENT);
     }
 
     /** From now on, new views are never reported as saved to disk. */
-    void loseViews() {
+    void stopSavingViews() {
         savesViews = false;
     }
 }

@@ -60,7 +60,7 @@ public final class ScriptedPrimary {
         return leading(node, Formats.NEWEST);
     }
 
-    public static ScriptedPrimary bounded(NodeBounds bounds) {
+    public static ScriptedPrimary withBounds(NodeBounds bounds) {
         return leading(
                 new ScriptedNode(TestConfigs.of(
                         List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, bounds)),
@@ -71,44 +71,44 @@ public final class ScriptedPrimary {
      * Returns a node that received these records as a replica, and is the primary since term 6. Its clock is back at
      * the start time.
      */
-    public static ScriptedPrimary after(List<ReplicatedRecord> records) {
+    public static ScriptedPrimary successorWith(List<ReplicatedRecord> records) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
-        node.asks("n2", Messages.raise(0, 5, 0, 0));
-        node.asks("n2", Messages.replicate(1, records.toArray(ReplicatedRecord[]::new)));
+        node.requestFrom("n2", Messages.termBump(0, 5, 0, 0));
+        node.requestFrom("n2", Messages.replicate(1, records.toArray(ReplicatedRecord[]::new)));
         node.push(view(6, 6, "n1", "n2").withFormat(Formats.NEWEST));
         long digest = node.core.digest(ScriptedNode.SLOT);
-        node.takesOverWith(
+        node.promiseFrom(
                 "n2", new SlotReport(ScriptedNode.SLOT, 5, records.size(), false, false, digest));
         node.acknowledges("n2", 1);
         return new ScriptedPrimary(node);
     }
 
     /** Sends this line as a client. The reply may have to wait for n2. */
-    public void sends(String line) {
+    public void send(String line) {
         ByteBuf bytes = Unpooled.copiedBuffer(line + "\n", StandardCharsets.UTF_8);
         assertThat(new RequestDecoder(Limits.DEFAULT).next(bytes))
                 .isInstanceOfSatisfying(Request.class, request -> node.client(request.toBuilder()));
     }
 
     /** Sends this line, lets n2 acknowledge and confirm, and returns the reply. */
-    public Reply answerTo(String line) {
-        int before = node.clientAnswers().size();
-        sends(line);
-        follows();
-        assertThat(node.clientAnswers()).as(line).hasSize(before + 1);
-        return node.clientAnswer();
+    public Reply execute(String line) {
+        int before = node.clientReplies().size();
+        send(line);
+        acknowledgeAndConfirm();
+        assertThat(node.clientReplies()).as(line).hasSize(before + 1);
+        return node.lastClientReply();
     }
 
     /** Node n2 acknowledges all records that it was sent, and confirms the term. */
-    public void follows() {
-        stores();
+    public void acknowledgeAndConfirm() {
+        acknowledgeAll();
         if (!node.sentTo("n2", Verb.CONFIRM).isEmpty()) {
             node.confirms("n2");
         }
     }
 
     /** Node n2 acknowledges all records that it was sent. */
-    public void stores() {
+    public void acknowledgeAll() {
         List<Request> sent = node.sentTo("n2", Verb.REPLICATE);
         if (!sent.isEmpty()) {
             Request newest = sent.get(sent.size() - 1);
@@ -134,14 +134,14 @@ public final class ScriptedPrimary {
     }
 
     /** Lets time pass while the coordinator and both replicas keep replying. */
-    public void livesFor(int seconds) {
-        for (int half = 0; half < 2 * seconds; half++) {
+    public void runFor(int seconds) {
+        for (int halfSeconds = 0; halfSeconds < 2 * seconds; halfSeconds++) {
             node.seconds(0.5);
             if (!node.sentTo("n2", Verb.CONFIRM).isEmpty()) {
                 node.confirms("n2");
                 node.confirms("n3");
             }
-            node.coordinatorAnswers(
+            node.coordinatorReplies(
                     node.toCoordinator(Verb.HEARTBEAT),
                     Reply.ok().with("epoch", node.core.epoch()));
         }

@@ -41,8 +41,8 @@ import java.util.Arrays;
 class SlotContentTest {
     private static final Key KEY = new Key(SLOT, ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8));
 
-    private static final Key BESIDE = new Key(SLOT, new byte[] {'b'});
-    private static final Key LATER = new Key(SLOT, new byte[] {'c'});
+    private static final Key OTHER_KEY = new Key(SLOT, new byte[] {'b'});
+    private static final Key THIRD_KEY = new Key(SLOT, new byte[] {'c'});
 
     private final MemoryStore store = new MemoryStore();
     private final Rows rows = new Rows(store, 1 << 20);
@@ -72,7 +72,7 @@ class SlotContentTest {
         rows.putLabel(slot.number(), slot.encodeLabel());
     }
 
-    private static ReplicatedRecord remembering(long sequence, long sessionMs) {
+    private static ReplicatedRecord requestIdRecord(long sequence, long sessionMs) {
         RememberedId id = new RememberedId(
                 new RequestId(sessionMs, 1, sequence),
                 new Version(5, sequence),
@@ -92,7 +92,7 @@ class SlotContentTest {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
         apply(record(5, 2, "b"));
-        apply(remembering(3, 1000));
+        apply(requestIdRecord(3, 1000));
         assertThat(slot.counts().keys()).isEqualTo(1);
         assertSameAfterRestart();
     }
@@ -100,8 +100,8 @@ class SlotContentTest {
     @Test
     void a_floor_drops_older_ids_keeps_younger_ones_and_is_still_there_after_a_restart() {
         inSyncInTerm5();
-        apply(remembering(1, 1000));
-        apply(remembering(2, 3000));
+        apply(requestIdRecord(1, 1000));
+        apply(requestIdRecord(2, 3000));
         apply(floor(3, 2000));
         rows.flush();
         RequestIds ids = new RequestIds(rows, new AgreedClock(() -> 0));
@@ -141,7 +141,7 @@ class SlotContentTest {
         apply(none, row, Version.NONE, false);
     }
 
-    private boolean isHere(Key key) {
+    private boolean isStored(Key key) {
         rows.flush();
         return store.get(RowSpace.DATA, SLOT, key.bytes()) != null;
     }
@@ -150,14 +150,14 @@ class SlotContentTest {
     void a_purge_drops_tombstones_through_its_mark_and_leaves_later_ones_and_values() {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
-        delete(BESIDE, 2, null);
-        delete(LATER, 3, null);
+        delete(OTHER_KEY, 2, null);
+        delete(THIRD_KEY, 3, null);
         assertThat(slot.counts().unpurged()).isEqualTo(2);
         purge(4, 2);
-        assertThat(isHere(KEY)).isTrue();
-        assertThat(isHere(BESIDE)).isFalse();
-        assertThat(isHere(LATER)).isTrue();
-        assertThat(rows.find(SLOT, BESIDE)).isNull();
+        assertThat(isStored(KEY)).isTrue();
+        assertThat(isStored(OTHER_KEY)).isFalse();
+        assertThat(isStored(THIRD_KEY)).isTrue();
+        assertThat(rows.find(SLOT, OTHER_KEY)).isNull();
         assertThat(slot.counts().tombstones()).isEqualTo(1);
         assertThat(slot.counts().unpurged()).isEqualTo(1);
         assertThat(new SlotScan(rows, slot).readAll().isAsKept()).isTrue();
@@ -167,31 +167,31 @@ class SlotContentTest {
     @Test
     void a_tombstone_keeps_its_request_id_until_the_floor_passes_it() {
         inSyncInTerm5();
-        delete(BESIDE, 1, new RequestId(1000, 1, 1));
+        delete(OTHER_KEY, 1, new RequestId(1000, 1, 1));
         purge(2, 1);
-        assertThat(isHere(BESIDE)).isTrue();
+        assertThat(isStored(OTHER_KEY)).isTrue();
         assertThat(slot.counts().unpurged()).isZero();
         assertThat(slot.sessions().oldestMs()).isEqualTo(1000);
         assertThat(afterRestart().sessions().oldestMs()).isEqualTo(1000);
         apply(floor(3, 2000));
-        assertThat(isHere(BESIDE)).isFalse();
+        assertThat(isStored(OTHER_KEY)).isFalse();
         assertThat(slot.counts().tombstones()).isZero();
         assertSameAfterRestart();
     }
 
     @Test
-    void a_key_that_is_written_again_after_its_tombstone_went_counts_once() {
+    void a_key_that_is_written_again_after_its_tombstone_was_purged_counts_once() {
         inSyncInTerm5();
-        delete(BESIDE, 1, null);
+        delete(OTHER_KEY, 1, null);
         purge(2, 1);
-        Row again = Row.put(SLOT, BESIDE.bytes(), new Version(5, 3), null, new byte[] {1});
-        apply(BESIDE, again, Version.NONE, false);
+        Row again = Row.put(SLOT, OTHER_KEY.bytes(), new Version(5, 3), null, new byte[] {1});
+        apply(OTHER_KEY, again, Version.NONE, false);
         assertThat(slot.counts().keys()).isEqualTo(1);
         assertSameAfterRestart();
     }
 
     @Test
-    void a_label_of_before_there_were_purges_is_read() {
+    void a_slot_label_from_before_purges_existed_is_read() {
         inSyncInTerm5();
         apply(floor(1, 2000));
         byte[] label = slot.encodeLabel();
@@ -202,7 +202,7 @@ class SlotContentTest {
     }
 
     @Test
-    void while_a_copy_is_half_applied_the_position_stays_what_it_was() {
+    void the_position_does_not_change_during_a_partial_transfer() {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
         slot.startCopy(7);
@@ -214,10 +214,10 @@ class SlotContentTest {
     }
 
     @Test
-    void a_scan_is_read_in_parts_and_knows_nothing_of_later_writes() {
+    void a_scan_reads_a_snapshot_in_steps() {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
-        apply(remembering(2, 3000));
+        apply(requestIdRecord(2, 3000));
         SlotScan scan = new SlotScan(rows, slot);
         long before = slot.digest();
         assertThat(scan.read(1)).isEqualTo(1);
@@ -235,7 +235,7 @@ class SlotContentTest {
     }
 
     @Test
-    void a_request_id_with_another_result_or_session_is_another_content() {
+    void a_request_id_with_another_result_or_session_has_another_digest() {
         RequestId id = new RequestId(1000, 1, 2);
         Version version = new Version(5, 1);
         long digest = SlotDigest.of(KEY, new RememberedId(id, version, RequestResult.CONFLICT));
@@ -247,8 +247,8 @@ class SlotContentTest {
     }
 
     @Test
-    void an_id_row_that_no_write_leaves_counts_as_none() {
-        apply(remembering(1, 1000));
+    void a_corrupt_request_id_row_counts_as_absent_and_is_detected() {
+        apply(requestIdRecord(1, 1000));
         rows.flush();
         byte[] rowKey = RememberedId.rowKey(KEY.bytes(), new RequestId(1000, 1, 1));
         byte[] row = store.get(RowSpace.REQUEST, SLOT, rowKey).clone();
@@ -263,7 +263,7 @@ class SlotContentTest {
     }
 
     @Test
-    void a_row_whose_bytes_were_changed_is_an_error_never_absent() {
+    void a_corrupt_row_is_an_error_and_never_reads_as_absent() {
         byte[] row = Row.put(SLOT, KEY.bytes(), new Version(5, 1), null, new byte[] {1})
                 .bytes();
         row[row.length - 5] ^= 1;
@@ -276,7 +276,7 @@ class SlotContentTest {
     }
 
     @Test
-    void every_slot_of_a_doubtful_store_is_doubtful() {
+    void every_slot_of_a_suspect_store_is_suspect() {
         assertThat(SlotTable.load(store, StoreHealth.DOUBTFUL).get(7).doubtful())
                 .isTrue();
     }

@@ -15,33 +15,33 @@ class StrayCopyTest {
 
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
 
-    private Reply strayGreets() {
+    private Reply helloFromCopy() {
         node.turn(() -> node.core.accepted(node.now(), STRAY, true));
-        return node.ask(STRAY, Messages.hello("n2", 77));
+        return node.send(STRAY, Messages.hello("n2", 77));
     }
 
     private boolean confirmsToN2() {
-        return node.asks("n2", Messages.confirm(5, 1)).isOk();
+        return node.requestFrom("n2", Messages.confirm(5, 1)).isOk();
     }
 
     @Test
-    void a_copy_is_refused_by_name_while_the_node_itself_answers() {
-        Reply refusal = strayGreets();
+    void a_copy_is_refused_while_the_original_node_is_connected() {
+        Reply refusal = helloFromCopy();
         assertThat(refusal.errorCode()).isEqualTo("STARTING");
         assertThat(refusal.text()).contains("n2 runs at n2:5000").contains("copy");
         assertThat(confirmsToN2()).isTrue();
     }
 
     @Test
-    void a_restart_is_let_in_once_the_start_before_it_answers_no_more() {
-        node.breaks(node.to("n2"));
-        assertThat(strayGreets().isOk()).isTrue();
+    void a_restarted_node_is_admitted_once_its_previous_incarnation_is_disconnected() {
+        node.disconnect(node.to("n2"));
+        assertThat(helloFromCopy().isOk()).isTrue();
     }
 
     @Test
-    void a_node_that_is_refused_as_a_copy_says_so() {
+    void a_node_that_is_refused_as_a_copy_logs_the_reason() {
         long to = node.to("n3");
-        node.breaks(to);
+        node.disconnect(to);
         node.seconds(1);
         long again = node.to("n3");
         node.turn(() -> node.core.connected(node.now(), again));

@@ -1,6 +1,6 @@
 package io.ringkv.node.core;
 
-import static io.ringkv.node.core.Messages.raise;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
@@ -25,24 +25,24 @@ class SyncedReportTest {
     private final ScriptedNode node =
             new ScriptedNode(StoreHealth.EMPTY, Durability.FSYNC).joined(view(5, 5, "n2", "n2"));
 
-    private List<Reply> answers() {
+    private List<Reply> replies() {
         return node.network.repliesOn(ScriptedNode.from("n2"));
     }
 
     /** The primary counts a reported position like an acknowledgement. */
     @Test
     void a_position_is_reported_when_the_rows_up_to_it_are_synced() {
-        node.asks("n2", raise(0, 5, 0, 0));
-        int before = answers().size();
-        SlotTerms question = new SlotTerms();
-        question.add(SLOT, 5);
+        node.requestFrom("n2", termBump(0, 5, 0, 0));
+        int before = replies().size();
+        SlotTerms terms = new SlotTerms();
+        terms.add(SLOT, 5);
         node.holdSyncs();
-        node.begins("n2", replicate(1, record(5, 1, "a")));
-        node.begins("n2", Request.builder(Verb.DIGEST).value(question.encode()).build());
-        assertThat(answers()).hasSize(before);
-        node.endSyncs();
-        assertThat(answers()).hasSize(before + 2);
-        byte[] block = answers().get(before + 1).block();
+        node.sendFrom("n2", replicate(1, record(5, 1, "a")));
+        node.sendFrom("n2", Request.builder(Verb.DIGEST).value(terms.encode()).build());
+        assertThat(replies()).hasSize(before);
+        node.releaseSyncs();
+        assertThat(replies()).hasSize(before + 2);
+        byte[] block = replies().get(before + 1).block();
         assertThat(SlotReport.decode(block)).extracting(SlotReport::position).containsExactly(1L);
     }
 }

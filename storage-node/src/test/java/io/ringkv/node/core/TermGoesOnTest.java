@@ -26,85 +26,85 @@ class TermGoesOnTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
     @BeforeEach
-    void leads() {
+    void becomePrimary() {
         node.becomesPrimary();
         node.client(put("old"));
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
     }
 
-    private static SlotReport holds(long syncedTerm, long position, long digest) {
+    private static SlotReport report(long syncedTerm, long position, long digest) {
         return new SlotReport(SLOT, syncedTerm, position, false, false, digest);
     }
 
-    private void next() {
+    private void startNextTerm() {
         node.push(view(6, 6, "n1", "n1"));
     }
 
     /** n2 has what it had acknowledged in term 5, and is sent what it lacks. */
-    private void catchesUp() {
-        node.takesOverWith("n2", holds(5, 1, 11));
+    private void catchUpN2() {
+        node.promiseFrom("n2", report(5, 1, 11));
         node.acknowledges("n2", 4);
     }
 
-    private Reply answer(int number) {
-        return node.clientAnswers().get(number - 1);
+    private Reply reply(int number) {
+        return node.clientReplies().get(number - 1);
     }
 
     @Test
-    void a_write_is_answered_once_a_majority_holds_what_the_next_term_began_with() {
+    void a_write_succeeds_once_a_majority_has_the_initial_state_of_the_next_term() {
         node.client(put("new"));
-        next();
-        assertThat(node.clientAnswers()).hasSize(1);
-        node.takesOverWith("n2", holds(5, 1, 11));
-        assertThat(node.clientAnswers()).as("n2 lacks it").hasSize(1);
+        startNextTerm();
+        assertThat(node.clientReplies()).hasSize(1);
+        node.promiseFrom("n2", report(5, 1, 11));
+        assertThat(node.clientReplies()).as("n2 lacks it").hasSize(1);
         node.acknowledges("n2", 4);
-        assertThat(node.clientAnswers()).hasSize(2);
-        assertThat(answer(2).isOk()).isTrue();
-        assertThat(answer(2).field("v")).as("as it was written").isEqualTo("5.2");
+        assertThat(node.clientReplies()).hasSize(2);
+        assertThat(reply(2).isOk()).isTrue();
+        assertThat(reply(2).field("v")).as("as it was written").isEqualTo("5.2");
     }
 
     @Test
-    void over_several_terms_that_this_node_leads_nothing_ends() {
+    void a_write_survives_several_terms_with_the_same_primary() {
         node.client(put("new"));
-        next();
+        startNextTerm();
         node.push(view(7, 7, "n1", "n1"));
-        catchesUp();
-        assertThat(node.clientAnswers()).hasSize(2);
-        assertThat(answer(2).field("v")).isEqualTo("5.2");
+        catchUpN2();
+        assertThat(node.clientReplies()).hasSize(2);
+        assertThat(reply(2).field("v")).isEqualTo("5.2");
     }
 
     /** Another node was the primary in term 6, which this node never saw. */
-    private void afterAnother() {
+    private void startTermAfterOtherPrimary() {
         node.push(view(7, 7, "n1", "n1"));
     }
 
     @Test
-    void a_write_ends_unknown_if_somebody_else_came_further_in_between() {
+    void a_write_fails_as_unknown_if_another_primary_wrote_in_between() {
         node.client(put("new"));
-        afterAnother();
-        node.takesOverWith("n2", holds(6, 1, 11));
-        assertThat(answer(2).errorCode()).isEqualTo("TERM_ENDED");
+        startTermAfterOtherPrimary();
+        node.promiseFrom("n2", report(6, 1, 11));
+        assertThat(reply(2).errorCode()).isEqualTo("TERM_ENDED");
     }
 
     @Test
     void a_write_ends_unknown_if_another_node_leads() {
         node.client(put("new"));
         node.push(view(6, 6, "n2", "n1"));
-        assertThat(answer(2).errorCode()).isEqualTo("TERM_ENDED");
+        assertThat(reply(2).errorCode()).isEqualTo("TERM_ENDED");
         node.push(view(7, 7, "n1", "n1"));
-        assertThat(node.clientAnswers()).hasSize(2);
+        assertThat(node.clientReplies()).hasSize(2);
     }
 
     @Test
-    void a_read_is_answered_with_what_it_found_whatever_was_written_since() {
+    void a_read_returns_the_value_it_found_despite_later_writes() {
         node.client(get());
         node.client(put("new"));
-        next();
-        catchesUp();
+        startNextTerm();
+        catchUpN2();
         node.confirms("n2");
-        assertThat(node.clientAnswers()).hasSize(3);
-        byte[] value = node.clientAnswers().stream()
+        assertThat(node.clientReplies()).hasSize(3);
+        byte[] value = node.clientReplies().stream()
                 .map(Reply::block)
                 .filter(block -> block != null)
                 .findFirst()
@@ -113,42 +113,42 @@ class TermGoesOnTest {
     }
 
     @Test
-    void a_read_that_was_overtaken_is_refused_if_somebody_else_came_further() {
+    void an_overtaken_read_is_refused_if_another_primary_wrote_in_between() {
         node.client(get());
         node.client(put("new"));
-        afterAnother();
-        node.takesOverWith("n2", holds(6, 1, 11));
+        startTermAfterOtherPrimary();
+        node.promiseFrom("n2", report(6, 1, 11));
         node.seconds(0.1);
-        assertThat(node.clientAnswers())
+        assertThat(node.clientReplies())
                 .extracting(Reply::errorCode)
                 .containsExactlyInAnyOrder(null, "TERM_ENDED", "UNAVAILABLE");
     }
 
     /** In term 6 the key was deleted, and that was purged. */
     @Test
-    void a_read_that_is_not_true_any_more_stays_so_in_later_terms() {
+    void an_invalidated_read_stays_invalid_in_later_terms() {
         node.client(get());
-        afterAnother();
+        startTermAfterOtherPrimary();
         node.confirms("n2");
-        long nothing = SlotDigest.of(SlotMarks.NONE);
-        node.takesOverWith("n2", holds(6, 2, nothing));
-        CopyChunk all = new CopyChunk(false, 2, nothing, SlotMarks.NONE, null, null, List.of());
-        node.answers(
+        long emptyDigest = SlotDigest.of(SlotMarks.NONE);
+        node.promiseFrom("n2", report(6, 2, emptyDigest));
+        CopyChunk all = new CopyChunk(false, 2, emptyDigest, SlotMarks.NONE, null, null, List.of());
+        node.replies(
                 "n2", node.newestTo("n2", Verb.FETCH_SLOT), Reply.ok().withBlock(all.encode()));
         node.push(view(8, 8, "n1", "n1"));
-        node.takesOverWith("n2", holds(6, 2, nothing));
+        node.promiseFrom("n2", report(6, 2, emptyDigest));
         node.acknowledges("n2", node.sentTo("n2", Verb.SYNC_SLOT).size() + 1);
         node.confirms("n2");
-        assertThat(answer(2).toString()).contains("NOT_FOUND");
+        assertThat(reply(2).toString()).contains("NOT_FOUND");
     }
 
     @Test
-    void how_long_it_waited_is_counted() {
+    void the_wait_is_counted_in_the_statistics() {
         node.client(put("new"));
         node.seconds(0.1);
-        next();
-        catchesUp();
-        Reply stats = node.ask(9, Request.of(Verb.STATS));
+        startNextTerm();
+        catchUpN2();
+        Reply stats = node.send(9, Request.of(Verb.STATS));
         assertThat(stats.items())
                 .anyMatch(item -> item.word(0).equals("slot-hold-max-us")
                         && Long.parseLong(item.word(1)) >= 100_000);

@@ -44,7 +44,7 @@ public final class TestViews {
     }
 
     /** The slot is assigned to an earlier incarnation of n1. */
-    public static View viewOfEarlierStart(long epoch) {
+    public static View viewOfEarlierIncarnation(long epoch) {
         return view(epoch, epoch, "n1", 0, voters("n1", "n2", "n3"), List.of());
     }
 
@@ -56,20 +56,20 @@ public final class TestViews {
 
     /** Node n2 leads slot 0, and n3 slot 1. */
     public static View viewOfTwoPrimaries(long epoch) {
-        View led = view(epoch, epoch, "n2", "n2");
+        View source = view(epoch, epoch, "n2", "n2");
         return new View(
                 "c",
                 "",
                 epoch,
                 3,
                 100,
-                led.members(),
-                List.of(share(led, 0), share(view(epoch, epoch, "n3", "n3"), 1)),
+                source.members(),
+                List.of(share(source, 0), share(view(epoch, epoch, "n3", "n3"), 1)),
                 EpochGaps.NONE);
     }
 
-    private static View.Share share(View led, int slot) {
-        return new View.Share(led.shares().get(0).assignment(), SlotSet.parse("" + slot));
+    private static View.Share share(View source, int slot) {
+        return new View.Share(source.shares().get(0).assignment(), SlotSet.parse("" + slot));
     }
 
     private static View view(

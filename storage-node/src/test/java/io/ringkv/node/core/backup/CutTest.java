@@ -33,7 +33,7 @@ class CutTest {
     }
 
     private void answers(String id, Reply reply) {
-        node.answers(id, node.newestTo(id, Verb.BACKUP), reply);
+        node.replies(id, node.newestTo(id, Verb.BACKUP), reply);
     }
 
     @Test
@@ -44,9 +44,9 @@ class CutTest {
         answers("n3", Reply.ok());
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.FREEZE);
         answers("n3", Reply.ok().with("held-us", 7));
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         answers("n2", Reply.ok().with("held-us", 5));
-        Reply done = node.clientAnswer();
+        Reply done = node.lastClientReply();
         assertThat(done.items()).hasToString("[* NODE n2 n2:5000, * NODE n3 n3:5000]");
         assertThat(done.field("held-us")).isEqualTo("7");
     }
@@ -55,10 +55,10 @@ class CutTest {
     void a_primary_that_is_lost_ends_the_cut_on_all_others() {
         begin();
         answers("n2", Reply.ok());
-        node.breaks(node.to("n3"));
+        node.disconnect(node.to("n3"));
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.END);
-        assertThat(node.clientAnswer().isError(ErrorCode.UNAVAILABLE)).isTrue();
-        assertThat(node.clientAnswer().text()).contains("n3");
+        assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
+        assertThat(node.lastClientReply().text()).contains("n3");
     }
 
     @Test
@@ -67,6 +67,6 @@ class CutTest {
         answers("n2", Reply.ok());
         node.seconds(2.1);
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.END);
-        assertThat(node.clientAnswer().isError(ErrorCode.UNAVAILABLE)).isTrue();
+        assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 }

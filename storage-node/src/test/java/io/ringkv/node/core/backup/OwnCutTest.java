@@ -28,19 +28,19 @@ class OwnCutTest {
 
     /** Returns the replies since the last call. */
     private List<Reply> answers() {
-        List<Reply> all = primary.node.clientAnswers();
+        List<Reply> all = primary.node.clientReplies();
         List<Reply> latest = List.copyOf(all.subList(answered, all.size()));
         answered = all.size();
         return latest;
     }
 
     private void put(String key, String value) {
-        assertThat(primary.answerTo("PUT" + KEY + key + " " + value).isOk()).isTrue();
+        assertThat(primary.execute("PUT" + KEY + key + " " + value).isOk()).isTrue();
     }
 
     private void freeze() {
-        primary.answerTo(step(Cut.HOLD));
-        assertThat(primary.answerTo(step(Cut.FREEZE)).isOk()).isTrue();
+        primary.execute(step(Cut.HOLD));
+        assertThat(primary.execute(step(Cut.FREEZE)).isOk()).isTrue();
     }
 
     private static List<String> keys(Reply page) {
@@ -60,36 +60,36 @@ class OwnCutTest {
     void writes_wait_from_the_first_step_to_the_second_and_reads_go_on() {
         put("a", "1");
         answers();
-        primary.sends(step(Cut.HOLD));
+        primary.send(step(Cut.HOLD));
         assertThat(answers()).singleElement().matches(Reply::isOk);
-        assertThat(primary.answerTo("GET" + KEY + "a").isError()).isFalse();
+        assertThat(primary.execute("GET" + KEY + "a").isError()).isFalse();
         answers();
         int written = primary.rows().size();
-        primary.sends("PUT" + KEY + "a 2");
-        primary.follows();
+        primary.send("PUT" + KEY + "a 2");
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).isEmpty();
         assertThat(primary.rows()).hasSize(written);
-        primary.sends(step(Cut.FREEZE));
+        primary.send(step(Cut.FREEZE));
         assertThat(primary.rows()).as("at once").hasSize(written + 1);
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).hasSize(2).allMatch(Reply::isOk);
-        assertThat(keys(primary.answerTo("BACKUP READ b1"))).containsExactly("a=1");
+        assertThat(keys(primary.execute("BACKUP READ b1"))).containsExactly("a=1");
     }
 
     @Test
     void no_read_overtakes_a_write_that_waits() {
         put("a", "1");
-        primary.sends(step(Cut.HOLD));
+        primary.send(step(Cut.HOLD));
         answers();
-        primary.sends("PUT" + KEY + "a 2");
-        primary.sends("GET" + KEY + "a");
-        primary.sends("EXISTS" + KEY + "a");
+        primary.send("PUT" + KEY + "a 2");
+        primary.send("GET" + KEY + "a");
+        primary.send("EXISTS" + KEY + "a");
         primary.node.seconds(0.1);
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).isEmpty();
 
-        primary.sends(step(Cut.FREEZE));
-        primary.follows();
+        primary.send(step(Cut.FREEZE));
+        primary.acknowledgeAndConfirm();
 
         assertThat(answers())
                 .filteredOn(reply -> reply.field("v") != null)
@@ -99,50 +99,50 @@ class OwnCutTest {
 
     @Test
     void nobody_waits_for_the_trial_and_it_leaves_nothing() {
-        primary.sends(step(Cut.TRY));
-        primary.sends("PUT" + KEY + "a 1");
+        primary.send(step(Cut.TRY));
+        primary.send("PUT" + KEY + "a 1");
         assertThat(primary.rows()).hasSize(1);
         assertThat(answers()).isEmpty();
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).hasSize(2).allMatch(Reply::isOk);
-        assertThat(primary.answerTo("BACKUP READ b1").isError()).isTrue();
+        assertThat(primary.execute("BACKUP READ b1").isError()).isTrue();
     }
 
     @Test
     void writes_go_on_after_a_second_and_then_no_rows_are_frozen() {
-        primary.sends(step(Cut.HOLD));
-        primary.sends("PUT" + KEY + "a 1");
+        primary.send(step(Cut.HOLD));
+        primary.send("PUT" + KEY + "a 1");
         primary.node.seconds(0.9);
         assertThat(primary.rows()).isEmpty();
         primary.node.seconds(0.2);
         assertThat(primary.rows()).hasSize(1);
-        primary.sends(step(Cut.FREEZE));
-        assertThat(primary.node.clientAnswer().isError(ErrorCode.UNAVAILABLE)).isTrue();
+        primary.send(step(Cut.FREEZE));
+        assertThat(primary.node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
     @Test
     void frozen_rows_count_only_when_they_are_committed_and_the_term_is_confirmed() {
-        primary.sends("PUT" + KEY + "a 1");
-        primary.sends(step(Cut.HOLD));
-        primary.sends(step(Cut.FREEZE));
+        primary.send("PUT" + KEY + "a 1");
+        primary.send(step(Cut.HOLD));
+        primary.send(step(Cut.FREEZE));
         assertThat(answers()).as("of the first step").hasSize(1);
         primary.node.confirms("n2");
         assertThat(answers()).isEmpty();
-        primary.stores();
+        primary.acknowledgeAll();
         assertThat(answers()).as("of the write and the second step").hasSize(2);
     }
 
     @Test
     void a_new_view_ends_the_cut() {
-        primary.sends(step(Cut.HOLD));
-        primary.sends("PUT" + KEY + "a 1");
+        primary.send(step(Cut.HOLD));
+        primary.send("PUT" + KEY + "a 1");
         answers();
         primary.node.push(TestViews.view(6, 5, "n1", "n1").withFormat(Formats.NEWEST));
-        primary.sends(step(Cut.FREEZE));
+        primary.send(step(Cut.FREEZE));
         assertThat(answers())
                 .singleElement()
                 .matches(refused -> refused.isError(ErrorCode.STALE_EPOCH));
-        primary.sends(step(Cut.END));
+        primary.send(step(Cut.END));
         assertThat(primary.rows()).as("the write goes on").hasSize(1);
     }
 
@@ -152,16 +152,16 @@ class OwnCutTest {
             put("" + i, "old");
         }
         put("gone", "1");
-        primary.answerTo("DELETE" + KEY + "gone");
-        primary.answerTo("PUT --ttl=50ms" + KEY + "expired 1");
+        primary.execute("DELETE" + KEY + "gone");
+        primary.execute("PUT --ttl=50ms" + KEY + "expired 1");
         freeze();
         put("0", "new");
-        Reply first = primary.answerTo("BACKUP --pos=0 READ b1");
+        Reply first = primary.execute("BACKUP --pos=0 READ b1");
         assertThat(first.field("last")).isNull();
-        Reply second = primary.answerTo("BACKUP --pos=1 READ b1");
+        Reply second = primary.execute("BACKUP --pos=1 READ b1");
         assertThat(second.field("last")).isEqualTo("1");
-        assertThat(primary.answerTo("BACKUP --pos=1 READ b1").block()).isEqualTo(second.block());
-        assertThat(primary.answerTo("BACKUP --pos=0 READ b1").isError()).isTrue();
+        assertThat(primary.execute("BACKUP --pos=1 READ b1").block()).isEqualTo(second.block());
+        assertThat(primary.execute("BACKUP --pos=0 READ b1").isError()).isTrue();
         assertThat(keys(first).size() + keys(second).size()).isEqualTo(300);
         assertThat(keys(first)).allMatch(key -> key.endsWith("=old"));
         assertThat(keys(second)).allMatch(key -> key.endsWith("=old"));
@@ -170,29 +170,29 @@ class OwnCutTest {
     @Test
     void frozen_rows_go_with_their_client_or_after_a_minute_or_for_want_of_room() {
         List<Runnable> ends = List.of(
-                () -> primary.node.breaks(1),
-                () -> primary.livesFor(61),
+                () -> primary.node.disconnect(1),
+                () -> primary.runFor(61),
                 () -> primary.node.core.diskFull(true));
         for (Runnable end : ends) {
             freeze();
-            assertThat(primary.answerTo("BACKUP READ b1").isOk()).isTrue();
+            assertThat(primary.execute("BACKUP READ b1").isOk()).isTrue();
             end.run();
-            assertThat(primary.answerTo("BACKUP READ b1").text()).contains("Start a new backup");
+            assertThat(primary.execute("BACKUP READ b1").text()).contains("Start a new backup");
         }
     }
 
     @Test
     void a_delete_of_all_keys_waits_too() {
         put("a", "1");
-        primary.answerTo(step(Cut.HOLD));
-        Reply refused = primary.answerTo("DELETE_ALL --forwarded --epoch=5");
+        primary.execute(step(Cut.HOLD));
+        Reply refused = primary.execute("DELETE_ALL --forwarded --epoch=5");
         assertThat(refused.isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
     @Test
     void clients_that_type_something_else_learn_the_steps() {
-        assertThat(primary.answerTo("BACKUP FORWARD").text()).contains("BEGIN", "READ");
-        assertThat(primary.answerTo("BACKUP --forwarded --epoch=5 HOLD").isError())
+        assertThat(primary.execute("BACKUP FORWARD").text()).contains("BEGIN", "READ");
+        assertThat(primary.execute("BACKUP --forwarded --epoch=5 HOLD").isError())
                 .isTrue();
     }
 }

@@ -34,7 +34,7 @@ class CoordinatorLinkTest {
     @Test
     void a_node_that_is_sent_on_registers_with_the_leader_at_once() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
-        node.coordinatorAnswers(node.toCoordinator(Verb.REGISTER_NODE), SENT_ON);
+        node.coordinatorReplies(node.toCoordinator(Verb.REGISTER_NODE), SENT_ON);
         long leader = node.network.openedTo("c2:5000");
         assertThat(node.network.closed()).contains(node.coordinator());
         node.turn(() -> node.core.connected(node.now(), leader));
@@ -47,7 +47,7 @@ class CoordinatorLinkTest {
     void a_leader_that_is_deposed_sends_its_nodes_on_with_their_next_heartbeat() {
         node.register(7);
         node.seconds(0.6);
-        node.coordinatorAnswers(node.toCoordinator(Verb.HEARTBEAT), SENT_ON);
+        node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), SENT_ON);
         assertThat(connects("c2:5000")).isEqualTo(1);
     }
 
@@ -55,7 +55,7 @@ class CoordinatorLinkTest {
     void whatever_is_asked_of_who_does_not_lead_is_asked_again_of_the_leader() {
         node.register(7);
         node.seconds(0.6);
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT),
                 Reply.error(ErrorCode.NOT_LEADER, "nobody leads"));
         assertThat(connects("coordinator:5000")).isEqualTo(1);
@@ -93,10 +93,10 @@ class CoordinatorLinkTest {
     @Test
     void that_no_coordinator_answers_is_said_once_all_were_asked() {
         ScriptedNode asking = ofTwoCoordinators();
-        asking.breaks(asking.network.opened());
+        asking.disconnect(asking.network.opened());
         asking.seconds(1);
         assertThat(asking.journal).isEmpty();
-        asking.breaks(asking.network.opened());
+        asking.disconnect(asking.network.opened());
         assertThat(asking.journal).hasSize(1);
         assertThat(asking.journal.get(0))
                 .startsWith("no coordinator answers at [c1:5000, c2:5000]");
@@ -106,7 +106,7 @@ class CoordinatorLinkTest {
     void a_coordinator_that_goes_is_no_news_while_another_one_may_answer() {
         ScriptedNode asking = ofTwoCoordinators();
         refuses(asking, Reply.ok().with("epoch", 0));
-        asking.breaks(asking.network.opened());
+        asking.disconnect(asking.network.opened());
         asking.seconds(1);
         assertThat(asking.journal).containsExactly("registered with a coordinator as n1");
     }
@@ -133,12 +133,12 @@ class CoordinatorLinkTest {
     void where_a_node_is_sent_to_and_fro_its_status_says_so_in_words_for_people() {
         node.register(7);
         node.push(formed());
-        node.breaks(node.coordinator());
+        node.disconnect(node.coordinator());
         node.seconds(0.5);
         for (int i = 0; i < 4; i++) {
             refuses(node, SENT_ON.with("node", "c2"));
         }
-        Reply status = node.ask(1, Request.of(Verb.STATUS));
+        Reply status = node.send(1, Request.of(Verb.STATUS));
         assertThat(status.items().toString())
                 .contains("not registered yet: c2:5000 redirects this node to coordinator c2 at"
                         + " c2:5000, which leads")
@@ -148,7 +148,7 @@ class CoordinatorLinkTest {
     @Test
     void before_it_has_joined_its_status_says_what_it_waits_for() {
         refuses(node, Reply.error(ErrorCode.STARTING, "nobody leads"));
-        Reply status = node.ask(1, Request.of(Verb.STATUS));
+        Reply status = node.send(1, Request.of(Verb.STATUS));
         assertThat(status.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(status.items().toString())
                 .contains("has not joined its cluster yet", "not registered: nobody leads")
@@ -170,11 +170,11 @@ class CoordinatorLinkTest {
     @Test
     void a_node_that_takes_this_one_for_a_coordinator_is_sent_on_to_one() {
         node.turn(() -> node.core.accepted(node.now(), 909, true));
-        Reply first = node.ask(909, seeking());
+        Reply first = node.send(909, seeking());
         assertThat(first.errorCode()).isEqualTo("NOT_LEADER");
         assertThat(first.field("addr")).isEqualTo("coordinator:5000");
         node.register(7);
-        assertThat(node.ask(909, seeking()).field("addr")).isEqualTo("coordinator:5000");
+        assertThat(node.send(909, seeking()).field("addr")).isEqualTo("coordinator:5000");
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
                 .option(Option.NODE, "n9")
@@ -183,6 +183,6 @@ class CoordinatorLinkTest {
                 .option(Option.DATA_ID, "d9")
                 .argument("1")
                 .build();
-        assertThat(node.ask(909, hello).errorCode()).isEqualTo("WRONG_CLUSTER");
+        assertThat(node.send(909, hello).errorCode()).isEqualTo("WRONG_CLUSTER");
     }
 }

@@ -44,7 +44,7 @@ class ViewFeedTest {
         node.register(FIRST);
         pushed(change(SECOND, THIRD));
         assertThat(node.core.epoch()).isEqualTo(5);
-        node.coordinatorAnswers(node.toCoordinator(Verb.GET_VIEW), ViewReplies.view(THIRD, 0));
+        node.coordinatorReplies(node.toCoordinator(Verb.GET_VIEW), ViewReplies.view(THIRD, 0));
         assertThat(node.core.epoch()).isEqualTo(7);
         View fourth = view(8, 8, "n1", "n1");
         pushed(change(THIRD, fourth));
@@ -58,7 +58,7 @@ class ViewFeedTest {
         View foreign =
                 new View("another", "", 9, 3, 100, FIRST.members(), FIRST.shares(), EpochGaps.NONE);
         pushed(Push.of("VIEW").with("base", "0").withBlock(ViewCodec.encode(foreign)));
-        node.coordinatorAnswers(node.toCoordinator(Verb.GET_VIEW), ViewReplies.view(foreign, 0));
+        node.coordinatorReplies(node.toCoordinator(Verb.GET_VIEW), ViewReplies.view(foreign, 0));
         assertThat(node.core.epoch()).isEqualTo(5);
         assertThat(node.journal)
                 .anySatisfy(line -> assertThat(line)

@@ -30,16 +30,16 @@ class FollowsTest {
     private int seen;
 
     private void follow() {
-        assertThat(primary.answerTo("FOLLOW").isOk()).isTrue();
+        assertThat(primary.execute("FOLLOW").isOk()).isTrue();
     }
 
     private void followFrom(byte[] cursor) {
         primary.node.client(Request.builder(Verb.FOLLOW).value(cursor));
-        assertThat(primary.node.clientAnswer().isOk()).isTrue();
+        assertThat(primary.node.lastClientReply().isOk()).isTrue();
     }
 
     private void put(String key, String value) {
-        assertThat(primary.answerTo("PUT" + KEY + key + " " + value).isOk()).isTrue();
+        assertThat(primary.execute("PUT" + KEY + key + " " + value).isOk()).isTrue();
     }
 
     /** Returns the events since the last call, without cursors. */
@@ -81,13 +81,13 @@ class FollowsTest {
     void a_follower_sees_what_is_written_once_it_is_committed() {
         put("before", "1");
         follow();
-        primary.sends("PUT" + KEY + "a 1");
+        primary.send("PUT" + KEY + "a 1");
         primary.node.seconds(0.5);
         assertThat(events()).isEmpty();
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         assertThat(events()).containsExactly("a=1");
         put("a", "2");
-        primary.answerTo("DELETE" + KEY + "before");
+        primary.execute("DELETE" + KEY + "before");
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=2", "before");
     }
@@ -98,14 +98,14 @@ class FollowsTest {
         put("a", "1");
         byte[] cursor = cursor();
         put("a", "2");
-        primary.sends("PUT" + KEY + "a 3");
-        primary.node.breaks(1);
+        primary.send("PUT" + KEY + "a 3");
+        primary.node.disconnect(1);
         followFrom(cursor);
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=1");
         assertThat(lastCursor().field("behind")).isEqualTo("1");
         assertThat(lastCursor().block()).as("a=2 may have to be shown").isEqualTo(cursor);
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=3");
         assertThat(lastCursor().field("behind")).isNull();
@@ -118,23 +118,23 @@ class FollowsTest {
         follow();
         put("seen", "1");
         byte[] cursor = cursor();
-        primary.node.breaks(1);
+        primary.node.disconnect(1);
         events();
         // The list of recent writes expires, so the slot's rows are scanned instead.
-        primary.livesFor(30);
+        primary.runFor(30);
         for (int i = 1; i <= 3; i++) {
             put("new", "" + i);
         }
-        primary.answerTo("DELETE" + KEY + "gone");
+        primary.execute("DELETE" + KEY + "gone");
         followFrom(cursor);
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         assertThat(events()).containsExactlyInAnyOrder("new=3", "gone");
         assertThat(pushes().get(pushes().size() - 1).event()).isEqualTo("CURSOR");
     }
 
     @Test
     void only_keys_with_the_prefix_are_shown() {
-        assertThat(primary.answerTo("FOLLOW" + KEY + "a").isOk()).isTrue();
+        assertThat(primary.execute("FOLLOW" + KEY + "a").isOk()).isTrue();
         put("b", "1");
         put("ab", "1");
         primary.node.seconds(0.1);
@@ -156,18 +156,18 @@ class FollowsTest {
     void purged_tombstones_above_the_cursor_are_a_gap() {
         put("a", "1");
         put("b", "1");
-        primary.answerTo("DELETE" + KEY + "b");
+        primary.execute("DELETE" + KEY + "b");
         List<ReplicatedRecord> records = new ArrayList<>(primary.records());
         Row purge = Row.purge(ScriptedNode.SLOT, new byte[0], version(4), version(3));
         records.add(new ReplicatedRecord(
                 ScriptedNode.SLOT, 5, Version.NONE, false, new byte[0], purge, null));
         for (int reached = 2; reached <= 4; reached++) {
-            primary = ScriptedPrimary.after(records);
+            primary = ScriptedPrimary.successorWith(records);
             seen = 0;
             Positions positions = new Positions();
             positions.set(ScriptedNode.SLOT, version(reached));
             followFrom(CursorText.encode("c", EVERYTHING, positions));
-            primary.follows();
+            primary.acknowledgeAndConfirm();
             List<String> expected = reached == 2 ? List.of("GAP", "a=1") : List.of();
             assertThat(events()).as("from " + reached).isEqualTo(expected);
         }
@@ -191,14 +191,14 @@ class FollowsTest {
         for (String text : List.of("", "?", "AAAA", "AAAAAAAAAAAA")) {
             primary.node.client(
                     Request.builder(Verb.FOLLOW).value(text.getBytes(StandardCharsets.UTF_8)));
-            assertThat(primary.node.clientAnswer().isError(ErrorCode.BAD_ARGUMENT))
+            assertThat(primary.node.lastClientReply().isError(ErrorCode.BAD_ARGUMENT))
                     .as(text)
                     .isTrue();
         }
-        assertThat(primary.answerTo("FOLLOW a b").isError(ErrorCode.BAD_ARGUMENT))
+        assertThat(primary.execute("FOLLOW a b").isError(ErrorCode.BAD_ARGUMENT))
                 .isTrue();
-        assertThat(primary.answerTo("FOLLOW --forwarded --epoch=5 a").isError()).isTrue();
-        assertThat(primary.answerTo("FOLLOW --forwarded --epoch=5 FROM b").isError())
+        assertThat(primary.execute("FOLLOW --forwarded --epoch=5 a").isError()).isTrue();
+        assertThat(primary.execute("FOLLOW --forwarded --epoch=5 FROM b").isError())
                 .isTrue();
     }
 
@@ -212,13 +212,13 @@ class FollowsTest {
         primary.node.seconds(0.1);
         assertThat(events()).as("asked for before").containsExactly("a=1", "a=2");
         put("a", "3");
-        primary.livesFor(58);
+        primary.runFor(58);
         assertThat(events()).isEmpty();
         primary.node.network.setUnsentBytes(0);
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=3");
         primary.node.network.setUnsentBytes(1 << 20);
-        primary.livesFor(61);
+        primary.runFor(61);
         assertThat(events()).containsExactly("END");
         assertThat(primary.node.network.closed()).contains(1L);
     }
@@ -227,7 +227,7 @@ class FollowsTest {
     void a_client_is_told_when_the_node_stops() {
         follow();
         primary.node.turn(() -> primary.node.core.leave(primary.node.now(), () -> {}));
-        primary.livesFor(10);
+        primary.runFor(10);
         assertThat(events()).containsExactly("END");
         assertThat(primary.node.network.closed()).contains(1L);
     }

@@ -51,7 +51,7 @@ class GossipLinkTest {
         List<Request> sent = node.sentTo(peer, Verb.GOSSIP);
         for (Request request : sent.subList(from, sent.size())) {
             if (!peer.equals(silent)) {
-                node.answers(peer, request, new GossipMessage(peer, 17, List.of()).reply());
+                node.replies(peer, request, new GossipMessage(peer, 17, List.of()).reply());
             }
         }
     }
@@ -70,7 +70,7 @@ class GossipLinkTest {
     @Test
     void a_message_is_answered_with_one() {
         Reply reply =
-                node.asks("n2", gossip("n2", 17, "n1 start=1 inc=0 addr=x:1 state=suspect by=n2"));
+                node.requestFrom("n2", gossip("n2", 17, "n1 start=1 inc=0 addr=x:1 state=suspect by=n2"));
         assertThat(reply.field("epoch")).isEqualTo("17");
         assertThat(reply.block()).isNotNull();
         assertThat(GossipMessage.of(reply).entries().get(0))
@@ -79,23 +79,23 @@ class GossipLinkTest {
 
     @Test
     void a_newer_view_is_fetched_from_a_peer_that_has_it() {
-        node.asks("n3", gossip("n3", 18, ""));
+        node.requestFrom("n3", gossip("n3", 18, ""));
         node.seconds(0.3);
         Request fetch = node.newestTo("n3", Verb.GET_VIEW);
         assertThat(fetch.option(Option.IF_NEWER)).isEqualTo("17");
-        node.answers("n3", fetch, ViewReplies.view(TestViews.view(18, 18, "n3", "n3"), 17));
+        node.replies("n3", fetch, ViewReplies.view(TestViews.view(18, 18, "n3", "n3"), 17));
         assertThat(node.core.epoch()).isEqualTo(18);
     }
 
     @Test
     void a_view_of_another_cluster_is_left_where_it_is() {
-        node.asks("n3", gossip("n3", 18, ""));
+        node.requestFrom("n3", gossip("n3", 18, ""));
         node.seconds(0.3);
         Request fetch = node.newestTo("n3", Verb.GET_VIEW);
         View view = TestViews.view(18, 18, "n3", "n3");
         View other =
                 new View("other", "", 18, 3, 100, view.members(), view.shares(), EpochGaps.NONE);
-        node.answers("n3", fetch, ViewReplies.view(other, 17));
+        node.replies("n3", fetch, ViewReplies.view(other, 17));
         assertThat(node.core.epoch()).isEqualTo(17);
     }
 
@@ -106,8 +106,8 @@ class GossipLinkTest {
         assertThat(probe.arguments()).hasSize(2);
         assertThat(probe.argument(0)).isEqualTo("n3");
         assertThat(node.toCoordinator(Verb.HEARTBEAT).has(Option.SUSPECTS)).isFalse();
-        node.answers("n2", probe, Reply.ok().with("reachable", "0"));
-        node.coordinatorAnswers(node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 17));
+        node.replies("n2", probe, Reply.ok().with("reachable", "0"));
+        node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 17));
         node.seconds(0.6);
         assertThat(node.toCoordinator(Verb.HEARTBEAT).option(Option.SUSPECTS)).isEqualTo("n3");
     }
@@ -119,8 +119,8 @@ class GossipLinkTest {
                     .argument("127.0.0.1")
                     .argument(port)
                     .build();
-            assertThat(node.asks("n2", probe).errorCode()).isEqualTo("BAD_ARGUMENT");
-            assertThat(node.ask(STRANGER, probe).errorCode()).isEqualTo("NOT_AUTHORIZED");
+            assertThat(node.requestFrom("n2", probe).errorCode()).isEqualTo("BAD_ARGUMENT");
+            assertThat(node.send(STRANGER, probe).errorCode()).isEqualTo("NOT_AUTHORIZED");
         }
     }
 
@@ -129,11 +129,11 @@ class GossipLinkTest {
         node.seconds(1.1);
         for (String peer : List.of("n2", "n3")) {
             Reply answer = new GossipMessage(peer, 17, List.of()).reply().with("clock", 5_000_000);
-            node.answers(peer, node.newestTo(peer, Verb.GOSSIP), answer);
+            node.replies(peer, node.newestTo(peer, Verb.GOSSIP), answer);
         }
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
-        assertThat(node.ask(STRANGER, hello).field("session")).startsWith("5000000-");
-        assertThat(node.asks("n2", gossip("n2", 17, "")).field("clock")).isNotNull();
+        assertThat(node.send(STRANGER, hello).field("session")).startsWith("5000000-");
+        assertThat(node.requestFrom("n2", gossip("n2", 17, "")).field("clock")).isNotNull();
     }
 
     @Test
@@ -141,7 +141,7 @@ class GossipLinkTest {
         node.seconds(1.1);
         for (String peer : List.of("n2", "n3")) {
             byte[] nothing = "n9 is well".getBytes(StandardCharsets.UTF_8);
-            node.answers(peer, node.newestTo(peer, Verb.GOSSIP), Reply.ok().withBlock(nothing));
+            node.replies(peer, node.newestTo(peer, Verb.GOSSIP), Reply.ok().withBlock(nothing));
         }
         node.seconds(0.6);
         assertThat(node.sentTo("n2", Verb.PROBE)).isEmpty();
@@ -149,9 +149,9 @@ class GossipLinkTest {
 
     @Test
     void anybody_may_see_the_table() {
-        node.asks("n2", gossip("n2", 17, "n3 start=3 inc=2 addr=x:1 state=suspect by=n2"));
+        node.requestFrom("n2", gossip("n2", 17, "n3 start=3 inc=2 addr=x:1 state=suspect by=n2"));
         node.seconds(0.5);
-        Reply table = node.ask(STRANGER, Request.of(Verb.GOSSIP));
+        Reply table = node.send(STRANGER, Request.of(Verb.GOSSIP));
         assertThat(table.field("node")).isEqualTo("n1");
         assertThat(table.items())
                 .extracting(item -> item.word(0))
@@ -163,12 +163,12 @@ class GossipLinkTest {
     @Test
     void only_a_node_may_tell_anything() {
         Request told = gossip("n2", 17, "n3 start=3 inc=0 addr=x:1 state=suspect by=n2");
-        assertThat(node.ask(STRANGER, told).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
+        assertThat(node.send(STRANGER, told).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
     }
 
     @Test
     void what_is_no_line_is_refused_with_one_that_is() {
-        Reply refusal = node.asks("n2", gossip("n2", 17, "n3 is dead"));
+        Reply refusal = node.requestFrom("n2", gossip("n2", 17, "n3 is dead"));
         assertThat(refusal.isError(ErrorCode.SYNTAX)).isTrue();
         assertThat(refusal.text()).contains("n3 is dead").contains("state=alive");
     }

@@ -39,7 +39,7 @@ class HandOverTest {
     private static void livesOn(ScriptedNode node) {
         node.seconds(0.6);
         node.confirms("n2");
-        node.coordinatorAnswers(node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
+        node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
     }
 
     private static String asked(ScriptedNode node) {
@@ -53,7 +53,7 @@ class HandOverTest {
     }
 
     private static void granted(ScriptedNode node) {
-        node.coordinatorAnswers(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
+        node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
         node.push(view(6, 6, "n2", "n2"));
     }
 
@@ -85,12 +85,12 @@ class HandOverTest {
         node.client(put("b"));
         assertThat(node.sentTo("n2", Verb.REPLICATE)).hasSize(1);
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswer().field("v")).isEqualTo("5.1");
+        assertThat(node.lastClientReply().field("v")).isEqualTo("5.1");
         assertThat(hasAsked(node)).isTrue();
         granted(node);
         Request passedOn = node.newestTo("n2", Verb.PUT);
         assertThat(new String(passedOn.requiredValue(), StandardCharsets.UTF_8)).isEqualTo("b");
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
@@ -100,7 +100,7 @@ class HandOverTest {
         node.seconds(0.02);
         assertThat(hasAsked(node)).isFalse();
         node.confirms("n2");
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
         assertThat(hasAsked(node)).isTrue();
     }
 
@@ -114,7 +114,7 @@ class HandOverTest {
         node.confirms("n2");
         node.acknowledges("n2", 2);
         node.seconds(0.1);
-        assertThat(node.clientAnswers()).hasSize(2);
+        assertThat(node.clientReplies()).hasSize(2);
     }
 
     /** As on a disk where each write takes longer than the first attempt to drain the slot waits. */
@@ -125,7 +125,7 @@ class HandOverTest {
             writeSlowly(node);
             writeSlowly(node);
             node.confirms("n2");
-            node.coordinatorAnswers(
+            node.coordinatorReplies(
                     node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
         }
         assertThat(hasAsked(node)).isTrue();
@@ -142,12 +142,12 @@ class HandOverTest {
         ScriptedNode refused = activeOn("n2");
         refused.seconds(0.1);
         refused.client(put("a"));
-        refused.coordinatorAnswers(
+        refused.coordinatorReplies(
                 refused.toCoordinator(Verb.HAND_OVER),
                 Reply.error(ErrorCode.UNAVAILABLE, "it is sick"));
         refused.seconds(0.1);
         refused.acknowledges("n2", 2);
-        assertThat(refused.clientAnswer().field("v")).isEqualTo("5.1");
+        assertThat(refused.lastClientReply().field("v")).isEqualTo("5.1");
 
         ScriptedNode unanswered = activeOn("n2");
         unanswered.seconds(0.1);
@@ -156,7 +156,7 @@ class HandOverTest {
             livesOn(unanswered);
         }
         unanswered.acknowledges("n2", 2);
-        assertThat(unanswered.clientAnswer().field("v")).isEqualTo("5.1");
+        assertThat(unanswered.lastClientReply().field("v")).isEqualTo("5.1");
     }
 
     @Test
@@ -189,7 +189,7 @@ class HandOverTest {
         ScriptedNode node = ScriptedNode.in(many(5, new View.Share(assignment, slots)));
         List<SlotReport> nothing = new ArrayList<>();
         slots.forEach(slot -> nothing.add(new SlotReport(slot, 0, 0, false, false, 0)));
-        node.takesOverWith("n2", nothing.toArray(SlotReport[]::new));
+        node.promiseFrom("n2", nothing.toArray(SlotReport[]::new));
         node.acknowledges("n2", 1);
         return node;
     }
@@ -217,7 +217,7 @@ class HandOverTest {
         ScriptedNode node = activeOnMany("n2");
         node.seconds(0.1);
         assertThat(slotsAsked(node)).isEqualTo(MANY.size());
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 node.toCoordinator(Verb.HAND_OVER), Reply.error(ErrorCode.UNAVAILABLE, "later"));
         servesClients(node);
         assertThat(slotsAsked(node)).isBetween(1, MANY.size() - 1);
@@ -229,7 +229,7 @@ class HandOverTest {
         ScriptedNode node = activeOn("n2", more);
         node.seconds(0.1);
         SlotSet refused = setAsked(node);
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 node.toCoordinator(Verb.HAND_OVER),
                 Reply.error(ErrorCode.UNAVAILABLE, "n2 is sick"));
         for (int half = 0; half < 5; half++) {
@@ -251,7 +251,7 @@ class HandOverTest {
     void a_busy_slot_does_not_wait_for_those_at_rest_that_nobody_takes() {
         ScriptedNode node = activeOnMany("n2");
         node.seconds(0.02);
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 node.toCoordinator(Verb.HAND_OVER),
                 Reply.error(ErrorCode.UNAVAILABLE, "n2 is sick"));
         for (int i = 0; i < 125; i++) {
@@ -259,7 +259,7 @@ class HandOverTest {
             node.seconds(0.02);
             node.acknowledges("n2", node.sentTo("n2", Verb.REPLICATE).size() + 1);
             if (i % 25 == 24) {
-                node.coordinatorAnswers(
+                node.coordinatorReplies(
                         node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
             }
         }
@@ -271,7 +271,7 @@ class HandOverTest {
         ScriptedNode node = activeOnMany("n2");
         node.seconds(0.02);
         node.client(put("a"));
-        node.coordinatorAnswers(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
+        node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
         node.seconds(0.02);
         assertThat(node.sentTo("n2", Verb.REPLICATE))
                 .as("the view may come yet")
@@ -312,7 +312,7 @@ class HandOverTest {
         ScriptedNode node = activeOn("n2");
         node.confirms("n2");
         node.client(put("a").option(Option.LEVEL, "one"));
-        assertThat(node.clientAnswer().isOk()).isTrue();
+        assertThat(node.lastClientReply().isOk()).isTrue();
         livesOn(node);
         livesOn(node);
         assertThat(hasAsked(node)).isFalse();
@@ -328,7 +328,7 @@ class HandOverTest {
         livesOn(node);
         livesOn(node);
         Reply refused = Reply.error(ErrorCode.UNAVAILABLE, "not now");
-        node.coordinatorAnswers(node.toCoordinator(Verb.HAND_OVER), refused);
+        node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), refused);
         long before = handOvers(node);
         AtomicBoolean gone = new AtomicBoolean();
         node.turn(() -> node.core.leave(node.now(), () -> gone.set(true)));

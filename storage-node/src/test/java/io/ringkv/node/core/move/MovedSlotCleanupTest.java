@@ -1,7 +1,7 @@
 package io.ringkv.node.core.move;
 
 import static io.ringkv.node.core.Messages.get;
-import static io.ringkv.node.core.Messages.raise;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
@@ -31,8 +31,8 @@ class MovedSlotCleanupTest {
     @BeforeEach
     void moved() {
         node.joined(view(5, 5, "n2", voters("n1", "n2", "n3"), List.of()));
-        node.asks("n2", raise(0, 5, 0, 0));
-        node.asks("n2", replicate(1, record(5, 1, "a")));
+        node.requestFrom("n2", termBump(0, 5, 0, 0));
+        node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         node.push(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
         node.seconds(1.5);
     }
@@ -42,7 +42,7 @@ class MovedSlotCleanupTest {
     }
 
     private void mayDrop(String terms) {
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 question(), Reply.ok().withBlock(terms.getBytes(StandardCharsets.US_ASCII)));
         node.seconds(0.2);
     }
@@ -62,7 +62,7 @@ class MovedSlotCleanupTest {
     @Test
     void no_read_is_answered_from_it() {
         node.client(get().option(Option.LEVEL, "one"));
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         assertThat(node.sentTo("n2", Verb.GET)).hasSize(1);
     }
 
@@ -98,7 +98,7 @@ class MovedSlotCleanupTest {
         doubtful.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
         doubtful.seconds(1.5);
         assertThat(doubtful.core.doubtfulSlots()).isPositive();
-        doubtful.coordinatorAnswers(
+        doubtful.coordinatorReplies(
                 doubtful.toCoordinator(Verb.RELEASE),
                 Reply.ok().withBlock(("6 " + SLOT).getBytes(StandardCharsets.US_ASCII)));
         doubtful.seconds(0.2);

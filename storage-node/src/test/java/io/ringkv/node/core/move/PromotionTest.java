@@ -59,7 +59,7 @@ class PromotionTest {
         node.seconds(0.2);
         Request question = node.newestTo("n3", Verb.DIGEST);
         SlotReport nothing = new SlotReport(SLOT, 0, 0, false, false, 0);
-        node.answers("n3", question, Reply.ok().withBlock(SlotReport.encode(List.of(nothing))));
+        node.replies("n3", question, Reply.ok().withBlock(SlotReport.encode(List.of(nothing))));
     }
 
     /** The learner acknowledges the transfer, and syncs it to disk. */
@@ -102,7 +102,7 @@ class PromotionTest {
         goes.seconds(1.2);
         goes.client(put("held"));
         assertThat(goes.sentTo("n2", Verb.REPLICATE)).isEmpty();
-        goes.coordinatorAnswers(
+        goes.coordinatorReplies(
                 goes.toCoordinator(Verb.PROMOTE), Reply.error(ErrorCode.UNAVAILABLE, "not now"));
         goes.seconds(0.1);
         assertThat(goes.sentTo("n2", Verb.REPLICATE)).hasSize(1);
@@ -110,9 +110,9 @@ class PromotionTest {
                 .as("a learner gets every write")
                 .hasSize(1);
         goes.acknowledges("n3", 2);
-        assertThat(goes.clientAnswers()).as("and counts for nothing").isEmpty();
+        assertThat(goes.clientReplies()).as("and counts for nothing").isEmpty();
         goes.acknowledges("n2", 2);
-        assertThat(goes.clientAnswer().isOk()).isTrue();
+        assertThat(goes.lastClientReply().isOk()).isTrue();
     }
 
     @Test
@@ -124,7 +124,7 @@ class PromotionTest {
         goes.acknowledges("n3", 2);
         goes.acknowledges("n2", 2);
         goes.seconds(1.2);
-        assertThat(goes.clientAnswer().isOk()).isTrue();
+        assertThat(goes.lastClientReply().isOk()).isTrue();
         assertThat(asked(goes)).isEqualTo(1);
     }
 
@@ -148,7 +148,7 @@ class PromotionTest {
         leaves.confirms("n2");
         leaves.acknowledges("n3", 1);
         leaves.client(put("at once").option(Option.LEVEL, "one"));
-        assertThat(leaves.clientAnswer().isOk()).isTrue();
+        assertThat(leaves.lastClientReply().isOk()).isTrue();
         leaves.acknowledges("n2", 2);
         leaves.seconds(0.4);
         assertThat(asked(leaves)).as("n3 lacks it").isZero();
@@ -169,7 +169,7 @@ class PromotionTest {
     void a_pause_stops_what_has_begun() {
         node.becomesPrimary();
         learns();
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT),
                 Reply.ok().with("epoch", 5).with("moves", "paused"));
         holds(node);

@@ -34,7 +34,7 @@ class SizeReportTest {
         node.acknowledges("n2", 2);
         for (int half = 0; half < 22; half++) {
             node.seconds(0.5);
-            node.coordinatorAnswers(
+            node.coordinatorReplies(
                     node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
         }
         assertThat(toldOfTheSlot()).isPositive();

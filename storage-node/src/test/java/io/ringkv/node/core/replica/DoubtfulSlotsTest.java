@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
 import static io.ringkv.node.core.Messages.confirm;
-import static io.ringkv.node.core.Messages.raise;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.list;
 import static io.ringkv.node.core.TestViews.view;
@@ -57,7 +57,7 @@ class DoubtfulSlotsTest {
     }
 
     private boolean confirms() {
-        return node.asks("n2", confirm(5, 1)).isOk();
+        return node.requestFrom("n2", confirm(5, 1)).isOk();
     }
 
     @Test
@@ -72,7 +72,7 @@ class DoubtfulSlotsTest {
         assertThat(node.core.doubtfulSlots()).isEqualTo(1);
         assertThat(saidOfTheStore()).isEqualTo("doubtful");
         assertThat(saidToBeBehind()).isEqualTo(Integer.toString(SLOT));
-        assertThat(node.asks("n2", raise(0, 5, 0, 0)).items()).isEmpty();
+        assertThat(node.requestFrom("n2", termBump(0, 5, 0, 0)).items()).isEmpty();
         assertThat(node.core.doubtfulSlots()).isZero();
         assertThat(saidOfTheStore()).isEqualTo("whole");
         assertThat(saidToBeBehind()).isEqualTo("-");
@@ -120,12 +120,12 @@ class DoubtfulSlotsTest {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
         node.push(accepting(view(5, 5, "n1", "n1")));
         node.register(5);
-        node.peer("n2");
-        node.peer("n3");
+        node.connectPeer("n2");
+        node.connectPeer("n3");
         assertThat(node.core.doubtfulSlots()).isZero();
         node.seconds(0.2);
-        node.takesOverWith("n2", holds(4, 7));
-        node.takesOverWith("n3", holds(4, 7));
+        node.promiseFrom("n2", holds(4, 7));
+        node.promiseFrom("n3", holds(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 
@@ -138,12 +138,12 @@ class DoubtfulSlotsTest {
         ScriptedNode copy = new ScriptedNode(StoreHealth.WHOLE);
         assertThat(copy.core.doubtfulSlots()).isZero();
         copy.registerAs("doubtful", 5);
-        assertThat(copy.markedDoubtful()).isTrue();
+        assertThat(copy.markedSuspect()).isTrue();
         copy.push(view(5, 5, "n2", "n2"));
         assertThat(copy.core.doubtfulSlots()).isEqualTo(1);
-        copy.peer("n2");
-        assertThat(copy.asks("n2", raise(0, 5, 0, 0)).items()).isEmpty();
-        copy.breaks(copy.coordinator());
+        copy.connectPeer("n2");
+        assertThat(copy.requestFrom("n2", termBump(0, 5, 0, 0)).items()).isEmpty();
+        copy.disconnect(copy.coordinator());
         copy.seconds(0.5);
         copy.registerAs("doubtful", 5);
         assertThat(copy.core.doubtfulSlots())
@@ -154,25 +154,25 @@ class DoubtfulSlotsTest {
     @Test
     void where_doubtful_stores_count_a_new_primary_takes_the_best_of_all_that_are_up() {
         node.joined(accepting(view(5, 5, "n1", "n1")));
-        node.takesOverWith("n2", holds(4, 7));
+        node.promiseFrom("n2", holds(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("n3 may have more").isEmpty();
-        node.takesOverWith("n3", holds(4, 9));
+        node.promiseFrom("n3", holds(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
     void where_doubtful_stores_count_those_of_earlier_lists_are_waited_for_as_well() {
         node.joined(accepting(view(5, 5, "n1", voters("n1"), List.of(list(4, "n1", "n2", "n3")))));
-        node.takesOverWith("n2", holds(4, 7));
+        node.promiseFrom("n2", holds(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("n3 may have more").isEmpty();
-        node.takesOverWith("n3", holds(4, 9));
+        node.promiseFrom("n3", holds(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
     void where_doubtful_stores_count_nobody_waits_for_a_node_that_is_down() {
         node.joined(accepting(view(5, 5, "n1", "n1")));
-        node.takesOverWith("n2", holds(4, 7));
+        node.promiseFrom("n2", holds(4, 7));
         node.push(accepting(view(6, 5, "n1", "n1"), MemberState.DOWN));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }

@@ -41,7 +41,7 @@ class RequestIdsTest {
     void an_id_of_a_session_that_has_not_begun_is_refused() {
         long tomorrow = 1_700_000_000_000L + node.now() / 1_000_000 + 86_400_000L;
         node.client(put("a").option(Option.REQUEST_ID, tomorrow + 1_000 + "-a-1"));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("BAD_ARGUMENT");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("BAD_ARGUMENT");
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
         node.client(put("a").option(Option.REQUEST_ID, tomorrow - 1_000 + "-a-1"));
         assertThat(node.sentTo("n2", Verb.REPLICATE)).hasSize(1);
@@ -52,9 +52,9 @@ class RequestIdsTest {
         node.client(identified("a", 5));
         node.client(identified("a", 5));
         node.confirms("n2");
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswers())
+        assertThat(node.clientReplies())
                 .extracting(reply -> reply.field("v"))
                 .containsExactly("5.1", "5.1");
     }
@@ -62,13 +62,13 @@ class RequestIdsTest {
     @Test
     void a_repeated_id_waits_for_all_replicas_where_it_is_to() {
         ScriptedNode inSync = SweepTest.primary();
-        int before = inSync.clientAnswers().size();
+        int before = inSync.clientReplies().size();
         inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
         inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
-        assertThat(inSync.clientAnswers()).hasSize(before);
+        assertThat(inSync.clientReplies()).hasSize(before);
         inSync.acknowledges("n3", 3);
-        assertThat(inSync.clientAnswers().subList(before, before + 2))
+        assertThat(inSync.clientReplies().subList(before, before + 2))
                 .extracting(reply -> reply.field("acks"))
                 .containsExactly("3/3", "3/3");
     }
@@ -79,11 +79,11 @@ class RequestIdsTest {
         inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
         inSync.acknowledges("n3", 3);
-        int before = inSync.clientAnswers().size();
+        int before = inSync.clientReplies().size();
         inSync.client(put("c").option(Option.LEVEL, "all"));
         inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
-        assertThat(inSync.clientAnswers()).hasSize(before + 1);
-        assertThat(inSync.clientAnswer().field("acks")).isEqualTo("3/3");
+        assertThat(inSync.clientReplies()).hasSize(before + 1);
+        assertThat(inSync.lastClientReply().field("acks")).isEqualTo("3/3");
     }
 
     @Test
@@ -100,9 +100,9 @@ class RequestIdsTest {
     @Test
     void settled_requests_are_named_with_a_later_one_of_their_session() {
         node.client(identified("a", 1_700_000_000_000L).option(Option.SETTLED, 1));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("BAD_ARGUMENT");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("BAD_ARGUMENT");
         node.client(put("a").option(Option.SETTLED, 0));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo("BAD_ARGUMENT");
+        assertThat(node.lastClientReply().errorCode()).isEqualTo("BAD_ARGUMENT");
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
     }
 
@@ -121,16 +121,16 @@ class RequestIdsTest {
         int sent = bounded.sentTo("n2", Verb.REPLICATE).size();
         bounded.client(put("b").option(Option.IF, "absent")
                 .option(Option.REQUEST_ID, "1700000000000-a-3"));
-        assertThat(bounded.clientAnswer().errorCode()).isEqualTo(ErrorCode.OVERLOADED.name());
+        assertThat(bounded.lastClientReply().errorCode()).isEqualTo(ErrorCode.OVERLOADED.name());
         assertThat(bounded.sentTo("n2", Verb.REPLICATE)).hasSize(sent);
     }
 
     @Test
     void a_key_that_eight_requests_write_at_once_keeps_no_more_ids_than_that() {
         NodeBounds few = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 1_000, 20);
-        ScriptedPrimary bounded = ScriptedPrimary.bounded(few);
+        ScriptedPrimary bounded = ScriptedPrimary.withBounds(few);
         for (int number = 1; number <= 200; number++) {
-            Reply reply = bounded.answerTo("PUT --request-id=1700000000000-a-" + number
+            Reply reply = bounded.execute("PUT --request-id=1700000000000-a-" + number
                     + " --settled=" + Math.max(0, number - 8) + " user:alice a");
             assertThat(reply.isOk()).as("request " + number).isTrue();
         }
@@ -146,27 +146,27 @@ class RequestIdsTest {
         for (int number = 1; number <= 3; number++) {
             bounded.client(put("a").option(Option.REQUEST_ID, "1700000000000-a-" + number));
         }
-        assertThat(bounded.clientAnswers()).isEmpty();
+        assertThat(bounded.clientReplies()).isEmpty();
         Request.Builder fourth = put("a").option(Option.REQUEST_ID, "1700000000000-a-4");
         bounded.client(fourth);
-        assertThat(bounded.clientAnswer().errorCode()).isEqualTo(ErrorCode.OVERLOADED.name());
+        assertThat(bounded.lastClientReply().errorCode()).isEqualTo(ErrorCode.OVERLOADED.name());
         bounded.client(fourth.option(Option.SETTLED, 3));
         bounded.client(put("b").option(Option.REQUEST_ID, "1700000000000-b-1"));
         bounded.client(put("c").option(Option.REQUEST_ID, "1700000000000-c-1"));
-        assertThat(bounded.clientAnswers()).hasSize(1);
+        assertThat(bounded.clientReplies()).hasSize(1);
         bounded.client(put("d").option(Option.REQUEST_ID, "1700000000000-d-1"));
-        assertThat(bounded.clientAnswers()).as("twice as many").hasSize(2);
+        assertThat(bounded.clientReplies()).as("twice as many").hasSize(2);
         bounded.client(put("e"));
-        assertThat(bounded.clientAnswers()).as("it would keep the id of c").hasSize(3);
+        assertThat(bounded.clientReplies()).as("it would keep the id of c").hasSize(3);
         bounded.acknowledges("n2", 7);
-        assertThat(bounded.clientAnswer().field("v")).isEqualTo("5.6");
+        assertThat(bounded.lastClientReply().field("v")).isEqualTo("5.6");
     }
 
     @Test
     void nobody_waits_for_longer_than_a_minute() {
         node.client(put("a").option(Option.TIMEOUT, "1000h"));
         livesFor(60, 0);
-        assertThat(node.clientAnswer().errorCode()).isEqualTo(ErrorCode.TIMEOUT.name());
+        assertThat(node.lastClientReply().errorCode()).isEqualTo(ErrorCode.TIMEOUT.name());
     }
 
     @Test
@@ -177,7 +177,7 @@ class RequestIdsTest {
         livesFor(200, 0);
         assertThat(node.store.get(RowSpace.REQUEST, SLOT, rowKey(1))).isNull();
         node.client(identified("a", 1_700_000_000_000L));
-        assertThat(node.clientAnswer().errorCode()).isEqualTo(ErrorCode.TOO_OLD.name());
+        assertThat(node.lastClientReply().errorCode()).isEqualTo(ErrorCode.TOO_OLD.name());
     }
 
     @Test
@@ -204,7 +204,7 @@ class RequestIdsTest {
         for (int half = 0; half < 2 * seconds; half++) {
             node.seconds(0.6);
             long clock = 1_700_000_000_000L + node.now() / 1_000_000 + coordinatorAheadMs;
-            node.coordinatorAnswers(
+            node.coordinatorReplies(
                     node.toCoordinator(Verb.HEARTBEAT),
                     Reply.ok().with("epoch", 5).with("clock", clock));
             node.confirms("n2");

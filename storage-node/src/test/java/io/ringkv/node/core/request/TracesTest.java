@@ -56,7 +56,7 @@ class TracesTest {
         node.client(put("a").option(Option.TRACE, "t.1"));
         Request forwarded = node.newestTo("n2", Verb.PUT);
         assertThat(forwarded.option(Option.TRACE)).isEqualTo("t.1");
-        node.answers("n2", forwarded, Reply.ok().with("v", "5.1"));
+        node.replies("n2", forwarded, Reply.ok().with("v", "5.1"));
         assertThat(traced(node))
                 .containsExactly(PUT + "received", PUT + "forwarded to n2", PUT + "answered OK");
     }

@@ -38,16 +38,16 @@ class OwnPartsTest {
     @Test
     void keys_come_in_order_and_only_while_they_have_a_value() {
         for (String key : List.of("b", "a", "c", "d")) {
-            primary.answerTo("PUT" + KEY + key + " v");
+            primary.execute("PUT" + KEY + key + " v");
         }
-        primary.answerTo("DELETE" + KEY + "c");
-        primary.answerTo("PUT --ttl=100ms" + KEY + "b v");
-        assertThat(keys(primary.answerTo(SCAN)))
+        primary.execute("DELETE" + KEY + "c");
+        primary.execute("PUT --ttl=100ms" + KEY + "b v");
+        assertThat(keys(primary.execute(SCAN)))
                 .containsExactly("{user:alice}a", "{user:alice}b", "{user:alice}d");
         primary.node.seconds(0.2);
-        assertThat(keys(primary.answerTo(SCAN + " --reverse")))
+        assertThat(keys(primary.execute(SCAN + " --reverse")))
                 .containsExactly("{user:alice}d", "{user:alice}a");
-        assertThat(primary.answerTo("COUNT --forwarded --epoch=5").longField("keys", 0))
+        assertThat(primary.execute("COUNT --forwarded --epoch=5").longField("keys", 0))
                 .as("nobody has deleted the expired one yet")
                 .isEqualTo(3);
     }
@@ -55,14 +55,14 @@ class OwnPartsTest {
     @Test
     void a_sample_has_no_expired_key_and_counts_the_keys_with_a_time_to_live() {
         String sample = "COUNT --sample --forwarded --epoch=5";
-        primary.answerTo("PUT --ttl=100ms" + KEY + "a v");
+        primary.execute("PUT --ttl=100ms" + KEY + "a v");
         primary.node.seconds(0.2);
-        assertThat(primary.answerTo(sample).block()).isNull();
-        primary.answerTo("DELETE" + KEY + "a");
-        primary.answerTo("PUT" + KEY + "b v");
-        primary.answerTo("PUT --ttl=60s" + KEY + "c v");
-        primary.answerTo("PUT --ttl=20s" + KEY + "d v");
-        Reply count = primary.answerTo(sample);
+        assertThat(primary.execute(sample).block()).isNull();
+        primary.execute("DELETE" + KEY + "a");
+        primary.execute("PUT" + KEY + "b v");
+        primary.execute("PUT --ttl=60s" + KEY + "c v");
+        primary.execute("PUT --ttl=20s" + KEY + "d v");
+        Reply count = primary.execute(sample);
         assertThat(count.block()).isNotNull();
         assertThat(count.longField("expires", 0)).isEqualTo(2);
         assertThat(count.longField("avg-ttl-ms", 0)).isBetween(39_900L, 40_000L);
@@ -70,37 +70,37 @@ class OwnPartsTest {
 
     @Test
     void a_small_store_deletes_expired_keys_within_seconds() {
-        primary.answerTo("PUT --ttl=100ms" + KEY + "a v");
-        primary.livesFor(4);
+        primary.execute("PUT --ttl=100ms" + KEY + "a v");
+        primary.runFor(4);
         assertThat(primary.rows()).last().matches(Row::isTombstone);
     }
 
     @Test
     void a_part_ends_early_if_its_pattern_takes_long() {
         for (int i = 0; i < 10; i++) {
-            primary.answerTo("PUT" + KEY + i + "a".repeat(1_000) + " v");
+            primary.execute("PUT" + KEY + i + "a".repeat(1_000) + " v");
         }
-        assertThat(KeyPart.of(primary.answerTo(SCAN + " --match=*ab")).through())
+        assertThat(KeyPart.of(primary.execute(SCAN + " --match=*ab")).through())
                 .isNull();
-        Reply part = primary.answerTo(SCAN + " --match=*" + "a".repeat(500) + "b");
+        Reply part = primary.execute(SCAN + " --match=*" + "a".repeat(500) + "b");
         assertThat(KeyPart.of(part).through()).isNotNull();
     }
 
     @Test
     void a_write_is_listed_only_once_it_is_committed_and_the_term_is_confirmed() {
-        primary.answerTo("PUT" + KEY + "a v");
-        int before = primary.node.clientAnswers().size();
-        primary.sends("PUT" + KEY + "b v");
-        primary.sends(SCAN);
+        primary.execute("PUT" + KEY + "a v");
+        int before = primary.node.clientReplies().size();
+        primary.send("PUT" + KEY + "b v");
+        primary.send(SCAN);
         primary.node.confirms("n2");
-        assertThat(primary.node.clientAnswers()).hasSize(before);
-        primary.stores();
-        assertThat(keys(primary.node.clientAnswer())).hasSize(2);
+        assertThat(primary.node.clientReplies()).hasSize(before);
+        primary.acknowledgeAll();
+        assertThat(keys(primary.node.lastClientReply())).hasSize(2);
     }
 
     @Test
     void a_part_of_another_view_is_refused() {
-        Reply refused = primary.answerTo("SCAN --forwarded --epoch=4");
+        Reply refused = primary.execute("SCAN --forwarded --epoch=4");
         assertThat(refused.isError(ErrorCode.STALE_EPOCH)).isTrue();
         assertThat(refused.field("epoch")).isEqualTo("5");
     }
@@ -109,20 +109,20 @@ class OwnPartsTest {
     @Test
     void a_node_whose_slots_belong_to_its_earlier_start_has_no_part() {
         ScriptedNode node = new ScriptedNode();
-        node.joined(TestViews.viewOfEarlierStart(5).withFormat(Formats.NEWEST));
+        node.joined(TestViews.viewOfEarlierIncarnation(5).withFormat(Formats.NEWEST));
         node.client(Request.builder(Verb.SCAN).option(Option.FORWARDED).option(Option.EPOCH, 5));
-        assertThat(node.clientAnswer().isError(ErrorCode.UNAVAILABLE)).isTrue();
+        assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
     @Test
     void a_cursor_that_is_a_number_is_found_by_the_primary_even_if_its_key_is_deleted() {
-        primary.answerTo("PUT" + KEY + "a v");
-        primary.answerTo("DELETE" + KEY + "a");
+        primary.execute("PUT" + KEY + "a v");
+        primary.execute("DELETE" + KEY + "a");
         byte[] key = "{user:alice}a".getBytes(StandardCharsets.UTF_8);
         long number = new CursorNumbers().numberOf(0, key);
-        Reply found = primary.answerTo(SCAN + " --cursor=#" + number);
+        Reply found = primary.execute(SCAN + " --cursor=#" + number);
         assertThat(KeyPart.of(found).through()).isEqualTo(key);
-        Reply unknown = primary.answerTo(SCAN + " --cursor=#" + (number + 2));
+        Reply unknown = primary.execute(SCAN + " --cursor=#" + (number + 2));
         assertThat(KeyPart.of(unknown).through()).isNull();
     }
 }

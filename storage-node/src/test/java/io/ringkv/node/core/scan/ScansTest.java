@@ -20,7 +20,7 @@ class ScansTest {
             ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));
 
     private void answers(String id, Reply reply) {
-        node.answers(id, node.newestTo(id, Verb.DELETE_ALL), reply);
+        node.replies(id, node.newestTo(id, Verb.DELETE_ALL), reply);
     }
 
     private static Reply deleted(int keys) {
@@ -36,6 +36,6 @@ class ScansTest {
         node.seconds(0.01);
         answers("n2", deleted(0));
         answers("n3", deleted(2));
-        assertThat(node.clientAnswer().longField("deleted", -1)).isEqualTo(5);
+        assertThat(node.lastClientReply().longField("deleted", -1)).isEqualTo(5);
     }
 }

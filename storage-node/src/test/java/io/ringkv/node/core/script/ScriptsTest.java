@@ -35,8 +35,8 @@ class ScriptsTest {
 
     private Reply answerTo(Request.Builder request) {
         primary.node.client(request);
-        primary.follows();
-        return primary.node.clientAnswer();
+        primary.acknowledgeAndConfirm();
+        return primary.node.lastClientReply();
     }
 
     private String run(String script) {
@@ -62,8 +62,8 @@ class ScriptsTest {
     void a_script_that_is_ended_writes_nothing_and_stops_its_transaction() {
         Request.Builder endless = eval(false, BOTH + "while true do end");
         primary.node.client(endless);
-        primary.node.runsScript();
-        assertThat(primary.node.clientAnswer().isError(ErrorCode.TOO_LARGE)).isTrue();
+        primary.node.runScript();
+        assertThat(primary.node.lastClientReply().isError(ErrorCode.TOO_LARGE)).isTrue();
         Request put = Request.builder(Verb.PUT)
                 .argument(KEYS.get(0))
                 .value(KEYS.get(0))
@@ -72,9 +72,9 @@ class ScriptsTest {
                 .option(Option.EACH)
                 .parts(List.of(put, endless.build()));
         primary.node.client(transaction);
-        primary.node.runsScript();
-        assertThat(primary.node.clientAnswers()).hasSize(2);
-        assertThat(primary.node.clientAnswer().isError(ErrorCode.TOO_LARGE)).isTrue();
+        primary.node.runScript();
+        assertThat(primary.node.clientReplies()).hasSize(2);
+        assertThat(primary.node.lastClientReply().isError(ErrorCode.TOO_LARGE)).isTrue();
         assertThat(primary.records()).isEmpty();
     }
 

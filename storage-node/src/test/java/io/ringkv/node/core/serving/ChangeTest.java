@@ -28,10 +28,10 @@ class ChangeTest {
     private void keyIs(String state) {
         switch (state) {
             case "absent" -> {}
-            case "lasts" -> primary.answerTo("PUT" + KEY + " 5");
-            case "expires" -> primary.answerTo("PUT --until=" + LATER + KEY + " 5");
+            case "lasts" -> primary.execute("PUT" + KEY + " 5");
+            case "expires" -> primary.execute("PUT --until=" + LATER + KEY + " 5");
             case "expired" -> {
-                primary.answerTo("PUT --ttl=100ms" + KEY + " 5");
+                primary.execute("PUT --ttl=100ms" + KEY + " 5");
                 primary.node.seconds(0.2);
             }
             default -> throw new IllegalArgumentException(state);
@@ -58,20 +58,20 @@ class ChangeTest {
     }
 
     private String value() {
-        Reply reply = primary.answerTo("GET" + KEY);
+        Reply reply = primary.execute("GET" + KEY);
         return reply.status() == Status.NOT_FOUND
                 ? "none"
                 : new String(reply.block(), StandardCharsets.UTF_8);
     }
 
     private String expiry() {
-        String until = primary.answerTo("EXISTS" + KEY).field("until-ms");
+        String until = primary.execute("EXISTS" + KEY).field("until-ms");
         return until == null ? "never" : until.equals("" + LATER) ? "later" : until;
     }
 
     private void check(String state, String request, String reply, String value, String expiry) {
         keyIs(state);
-        assertThat(shown(primary.answerTo(line(request)))).as("reply").isEqualTo(reply);
+        assertThat(shown(primary.execute(line(request)))).as("reply").isEqualTo(reply);
         assertThat(value()).as("value").isEqualTo(value);
         assertThat(expiry()).as("expiry").isEqualTo(expiry);
     }
@@ -170,29 +170,29 @@ class ChangeTest {
 
     @Test
     void a_time_to_live_begins_with_the_write() {
-        primary.answerTo(line("PUT --ttl=30s a"));
+        primary.execute(line("PUT --ttl=30s a"));
         assertThat(expiry()).isEqualTo("" + (ScriptedPrimary.START_MS + 30_000));
         primary.node.seconds(1);
-        primary.answerTo(line("EXPIRE --ttl=30s"));
+        primary.execute(line("EXPIRE --ttl=30s"));
         assertThat(expiry()).isEqualTo("" + (ScriptedPrimary.START_MS + 31_000));
     }
 
     @Test
     void text_behind_the_end_is_preceded_by_zeros() {
         keyIs("lasts");
-        assertThat(shown(primary.answerTo(line("APPEND --at=3 ab")))).isEqualTo("OK bytes=5");
+        assertThat(shown(primary.execute(line("APPEND --at=3 ab")))).isEqualTo("OK bytes=5");
         assertThat(value()).isEqualTo("5\0\0ab");
     }
 
     @Test
     void only_numbers_are_counted() {
-        primary.answerTo(line("PUT five"));
-        assertThat(primary.answerTo(line("INCR")).isError(ErrorCode.NOT_A_NUMBER))
+        primary.execute(line("PUT five"));
+        assertThat(primary.execute(line("INCR")).isError(ErrorCode.NOT_A_NUMBER))
                 .isTrue();
-        assertThat(primary.answerTo(line("INCR --by=1.5")).isError(ErrorCode.NOT_A_NUMBER))
+        assertThat(primary.execute(line("INCR --by=1.5")).isError(ErrorCode.NOT_A_NUMBER))
                 .isTrue();
-        primary.answerTo(line("PUT 1.5"));
-        assertThat(primary.answerTo(line("INCR")).isError(ErrorCode.NOT_A_NUMBER))
+        primary.execute(line("PUT 1.5"));
+        assertThat(primary.execute(line("INCR")).isError(ErrorCode.NOT_A_NUMBER))
                 .isTrue();
         assertThat(value()).isEqualTo("1.5");
     }
@@ -202,10 +202,10 @@ class ChangeTest {
     void a_repeated_refusal_stays_the_same_when_the_key_is_written_again() {
         String request = line("INCR --request-id=1700000000000-a-1 --by=many");
         keyIs("lasts");
-        primary.answerTo(request);
-        assertThat(primary.answerTo(request).toString()).isEqualTo("CONFLICT v=5.1");
-        primary.answerTo(line("PUT 7"));
-        assertThat(primary.answerTo(request).toString()).isEqualTo("CONFLICT v=5.1");
+        primary.execute(request);
+        assertThat(primary.execute(request).toString()).isEqualTo("CONFLICT v=5.1");
+        primary.execute(line("PUT 7"));
+        assertThat(primary.execute(request).toString()).isEqualTo("CONFLICT v=5.1");
     }
 
     @ParameterizedTest
@@ -215,8 +215,8 @@ class ChangeTest {
         keyIs(before);
         for (String verb : List.of("EXPIRE --ttl=30s --has=some", "PERSIST")) {
             String request = line(verb + " --request-id=1700000000000-" + verb.charAt(0) + "-1");
-            String first = primary.answerTo(request).toString();
-            assertThat(primary.answerTo(request).toString()).isEqualTo(first);
+            String first = primary.execute(request).toString();
+            assertThat(primary.execute(request).toString()).isEqualTo(first);
         }
     }
 
@@ -235,11 +235,11 @@ class ChangeTest {
             })
     void a_member_that_does_not_know_the_request_keeps_it_from_being_applied(String request) {
         ScriptedPrimary older = ScriptedPrimary.ofFormat(1);
-        older.answerTo(line("PUT 5"));
+        older.execute(line("PUT 5"));
         int sent = older.node.sentTo("n2", Verb.REPLICATE).size();
-        older.sends(line(request));
-        assertThat(older.node.clientAnswer().isError(ErrorCode.STARTING)).isTrue();
+        older.send(line(request));
+        assertThat(older.node.lastClientReply().isError(ErrorCode.STARTING)).isTrue();
         assertThat(older.node.sentTo("n2", Verb.REPLICATE)).hasSize(sent);
-        assertThat(older.answerTo("GET" + KEY).block()).isEqualTo(new byte[] {'5'});
+        assertThat(older.execute("GET" + KEY).block()).isEqualTo(new byte[] {'5'});
     }
 }

@@ -28,7 +28,7 @@ class ExpiryTest {
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
     private void expired(String options) {
-        primary.answerTo("PUT --ttl=100ms" + options + KEY + " a");
+        primary.execute("PUT --ttl=100ms" + options + KEY + " a");
         primary.node.seconds(0.2);
     }
 
@@ -38,11 +38,11 @@ class ExpiryTest {
 
     @Test
     void a_value_is_there_until_its_last_millisecond() {
-        primary.answerTo("PUT --ttl=100ms" + KEY + " a");
+        primary.execute("PUT --ttl=100ms" + KEY + " a");
         primary.node.seconds(0.09);
-        assertThat(primary.answerTo("GET" + KEY).field("ttl-ms")).isEqualTo("10");
+        assertThat(primary.execute("GET" + KEY).field("ttl-ms")).isEqualTo("10");
         primary.node.seconds(0.01);
-        assertThat(primary.answerTo("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
+        assertThat(primary.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
     }
 
     /** Its first heartbeat has no reply yet. */
@@ -50,71 +50,71 @@ class ExpiryTest {
     void a_node_whose_clock_is_ahead_goes_by_the_coordinators_once_it_has_registered() {
         long own = 1_700_001_000_000L;
         ScriptedPrimary ahead = ScriptedPrimary.registeredAt(own - 10_000);
-        ahead.answerTo("PUT --until=" + (own - 5_000) + KEY + " a");
-        assertThat(ahead.answerTo("GET" + KEY).status()).isEqualTo(Status.VALUE);
+        ahead.execute("PUT --until=" + (own - 5_000) + KEY + " a");
+        assertThat(ahead.execute("GET" + KEY).status()).isEqualTo(Status.VALUE);
     }
 
     @Test
     void nobody_is_told_that_a_value_has_expired_before_its_tombstone_is_committed() {
         expired("");
-        int before = primary.node.clientAnswers().size();
-        primary.sends("GET" + KEY);
+        int before = primary.node.clientReplies().size();
+        primary.send("GET" + KEY);
         assertThat(tombstones(primary)).isEqualTo(1);
         primary.node.confirms("n2");
         primary.node.confirms("n3");
-        assertThat(primary.node.clientAnswers()).hasSize(before);
-        primary.stores();
-        assertThat(primary.node.clientAnswer().status()).isEqualTo(Status.NOT_FOUND);
+        assertThat(primary.node.clientReplies()).hasSize(before);
+        primary.acknowledgeAll();
+        assertThat(primary.node.lastClientReply().status()).isEqualTo(Status.NOT_FOUND);
     }
 
     @Test
     void the_next_primary_agrees_although_its_clock_is_behind() {
         expired("");
-        ScriptedPrimary unread = ScriptedPrimary.after(primary.records());
-        assertThat(unread.answerTo("GET" + KEY).status()).isEqualTo(Status.VALUE);
-        primary.answerTo("GET" + KEY);
-        ScriptedPrimary next = ScriptedPrimary.after(primary.records());
-        assertThat(next.answerTo("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
+        ScriptedPrimary unread = ScriptedPrimary.successorWith(primary.records());
+        assertThat(unread.execute("GET" + KEY).status()).isEqualTo(Status.VALUE);
+        primary.execute("GET" + KEY);
+        ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
+        assertThat(next.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
     }
 
     @Test
     void a_refusal_because_of_an_expired_value_waits_for_the_tombstone_too() {
         expired("");
-        int before = primary.node.clientAnswers().size();
-        primary.sends("PUT --if=5.1" + KEY + " b");
+        int before = primary.node.clientReplies().size();
+        primary.send("PUT --if=5.1" + KEY + " b");
         primary.node.confirms("n2");
-        assertThat(primary.node.clientAnswers()).hasSize(before);
-        primary.stores();
-        assertThat(primary.node.clientAnswer().toString()).isEqualTo("CONFLICT");
+        assertThat(primary.node.clientReplies()).hasSize(before);
+        primary.acknowledgeAll();
+        assertThat(primary.node.lastClientReply().toString()).isEqualTo("CONFLICT");
     }
 
     @Test
     void a_write_that_expects_no_value_replaces_an_expired_one() {
         expired("");
-        Reply reply = primary.answerTo("PUT --if=absent" + KEY + " b");
+        Reply reply = primary.execute("PUT --if=absent" + KEY + " b");
         assertThat(reply.field("v")).as("behind the tombstone").isEqualTo("5.3");
-        assertThat(primary.answerTo("GET" + KEY).field("v")).isEqualTo("5.3");
+        assertThat(primary.execute("GET" + KEY).field("v")).isEqualTo("5.3");
     }
 
     @Test
     void the_request_that_wrote_an_expired_value_is_still_recognised() {
         expired(ID);
         String again = "PUT --ttl=100ms" + ID + KEY + " a";
-        assertThat(primary.answerTo(again).field("v")).isEqualTo("5.1");
-        assertThat(primary.answerTo("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
-        assertThat(primary.answerTo(again).field("v")).isEqualTo("5.1");
-        ScriptedPrimary next = ScriptedPrimary.after(primary.records());
-        assertThat(next.answerTo(again).field("v")).isEqualTo("5.1");
-        assertThat(next.answerTo("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
+        assertThat(primary.execute(again).field("v")).isEqualTo("5.1");
+        assertThat(primary.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
+        assertThat(primary.execute(again).field("v")).isEqualTo("5.1");
+        ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
+        assertThat(next.execute(again).field("v")).isEqualTo("5.1");
+        assertThat(next.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
     }
 
     @Test
     void values_that_expire_leave_no_more_request_ids_than_a_slot_may_keep() {
-        ScriptedPrimary few = ScriptedPrimary.bounded(
+        ScriptedPrimary few = ScriptedPrimary.withBounds(
                 new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2));
         int refused = 0;
         for (int number = 1; number <= 10; number++) {
-            Reply reply = few.answerTo(
+            Reply reply = few.execute(
                     "PUT --ttl=0s --request-id=1700000000000-a-" + number + KEY + " a");
             refused += reply.isError(ErrorCode.OVERLOADED) ? 1 : 0;
         }
@@ -125,24 +125,24 @@ class ExpiryTest {
 
     @Test
     void an_expired_value_that_nobody_reads_is_deleted() {
-        primary.answerTo("PUT --ttl=1s" + KEY + " a");
-        primary.answerTo("PUT {user:alice}2 b");
-        primary.livesFor(PASSES_SECONDS);
+        primary.execute("PUT --ttl=1s" + KEY + " a");
+        primary.execute("PUT {user:alice}2 b");
+        primary.runFor(PASSES_SECONDS);
         assertThat(tombstones(primary)).isEqualTo(1);
-        assertThat(primary.answerTo("GET {user:alice}2").status()).isEqualTo(Status.VALUE);
+        assertThat(primary.execute("GET {user:alice}2").status()).isEqualTo(Status.VALUE);
     }
 
     @Test
     void many_values_that_expire_together_are_deleted_in_steps() {
         int count = 1_200;
         for (int i = 0; i < count; i++) {
-            primary.sends("PUT --ttl=1s {user:alice}" + i + " a");
+            primary.send("PUT --ttl=1s {user:alice}" + i + " a");
         }
-        primary.stores();
+        primary.acknowledgeAll();
         int before = primary.node.sentTo("n2", Verb.REPLICATE).size();
         for (int second = 0; second < PASSES_SECONDS; second++) {
-            primary.livesFor(1);
-            primary.stores();
+            primary.runFor(1);
+            primary.acknowledgeAll();
         }
         assertThat(tombstones(primary)).isEqualTo(count);
         assertThat(primary.node.sentTo("n2", Verb.REPLICATE).stream().skip(before))
@@ -152,23 +152,23 @@ class ExpiryTest {
 
     @Test
     void the_next_primary_deletes_what_expired_before_its_term() {
-        primary.answerTo("PUT --ttl=1s" + KEY + " a");
-        ScriptedPrimary next = ScriptedPrimary.after(primary.records());
+        primary.execute("PUT --ttl=1s" + KEY + " a");
+        ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
         assertThat(tombstones(next)).isZero();
-        next.livesFor(PASSES_SECONDS);
+        next.runFor(PASSES_SECONDS);
         assertThat(tombstones(next)).isEqualTo(1);
     }
 
     @Test
     void the_expiry_of_an_overwritten_value_deletes_nothing() {
-        primary.answerTo("PUT --ttl=1s" + KEY + " a");
-        primary.answerTo("PUT" + KEY + " b");
-        primary.answerTo("PUT --ttl=1s {user:alice}2 a");
-        primary.answerTo("PERSIST {user:alice}2");
-        primary.livesFor(PASSES_SECONDS);
+        primary.execute("PUT --ttl=1s" + KEY + " a");
+        primary.execute("PUT" + KEY + " b");
+        primary.execute("PUT --ttl=1s {user:alice}2 a");
+        primary.execute("PERSIST {user:alice}2");
+        primary.runFor(PASSES_SECONDS);
         assertThat(tombstones(primary)).isZero();
-        assertThat(primary.answerTo("GET" + KEY).block()).isEqualTo(new byte[] {'b'});
-        assertThat(primary.answerTo("GET {user:alice}2").status()).isEqualTo(Status.VALUE);
+        assertThat(primary.execute("GET" + KEY).block()).isEqualTo(new byte[] {'b'});
+        assertThat(primary.execute("GET {user:alice}2").status()).isEqualTo(Status.VALUE);
     }
 
     @Test
@@ -178,14 +178,14 @@ class ExpiryTest {
         long clock = 1_700_000_000_000L;
         node.milliseconds(8);
         for (String peer : List.of("n2", "n3")) {
-            node.answers(
+            node.replies(
                     peer,
                     node.newestTo(peer, Verb.GOSSIP),
                     new GossipMessage(peer, node.core.epoch(), List.of())
                             .reply()
                             .with("clock", clock));
         }
-        primary.answerTo("PUT --until=" + (clock + 1_000) + KEY + " a");
-        assertThat(primary.answerTo("GET" + KEY).field("ttl-ms")).isEqualTo("1000");
+        primary.execute("PUT --until=" + (clock + 1_000) + KEY + " a");
+        assertThat(primary.execute("GET" + KEY).field("ttl-ms")).isEqualTo("1000");
     }
 }

@@ -48,8 +48,8 @@ class ForwardingTest {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
         node.client(request);
         assertThat(node.sentTo("n2", FrameSender.fits(request.build()) ? Verb.FORWARD : request.build().verb())).hasSize(1);
-        node.breaks(node.to("n2"));
-        return node.clientAnswers();
+        node.disconnect(node.to("n2"));
+        return node.clientReplies();
     }
 
     @Test

@@ -30,11 +30,11 @@ class GroupsTest {
         String lines = String.join("\n", requests)
                 .replace(" a", " {user:alice}a")
                 .replace(" b", " {user:alice}b");
-        return asked.answerTo("BATCH " + options + " --count=" + requests.length + "\n" + lines);
+        return asked.execute("BATCH " + options + " --count=" + requests.length + "\n" + lines);
     }
 
     private String value(String key) {
-        byte[] value = primary.answerTo("GET {user:alice}" + key).block();
+        byte[] value = primary.execute("GET {user:alice}" + key).block();
         return value == null ? "none" : new String(value, StandardCharsets.UTF_8);
     }
 
@@ -65,7 +65,7 @@ class GroupsTest {
 
     @Test
     void a_condition_that_does_not_hold_leaves_nothing_written() {
-        primary.answerTo("PUT {user:alice}b old");
+        primary.execute("PUT {user:alice}b old");
         int before = primary.records().size();
         Reply reply = batch("", "PUT a 1", "PUT --if=absent b 2");
         assertThat(reply.status()).isEqualTo(Status.CONFLICT);
@@ -78,7 +78,7 @@ class GroupsTest {
 
     @Test
     void a_put_that_is_refused_hides_no_value() {
-        primary.answerTo("PUT {user:alice}a old");
+        primary.execute("PUT {user:alice}a old");
         Reply reply = batch("--each", "PUT --ttl=1s --until=99999999999999 a 1", "GET a");
         assertThat(statuses(reply)).containsExactly("ERR", "VALUE");
     }
@@ -92,10 +92,10 @@ class GroupsTest {
 
     @Test
     void keys_of_several_slots_are_refused_by_name() {
-        assertThat(primary.answerTo("BATCH --count=2\nPUT {user:alice}a 1\nPUT other 2")
+        assertThat(primary.execute("BATCH --count=2\nPUT {user:alice}a 1\nPUT other 2")
                         .isError(ErrorCode.CROSS_SLOT))
                 .isTrue();
-        assertThat(primary.answerTo("RENAME {user:alice}a other").isError(ErrorCode.CROSS_SLOT))
+        assertThat(primary.execute("RENAME {user:alice}a other").isError(ErrorCode.CROSS_SLOT))
                 .isTrue();
         assertThat(primary.records()).isEmpty();
     }
@@ -106,7 +106,7 @@ class GroupsTest {
      */
     @Test
     void a_value_that_has_expired_is_deleted_with_what_was_decided_on_its_absence() {
-        primary.answerTo("PUT --ttl=1s {user:alice}a lock");
+        primary.execute("PUT --ttl=1s {user:alice}a lock");
         primary.node.seconds(1.1);
         int before = primary.records().size();
         batch("", "GET a", "PUT b next");
@@ -124,7 +124,7 @@ class GroupsTest {
 
     @Test
     void a_refusal_that_rests_on_an_expired_value_deletes_it_too() {
-        primary.answerTo("PUT --ttl=1s {user:alice}b lock");
+        primary.execute("PUT --ttl=1s {user:alice}b lock");
         primary.node.seconds(1.1);
         int before = primary.records().size();
         assertThat(batch("", "PUT a 1", "PUT --if=present b 2").status())
@@ -136,37 +136,37 @@ class GroupsTest {
     @Test
     void a_repeated_batch_gets_its_first_reply_also_from_the_next_primary() {
         String first = batch(ID + "1", "INCR a", "GET a").items().toString();
-        primary.answerTo("PUT {user:alice}a 70");
+        primary.execute("PUT {user:alice}a 70");
         assertThat(batch(ID + "1", "INCR a", "GET a").items()).hasToString(first);
         assertThat(value("a")).isEqualTo("70");
-        ScriptedPrimary next = ScriptedPrimary.after(primary.records());
+        ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
         assertThat(answerOf(next, ID + "1", "INCR a", "GET a").items()).hasToString(first);
     }
 
     @Test
     void a_refused_batch_stays_refused_when_it_is_repeated() {
-        primary.answerTo("PUT {user:alice}a 1");
+        primary.execute("PUT {user:alice}a 1");
         assertThat(batch(ID + "2", "PUT --if=absent a 2").status()).isEqualTo(Status.CONFLICT);
-        primary.answerTo("DELETE {user:alice}a");
+        primary.execute("DELETE {user:alice}a");
         assertThat(batch(ID + "2", "PUT --if=absent a 2").status()).isEqualTo(Status.CONFLICT);
         assertThat(value("a")).isEqualTo("none");
     }
 
     @Test
     void a_watched_key_stops_a_batch_once_it_has_changed() {
-        String place = primary.answerTo("WATCH {user:alice}a").field("place");
+        String place = primary.execute("WATCH {user:alice}a").field("place");
         String watch = "WATCH --since=" + place + " a";
         assertThat(batch("--each", watch, "PUT b 1").isOk()).isTrue();
-        primary.answerTo("PUT {user:alice}a 1");
-        primary.answerTo("DELETE {user:alice}a");
+        primary.execute("PUT {user:alice}a 1");
+        primary.execute("DELETE {user:alice}a");
         assertThat(batch("--each", watch, "PUT b 2").status()).isEqualTo(Status.CONFLICT);
         assertThat(value("b")).isEqualTo("1");
     }
 
     @Test
     void a_watched_value_that_expires_has_changed() {
-        primary.answerTo("PUT --ttl=1s {user:alice}a 1");
-        String place = primary.answerTo("WATCH {user:alice}a").field("place");
+        primary.execute("PUT --ttl=1s {user:alice}a 1");
+        String place = primary.execute("WATCH {user:alice}a").field("place");
         primary.node.seconds(1.1);
         assertThat(batch("", "WATCH --since=" + place + " a", "PUT b 2").status())
                 .isEqualTo(Status.CONFLICT);
@@ -174,16 +174,16 @@ class GroupsTest {
 
     @Test
     void a_key_gets_another_name_with_its_expiry() {
-        primary.answerTo("PUT --until=1800000000000 {user:alice}a 1");
-        primary.answerTo("RENAME {user:alice}a {user:alice}b");
+        primary.execute("PUT --until=1800000000000 {user:alice}a 1");
+        primary.execute("RENAME {user:alice}a {user:alice}b");
         assertThat(value("a")).isEqualTo("none");
-        assertThat(primary.answerTo("EXISTS {user:alice}b").field("until-ms"))
+        assertThat(primary.execute("EXISTS {user:alice}b").field("until-ms"))
                 .isEqualTo("1800000000000");
-        primary.answerTo("COPY {user:alice}b {user:alice}a");
+        primary.execute("COPY {user:alice}b {user:alice}a");
         assertThat(value("a")).isEqualTo("1");
-        assertThat(primary.answerTo("RENAME {user:alice}none {user:alice}b").status())
+        assertThat(primary.execute("RENAME {user:alice}none {user:alice}b").status())
                 .isEqualTo(Status.NOT_FOUND);
-        assertThat(primary.answerTo("COPY --if=absent {user:alice}b {user:alice}a")
+        assertThat(primary.execute("COPY --if=absent {user:alice}b {user:alice}a")
                         .status())
                 .isEqualTo(Status.CONFLICT);
     }

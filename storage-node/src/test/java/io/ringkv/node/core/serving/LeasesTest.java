@@ -34,7 +34,7 @@ class LeasesTest {
     private void grants(String id) {
         Request question = primary.newestTo(id, Verb.CONFIRM);
         assertThat(question.option(Option.MODE)).isEqualTo("lease");
-        primary.answers(
+        primary.replies(
                 id,
                 question,
                 Reply.ok()
@@ -50,9 +50,9 @@ class LeasesTest {
     private void readsByALease() {
         primary.becomesPrimary();
         primary.client(get());
-        assertThat(primary.clientAnswers()).isEmpty();
+        assertThat(primary.clientReplies()).isEmpty();
         grants("n2");
-        assertThat(primary.clientAnswers()).hasSize(1);
+        assertThat(primary.clientReplies()).hasSize(1);
     }
 
     @Test
@@ -61,7 +61,7 @@ class LeasesTest {
         int asked = questions();
         primary.client(get());
         primary.client(get());
-        assertThat(primary.clientAnswers()).hasSize(3);
+        assertThat(primary.clientReplies()).hasSize(3);
         assertThat(questions()).isEqualTo(asked);
     }
 
@@ -72,7 +72,7 @@ class LeasesTest {
         for (int i = 0; i < 10; i++) {
             primary.seconds(0.15);
             primary.client(get());
-            assertThat(primary.clientAnswers()).hasSize(i + 2);
+            assertThat(primary.clientReplies()).hasSize(i + 2);
             grants("n2");
         }
         assertThat(questions() - asked).isBetween(4, 7);
@@ -84,25 +84,25 @@ class LeasesTest {
         primary.client(get());
         Request question = primary.newestTo("n2", Verb.CONFIRM);
         primary.seconds(0.25);
-        primary.answers(
+        primary.replies(
                 "n2",
                 question,
                 Reply.ok().with("round", question.longOption(Option.ROUND, 0)).with("lease", 5));
         primary.seconds(0.2);
         primary.client(get());
-        assertThat(primary.clientAnswers()).hasSize(1);
+        assertThat(primary.clientReplies()).hasSize(1);
     }
 
     @Test
     void a_term_that_began_since_is_not_covered() {
         readsByALease();
         primary.push(view(6, 6, "n1", "n1"));
-        primary.takesOverWith("n2", new SlotReport(SLOT, 5, 0, false, false, 0));
+        primary.promiseFrom("n2", new SlotReport(SLOT, 5, 0, false, false, 0));
         primary.acknowledges("n2", 2);
         primary.client(get());
-        assertThat(primary.clientAnswers()).hasSize(1);
+        assertThat(primary.clientReplies()).hasSize(1);
         grants("n2");
-        assertThat(primary.clientAnswers()).hasSize(2);
+        assertThat(primary.clientReplies()).hasSize(2);
     }
 
     @Test
@@ -144,7 +144,7 @@ class LeasesTest {
                 .tag("c")
                 .option(Option.EPOCH, 5)
                 .option(Option.ROUND, round);
-        return replica.asks(
+        return replica.requestFrom(
                 "n2", (lasting ? question.option(Option.MODE, "lease") : question).build());
     }
 
@@ -164,7 +164,7 @@ class LeasesTest {
     private static boolean promises(ScriptedNode node) {
         SlotTerms asked = new SlotTerms();
         asked.add(SLOT, 6);
-        Reply reply = node.asks(
+        Reply reply = node.requestFrom(
                 "n3",
                 Request.builder(Verb.TAKE_OVER)
                         .option(Option.EPOCH, 6)

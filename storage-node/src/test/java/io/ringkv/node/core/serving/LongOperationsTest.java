@@ -40,7 +40,7 @@ class LongOperationsTest {
     }
 
     private List<String> answers() {
-        return node.clientAnswers().stream()
+        return node.clientReplies().stream()
                 .map(reply -> reply.block() == null
                         ? String.valueOf(reply.errorCode())
                         : new String(reply.block(), UTF_8).strip())
@@ -50,21 +50,21 @@ class LongOperationsTest {
     private Reply kill(String... more) {
         Request.Builder kill = Request.builder(Verb.SCRIPT).argument("KILL");
         List.of(more).forEach(kill::argument);
-        return node.ask(77, kill.build());
+        return node.send(77, kill.build());
     }
 
     @Test
     void others_of_its_slot_wait_in_order_and_see_what_it_wrote() {
         node.client(eval(ADD));
-        primary.sends("GET " + A);
-        primary.sends("INCR " + A);
-        primary.sends("GET " + A);
+        primary.send("GET " + A);
+        primary.send("INCR " + A);
+        primary.send("GET " + A);
         node.seconds(0.1);
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         assertThat(primary.records()).isEmpty();
-        node.runsScript();
-        primary.follows();
-        primary.follows();
+        node.runScript();
+        primary.acknowledgeAndConfirm();
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).containsExactlyInAnyOrder(":1", "1", "null", "2");
         assertThat(primary.records()).extracting(ReplicatedRecord::joined).containsOnly(false);
     }
@@ -81,18 +81,18 @@ class LongOperationsTest {
 
     @Test
     void its_rows_are_asked_of_the_node_and_belong_together() {
-        primary.answerTo("PUT " + A + " 7");
+        primary.execute("PUT " + A + " 7");
         node.client(
                 eval(
                         WORK
                                 + "redis.call('set','{user:alice}b',redis.call('get',KEYS[1])) return redis.call('incr',KEYS[1])"));
-        node.runsScript();
-        primary.follows();
-        assertThat(node.clientAnswer().block()).asString().isEqualTo(":8\r\n");
+        node.runScript();
+        primary.acknowledgeAndConfirm();
+        assertThat(node.lastClientReply().block()).asString().isEqualTo(":8\r\n");
         assertThat(primary.records())
                 .extracting(ReplicatedRecord::joined)
                 .containsExactly(false, true, false);
-        assertThat(primary.answerTo("GET {user:alice}b").block()).asString().isEqualTo("7");
+        assertThat(primary.execute("GET {user:alice}b").block()).asString().isEqualTo("7");
     }
 
     /** Each read that is delegated to the event loop costs two thread switches. */
@@ -101,9 +101,9 @@ class LongOperationsTest {
         String sets = "for i=1,4000 do redis.call('set','{user:alice}'..i,'x') end return 1";
         for (int round = 1; round <= 2; round++) {
             node.client(eval(sets));
-            node.runsScript();
-            primary.follows();
-            assertThat(node.clientAnswer().block()).asString().isEqualTo(":1\r\n");
+            node.runScript();
+            primary.acknowledgeAndConfirm();
+            assertThat(node.lastClientReply().block()).asString().isEqualTo(":1\r\n");
             assertThat(primary.records()).hasSize(round * 4_000);
         }
         assertThat(primary.records().subList(4_000, 8_000))
@@ -116,69 +116,69 @@ class LongOperationsTest {
         node.client(eval(WORK + time));
         long began = ScriptedPrimary.START_MS;
         node.seconds(1);
-        node.runsScript();
-        primary.follows();
+        node.runScript();
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).containsExactly(":" + began);
     }
 
     @Test
     void what_expires_meanwhile_is_deleted_behind_it() {
-        primary.answerTo("PUT --ttl=1s " + A + " 1");
+        primary.execute("PUT --ttl=1s " + A + " 1");
         node.client(eval(WORK + "return redis.call('persist',KEYS[1])"));
         node.seconds(1.5);
         assertThat(primary.rows()).extracting(Row::isTombstone).containsOnly(false);
-        node.runsScript();
-        primary.follows();
-        assertThat(primary.answerTo("GET " + A).status()).isEqualTo(Status.VALUE);
+        node.runScript();
+        primary.acknowledgeAndConfirm();
+        assertThat(primary.execute("GET " + A).status()).isEqualTo(Status.VALUE);
     }
 
     @Test
     void a_delete_of_all_keys_lets_it_begin_anew() {
-        primary.answerTo("PUT " + A + " 7");
+        primary.execute("PUT " + A + " 7");
         node.client(eval(ADD));
-        node.background.runs();
+        node.background.runNext();
         Request deleteAll = Request.builder(Verb.DELETE_ALL)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, 5)
                 .build();
         node.turn(() -> node.core.request(node.now(), ScriptedNode.from("n2"), 99, deleteAll));
-        node.background.ends(node.now());
-        assertThat(node.clientAnswers()).hasSize(1);
-        node.runsScript();
-        primary.follows();
-        assertThat(node.clientAnswer().block()).asString().isEqualTo(":1\r\n");
+        node.background.notifyFinished(node.now());
+        assertThat(node.clientReplies()).hasSize(1);
+        node.runScript();
+        primary.acknowledgeAndConfirm();
+        assertThat(node.lastClientReply().block()).asString().isEqualTo(":1\r\n");
     }
 
     @Test
     void it_ends_with_its_deadline_and_those_that_waited_go_on() {
         node.client(eval(ADD).option(Option.TIMEOUT, "1s"));
-        primary.sends("INCR " + A);
+        primary.send("INCR " + A);
         node.seconds(1.1);
-        primary.follows();
+        primary.acknowledgeAndConfirm();
         assertThat(answers()).containsExactly("TOO_LARGE", "null");
-        node.runsScript();
-        primary.follows();
-        assertThat(node.clientAnswers()).hasSize(2);
-        assertThat(primary.answerTo("GET " + A).block()).asString().isEqualTo("1");
+        node.runScript();
+        primary.acknowledgeAndConfirm();
+        assertThat(node.clientReplies()).hasSize(2);
+        assertThat(primary.execute("GET " + A).block()).asString().isEqualTo("1");
     }
 
     @Test
     void a_request_that_waits_too_long_is_told_why() {
         node.client(eval(ADD));
-        primary.sends("GET --timeout=100ms " + A);
+        primary.send("GET --timeout=100ms " + A);
         node.seconds(0.2);
-        assertThat(node.clientAnswer().isError(ErrorCode.OVERLOADED)).isTrue();
-        assertThat(node.clientAnswer().text()).contains("a script runs", "SCRIPT KILL");
+        assertThat(node.lastClientReply().isError(ErrorCode.OVERLOADED)).isTrue();
+        assertThat(node.lastClientReply().text()).contains("a script runs", "SCRIPT KILL");
     }
 
     @Test
     void script_kill_ends_it_and_asks_the_other_nodes() {
         node.client(eval("redis.call('set',KEYS[1],'1') while true do end"));
         assertThat(kill().field("ended")).isEqualTo("1");
-        assertThat(node.clientAnswer().text()).contains("SCRIPT KILL; nothing was written");
+        assertThat(node.lastClientReply().text()).contains("SCRIPT KILL; nothing was written");
         assertThat(node.newestTo("n2", Verb.SCRIPT).arguments()).hasSize(2);
         assertThat(kill("HERE").field("ended")).isEqualTo("0");
-        node.runsScript();
+        node.runScript();
         assertThat(primary.records()).isEmpty();
     }
 
@@ -186,19 +186,19 @@ class LongOperationsTest {
     void script_kill_answers_once_every_node_has() {
         Request kill = Request.builder(Verb.SCRIPT).argument("KILL").build();
         node.turn(() -> node.core.request(node.now(), 77, 1, kill));
-        node.answers("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok().with("ended", 0));
+        node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok().with("ended", 0));
         assertThat(node.network.repliesOn(77)).isEmpty();
-        node.answers("n3", node.newestTo("n3", Verb.SCRIPT), Reply.ok().with("ended", 1));
+        node.replies("n3", node.newestTo("n3", Verb.SCRIPT), Reply.ok().with("ended", 1));
         assertThat(node.network.lastReplyOn(77).field("ended")).isEqualTo("1");
     }
 
     @Test
     void it_begins_anew_in_the_next_term_before_those_that_waited() {
         node.client(eval(ADD));
-        primary.sends("INCR " + A);
-        node.background.runs();
+        primary.send("INCR " + A);
+        node.background.runNext();
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
-        node.background.ends(node.now());
+        node.background.notifyFinished(node.now());
         assertThat(primary.records()).isEmpty();
         assertThat(node.newestTo("n2", Verb.EVAL).has(Option.FORWARDED)).isTrue();
         assertThat(node.sentTo("n2", Verb.INCR)).hasSize(1);
@@ -217,16 +217,16 @@ class LongOperationsTest {
         assertThat(node.toCoordinator(Verb.HAND_OVER)).isNotNull();
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
         assertThat(node.sentTo("n2", Verb.EVAL)).hasSize(1);
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
     }
 
     @Test
     void a_node_that_nobody_relieves_refuses_it_in_the_end() {
         node.client(eval(ADD));
         node.turn(() -> node.core.leave(node.now(), () -> {}));
-        node.coordinatorAnswers(
+        node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT), Reply.error(ErrorCode.UNAVAILABLE, "no"));
         node.seconds(4.5);
-        assertThat(node.clientAnswer().text()).contains("stopping; nothing was applied");
+        assertThat(node.lastClientReply().text()).contains("stopping; nothing was applied");
     }
 }

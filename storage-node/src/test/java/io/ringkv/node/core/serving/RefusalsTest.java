@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class RefusalsTest {
     @Test
     void a_write_that_returns_a_value_is_refused_before_it_is_applied_while_too_many_values_wait() {
-        ScriptedPrimary primary = ScriptedPrimary.bounded(
+        ScriptedPrimary primary = ScriptedPrimary.withBounds(
                 new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 100, 100, 100));
-        primary.answerTo("PUT {user:alice}a " + "v".repeat(200));
-        primary.answerTo("PUT {user:alice}b " + "v".repeat(200));
+        primary.execute("PUT {user:alice}a " + "v".repeat(200));
+        primary.execute("PUT {user:alice}b " + "v".repeat(200));
 
-        primary.sends("DELETE --get {user:alice}a");
-        primary.sends("DELETE --get {user:alice}b");
+        primary.send("DELETE --get {user:alice}a");
+        primary.send("DELETE --get {user:alice}b");
 
-        assertThat(primary.node.clientAnswer().isError(ErrorCode.OVERLOADED)).isTrue();
-        primary.follows();
-        assertThat(primary.answerTo("DELETE --get {user:alice}b").block()).hasSize(200);
+        assertThat(primary.node.lastClientReply().isError(ErrorCode.OVERLOADED)).isTrue();
+        primary.acknowledgeAndConfirm();
+        assertThat(primary.execute("DELETE --get {user:alice}b").block()).hasSize(200);
     }
 }

@@ -49,11 +49,11 @@ class RoundsTest {
 
         assertThat(askedBy(() -> node.client(get()))).containsExactly(quick);
         node.confirms(slow);
-        assertThat(node.clientAnswers())
+        assertThat(node.clientReplies())
                 .as("after an answer to an earlier round")
                 .isEmpty();
         node.confirms(quick);
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
@@ -64,7 +64,7 @@ class RoundsTest {
         assertThat(askedBy(() -> node.seconds(0.01))).contains("n3");
         node.confirms("n3");
 
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
         assertThat(askedBy(() -> node.client(get()))).containsExactly("n3");
     }
 

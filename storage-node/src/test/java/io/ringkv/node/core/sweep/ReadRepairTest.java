@@ -46,11 +46,11 @@ class ReadRepairTest {
 
     private void told(String peer, SlotReport... reports) {
         List<Request> questions = questions(peer);
-        node.answers(peer, questions.get(questions.size() - 1), says(reports));
+        node.replies(peer, questions.get(questions.size() - 1), says(reports));
     }
 
     private void assertCounted(int match, int repaired, int neither) {
-        List<Item> stats = node.ask(9, Request.of(Verb.STATS)).items();
+        List<Item> stats = node.send(9, Request.of(Verb.STATS)).items();
         assertThat(stats)
                 .contains(
                         Item.of("read-match", "" + match),
@@ -97,7 +97,7 @@ class ReadRepairTest {
     void the_answer_waits_for_no_comparison() {
         read("all");
         node.confirms("n2");
-        assertThat(node.clientAnswer().status()).isEqualTo(Status.VALUE);
+        assertThat(node.lastClientReply().status()).isEqualTo(Status.VALUE);
         assertCounted(0, 0, 0);
     }
 
@@ -108,7 +108,7 @@ class ReadRepairTest {
         told("n3", WITHOUT_ROWS);
         node.seconds(0.1);
         assertThat(node.core.describe(SLOT)).contains("n3/d3 ASKED");
-        node.answers("n3", node.newestTo("n3", Verb.DIGEST), says(WHOLE));
+        node.replies("n3", node.newestTo("n3", Verb.DIGEST), says(WHOLE));
         List<Request> copy = node.sentTo("n3", Verb.SYNC_SLOT);
         assertThat(copy.get(copy.size() - 1).has(Option.SLOT)).isTrue();
         node.seconds(1);
@@ -160,7 +160,7 @@ class ReadRepairTest {
         told("n2", WHOLE);
         told("n3", WITHOUT_ROWS);
         node.seconds(0.05);
-        node.answers("n3", ofTheRead, says(WITHOUT_ROWS));
+        node.replies("n3", ofTheRead, says(WITHOUT_ROWS));
         node.seconds(0.05);
         assertThat(node.core.differing()).isEqualTo(1);
     }
@@ -172,7 +172,7 @@ class ReadRepairTest {
         told("n2", WHOLE);
         told("n3", WHOLE);
         node.seconds(0.1);
-        assertThat(node.distrusted()).contains("slot " + SLOT).contains("up to 5.1");
+        assertThat(node.corruptionReason()).contains("slot " + SLOT).contains("up to 5.1");
         assertThat(node.core.describe(SLOT)).contains("n2/d2 IN_SYNC").contains("n3/d3 IN_SYNC");
         assertThat(repair(node, "START").errorCode()).isEqualTo("STORE_ERROR");
         assertThat(repair(node, "STATUS").field("state")).isEqualTo("idle");
@@ -183,7 +183,7 @@ class ReadRepairTest {
         read("all");
         Request ofN2 = questions("n2").get(0);
         node.push(view(6, 6, "n2", "n2"));
-        node.answers("n2", ofN2, says(WHOLE));
+        node.replies("n2", ofN2, says(WHOLE));
         node.seconds(6);
         assertCounted(0, 0, 1);
     }

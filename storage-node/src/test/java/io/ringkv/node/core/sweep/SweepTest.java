@@ -1,7 +1,7 @@
 package io.ringkv.node.core.sweep;
 
 import static io.ringkv.node.core.Messages.put;
-import static io.ringkv.node.core.Messages.raise;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
@@ -35,7 +35,7 @@ public class SweepTest {
 
     private static ScriptedNode replica() {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
-        node.asks("n2", raise(0, 5, 0, 0));
+        node.requestFrom("n2", termBump(0, 5, 0, 0));
         return node;
     }
 
@@ -45,7 +45,7 @@ public class SweepTest {
         node.becomesPrimary();
         node.seconds(0.3);
         Request digest = node.newestTo("n3", Verb.DIGEST);
-        node.answers("n3", digest, says(new SlotReport(SLOT, 0, 0, false, false, 0)));
+        node.replies("n3", digest, says(new SlotReport(SLOT, 0, 0, false, false, 0)));
         node.acknowledges("n3", 1);
         node.client(put("a"));
         node.acknowledges("n2", 2);
@@ -66,7 +66,7 @@ public class SweepTest {
     }
 
     static Reply repair(ScriptedNode node, String word) {
-        return node.ask(9, Request.builder(Verb.REPAIR).argument(word).build());
+        return node.send(9, Request.builder(Verb.REPAIR).argument(word).build());
     }
 
     private static void damage(ScriptedNode node, Consumer<StoreBatch> change) {
@@ -89,8 +89,8 @@ public class SweepTest {
     private static void sweepOfOneWrite(ScriptedNode node, SlotReport ofN2, SlotReport ofN3) {
         repair(node, "START");
         node.seconds(0.1);
-        node.answers("n2", question(node, "n2"), says(ofN2));
-        node.answers("n3", question(node, "n3"), says(ofN3));
+        node.replies("n2", question(node, "n2"), says(ofN2));
+        node.replies("n3", question(node, "n3"), says(ofN3));
         node.seconds(0.1);
     }
 
@@ -112,13 +112,13 @@ public class SweepTest {
                 .option(Option.MODE, "rows")
                 .value(question.encode())
                 .build();
-        return SlotReport.decode(node.asks(asker, request).block());
+        return SlotReport.decode(node.requestFrom(asker, request).block());
     }
 
     @Test
     void a_replica_tells_what_its_rows_are_now_and_not_what_they_were_when_written() {
         ScriptedNode node = replica();
-        node.asks("n2", replicate(1, record(5, 1, "a")));
+        node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         assertThat(ofRows(node, "n2", 5)).containsExactly(holds(5, 1, digestOf(1)));
         loseTheRow(node);
         assertThat(ofRows(node, "n2", 5)).containsExactly(holds(5, 1, 0));
@@ -128,7 +128,7 @@ public class SweepTest {
     @Test
     void a_row_with_a_bit_that_is_another_one_counts_as_none() {
         ScriptedNode node = replica();
-        node.asks("n2", replicate(1, record(5, 1, "a")));
+        node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         byte[] row = record(5, 1, "a").row().bytes().clone();
         row[row.length - 5] ^= 1;
         damage(node, batch -> batch.put(RowSpace.DATA, SLOT, KEY, row));
@@ -149,7 +149,7 @@ public class SweepTest {
         ScriptedNode node = replica();
         fillWithMoreThanATickReads(node);
         assertThatThrownBy(() -> ofRows(node, "n2", 5)).hasMessageContaining("no answer");
-        node.asks("n2", replicate(1, record(5, 1, "a")));
+        node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         int before = node.network.repliesOn(ScriptedNode.from("n2")).size();
         node.seconds(0.02);
         List<Reply> answers = node.network.repliesOn(ScriptedNode.from("n2"));
@@ -163,7 +163,7 @@ public class SweepTest {
         fillWithMoreThanATickReads(node);
         assertThatThrownBy(() -> ofRows(node, "n2", 5)).hasMessageContaining("no answer");
         int before = node.network.repliesOn(ScriptedNode.from("n2")).size();
-        node.breaks(ScriptedNode.from("n2"));
+        node.disconnect(ScriptedNode.from("n2"));
         node.seconds(0.1);
         assertThat(node.network.repliesOn(ScriptedNode.from("n2"))).hasSize(before);
     }
@@ -192,7 +192,7 @@ public class SweepTest {
         sweepOfOneWrite(node, holds(5, 1, digestOf(1)), holds(5, 1, 0));
         assertThat(repair(node, "STATUS").field("state")).isEqualTo("running");
         assertThat(node.core.describe(SLOT)).contains("n3/d3 ASKED");
-        node.answers("n3", node.newestTo("n3", Verb.DIGEST), says(holds(5, 1, digestOf(1))));
+        node.replies("n3", node.newestTo("n3", Verb.DIGEST), says(holds(5, 1, digestOf(1))));
         List<Request> copy = node.sentTo("n3", Verb.SYNC_SLOT);
         assertThat(copy.get(copy.size() - 1).has(Option.SLOT))
                 .as("it is not believed")
@@ -211,8 +211,8 @@ public class SweepTest {
         sweepOfOneWrite(node, holds(5, 2, digestOf(1)), holds(4, 1, digestOf(1)));
         for (int i = 0; i < 10; i++) {
             node.seconds(0.6);
-            node.answers("n2", question(node, "n2"), says(holds(5, 2, digestOf(1))));
-            node.answers("n3", question(node, "n3"), says());
+            node.replies("n2", question(node, "n2"), says(holds(5, 2, digestOf(1))));
+            node.replies("n3", question(node, "n3"), says());
         }
         node.seconds(0.6);
         assertOutcome(node, 0, 0, 2);
@@ -225,8 +225,8 @@ public class SweepTest {
         node.seconds(0.1);
         Request ofN2 = question(node, "n2");
         node.client(put("b"));
-        node.answers("n2", ofN2, says(holds(5, 1, digestOf(1))));
-        node.answers("n3", question(node, "n3"), says(holds(5, 1, digestOf(1))));
+        node.replies("n2", ofN2, says(holds(5, 1, digestOf(1))));
+        node.replies("n3", question(node, "n3"), says(holds(5, 1, digestOf(1))));
         node.seconds(0.1);
         assertOutcome(node, 2, 0, 0);
     }
@@ -236,8 +236,8 @@ public class SweepTest {
         ScriptedNode node = primary();
         repair(node, "START");
         node.seconds(0.1);
-        node.answers("n2", question(node, "n2"), says(holds(5, 1, digestOf(1))));
-        node.breaks(node.to("n3"));
+        node.replies("n2", question(node, "n2"), says(holds(5, 1, digestOf(1))));
+        node.disconnect(node.to("n3"));
         node.seconds(6);
         assertOutcome(node, 1, 0, 1);
     }
@@ -249,7 +249,7 @@ public class SweepTest {
         node.seconds(0.1);
         Request ofN2 = question(node, "n2");
         node.push(view(6, 6, "n2", "n2"));
-        node.answers("n2", ofN2, says(holds(5, 1, digestOf(1))));
+        node.replies("n2", ofN2, says(holds(5, 1, digestOf(1))));
         node.seconds(6);
         assertOutcome(node, 0, 0, 1);
     }
@@ -259,7 +259,7 @@ public class SweepTest {
         ScriptedNode node = primary();
         loseTheRow(node);
         sweepOfOneWrite(node, holds(5, 1, digestOf(1)), holds(5, 1, digestOf(1)));
-        assertThat(node.distrusted()).contains("slot " + SLOT).contains("up to 5.1");
+        assertThat(node.corruptionReason()).contains("slot " + SLOT).contains("up to 5.1");
         assertThat(node.core.describe(SLOT)).contains("n2/d2 IN_SYNC").contains("n3/d3 IN_SYNC");
         assertThat(repair(node, "START").errorCode()).isEqualTo("STORE_ERROR");
     }

@@ -35,7 +35,7 @@ class TakeOverTest {
     }
 
     private long counter(String name) {
-        return node.ask(9, Request.of(Verb.STATS)).items().stream()
+        return node.send(9, Request.of(Verb.STATS)).items().stream()
                 .filter(item -> item.word(0).equals(name))
                 .mapToLong(item -> Long.parseLong(item.word(1)))
                 .findFirst()
@@ -48,17 +48,17 @@ class TakeOverTest {
         node.client(get());
         node.seconds(0.1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
-        node.takesOverWith("n2", holds(0, 0, 0));
+        node.promiseFrom("n2", holds(0, 0, 0));
         assertThat(node.core.recovering()).as("promised, and not raised yet").isEqualTo(1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).as("behind the raise").hasSize(1);
         node.confirms("n2");
-        assertThat(node.clientAnswers()).isEmpty();
+        assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 1);
         assertThat(node.core.recovering()).isZero();
         assertThat(node.toCoordinator(Verb.ACTIVE).requiredValue()).isNotEmpty();
-        assertThat(node.clientAnswers()).as("n2 lacks the write").isEmpty();
+        assertThat(node.clientReplies()).as("n2 lacks the write").isEmpty();
         node.acknowledges("n2", 2);
-        assertThat(node.clientAnswers()).hasSize(2);
+        assertThat(node.clientReplies()).hasSize(2);
     }
 
     @Test
@@ -67,16 +67,16 @@ class TakeOverTest {
         for (int i = 0; i < 65; i++) {
             node.client(Request.builder(Verb.PUT).argument(ScriptedNode.KEY).value(value));
         }
-        assertThat(node.clientAnswers())
+        assertThat(node.clientReplies())
                 .singleElement()
                 .matches(reply -> "OVERLOADED".equals(reply.errorCode()));
         node.client(get());
-        assertThat(node.clientAnswers()).hasSize(1);
+        assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
     void nothing_is_carried_out_before_those_who_promised_are_sent_what_it_stands_on() {
-        node.takesOverWith("n2", holds(4, 9, 77));
+        node.promiseFrom("n2", holds(4, 9, 77));
         node.client(put("a"));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
@@ -104,8 +104,8 @@ class TakeOverTest {
     @Test
     void active_terms_are_reported_again_to_whoever_is_the_coordinator_now() {
         node.becomesPrimary();
-        node.coordinatorAnswers(node.toCoordinator(Verb.ACTIVE), Reply.ok());
-        node.breaks(node.coordinator());
+        node.coordinatorReplies(node.toCoordinator(Verb.ACTIVE), Reply.ok());
+        node.disconnect(node.coordinator());
         node.seconds(0.2);
         node.register(view(6, 5, "n1", "n1"));
         node.seconds(0.05);
@@ -114,14 +114,14 @@ class TakeOverTest {
 
     @Test
     void a_promise_with_a_doubtful_store_does_not_count() {
-        node.takesOverWith("n2", new SlotReport(SLOT, 4, 9, false, true, 77));
+        node.promiseFrom("n2", new SlotReport(SLOT, 4, 9, false, true, 77));
         assertThat(node.core.recovering()).isEqualTo(1);
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
     }
 
     @Test
     void the_state_of_the_highest_synced_term_is_fetched_whole() {
-        node.takesOverWith("n3", holds(4, 9, 77));
+        node.promiseFrom("n3", holds(4, 9, 77));
         Request fetch = node.newestTo("n3", Verb.FETCH_SLOT);
         assertThat(fetch.longOption(Option.SLOT, -1)).isEqualTo(SLOT);
         assertThat(fetch.longOption(Option.TERM, -1)).isEqualTo(5);
@@ -131,8 +131,8 @@ class TakeOverTest {
     @Test
     void within_one_synced_term_the_longest_position_wins() {
         ScriptedNode five = afterAMove();
-        five.takesOverWith("n2", holds(4, 3, 33));
-        five.takesOverWith("n3", holds(4, 9, 99));
+        five.promiseFrom("n2", holds(4, 3, 33));
+        five.promiseFrom("n3", holds(4, 9, 99));
         assertThat(five.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
         assertThat(five.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
     }
@@ -143,22 +143,22 @@ class TakeOverTest {
         node.client(put("a"));
         node.push(view(6, 6, "n2", "n1"));
         node.push(view(7, 7, "n1", "n1"));
-        node.takesOverWith("n2", holds(5, 3, 33));
+        node.promiseFrom("n2", holds(5, 3, 33));
         assertThat(node.newestTo("n2", Verb.FETCH_SLOT).option(Option.VERSION)).isEqualTo("5.1");
         node.push(view(8, 8, "n2", "n1"));
         node.push(view(9, 9, "n1", "n1"));
-        node.takesOverWith("n2", holds(6, 3, 33));
+        node.promiseFrom("n2", holds(6, 3, 33));
         assertThat(node.newestTo("n2", Verb.FETCH_SLOT).has(Option.VERSION)).isFalse();
     }
 
     @Test
     void a_majority_of_every_list_since_the_base_must_promise() {
         ScriptedNode moved = afterAMove();
-        moved.takesOverWith("n2", holds(4, 3, 33));
+        moved.promiseFrom("n2", holds(4, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT))
                 .as("n1 and n2 are a majority of the new list, not of the old one")
                 .isEmpty();
-        moved.takesOverWith("n3", holds(4, 3, 33));
+        moved.promiseFrom("n3", holds(4, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 
@@ -166,28 +166,28 @@ class TakeOverTest {
     void a_list_is_settled_once_somebody_was_in_sync_with_a_newer_term() {
         ScriptedNode moved = ScriptedNode.in(
                 view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(list(6, "n4", "n5", "n6"))));
-        moved.takesOverWith("n2", holds(6, 3, 33));
+        moved.promiseFrom("n2", holds(6, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
         ScriptedNode later = ScriptedNode.in(
                 view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(list(6, "n4", "n5", "n6"))));
-        later.takesOverWith("n2", holds(7, 3, 33));
+        later.promiseFrom("n2", holds(7, 3, 33));
         assertThat(later.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
     void promises_of_a_peer_that_was_lost_are_asked_for_again() {
         ScriptedNode moved = afterAMove();
-        moved.takesOverWith("n2", holds(4, 3, 33));
-        moved.breaks(moved.to("n2"));
-        moved.takesOverWith("n3", holds(4, 3, 33));
+        moved.promiseFrom("n2", holds(4, 3, 33));
+        moved.disconnect(moved.to("n2"));
+        moved.promiseFrom("n3", holds(4, 3, 33));
         assertThat(moved.sentTo("n3", Verb.FETCH_SLOT)).isEmpty();
     }
 
     @Test
     void of_two_that_came_equally_far_the_one_that_is_not_being_mended_wins() {
         ScriptedNode five = afterAMove();
-        five.takesOverWith("n2", new SlotReport(SLOT, 4, 9, true, false, 22));
-        five.takesOverWith("n3", holds(4, 9, 33));
+        five.promiseFrom("n2", new SlotReport(SLOT, 4, 9, true, false, 22));
+        five.promiseFrom("n3", holds(4, 9, 33));
         assertThat(five.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
         assertThat(five.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
     }

@@ -9,12 +9,12 @@ import io.ringkv.node.core.slot.Slot;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a chunk of a slot transfer in one call, which a node does in several steps. */
-final class Pieces {
-    private Pieces() {}
+final class TestChunks {
+    private TestChunks() {}
 
     static CopyChunk read(
-            CopyReader reader, Slot slot, byte @Nullable [] after, @Nullable CopiedPart has) {
-        try (PieceReading reading = reader.begin(slot, after, has)) {
+            CopyReader reader, Slot slot, byte @Nullable [] after, @Nullable CopiedPart synced) {
+        try (PieceReading reading = reader.begin(slot, after, synced)) {
             while (!reading.done()) {
                 reading.read(Integer.MAX_VALUE);
             }
