@@ -73,7 +73,7 @@ final class Convergence {
     }
 
     private boolean hasNoSuspectSlots() {
-        return cluster.nodes().stream().allMatch(node -> cluster.core(node).doubtfulSlots() == 0);
+        return cluster.nodes().stream().allMatch(node -> cluster.core(node).suspectSlotCount() == 0);
     }
 
     private boolean hasNoBacklog() {
@@ -162,7 +162,7 @@ final class Convergence {
                         .append(", recovering ")
                         .append(core.recovering())
                         .append(", doubtful ")
-                        .append(core.doubtfulSlots())
+                        .append(core.suspectSlotCount())
                         .append(", ")
                         .append(core.backlog())
                         .append(", slot ")

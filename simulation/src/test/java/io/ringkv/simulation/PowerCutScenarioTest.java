@@ -152,7 +152,7 @@ class PowerCutScenarioTest extends Scenario {
         four.seconds(1);
         suspect.forEach(node -> cluster.startNode(node, StoreHealth.DOUBTFUL));
         four.seconds(5);
-        assertThat(cluster.core(suspect.get(0)).doubtfulSlots()).isPositive();
+        assertThat(cluster.core(suspect.get(0)).suspectSlotCount()).isPositive();
         assertThat(four.get(primary, stuck).isError()).isTrue();
 
         assertThat(four.put(primary, key, "kept").status()).isEqualTo(Status.OK);
@@ -179,7 +179,7 @@ class PowerCutScenarioTest extends Scenario {
         script.seconds(10);
         script.cluster().startNode(cut, StoreHealth.DOUBTFUL);
         script.seconds(10);
-        assertThat(script.cluster().core(cut).doubtfulSlots()).isEqualTo(SlotSet.SLOTS);
+        assertThat(script.cluster().core(cut).suspectSlotCount()).isEqualTo(SlotSet.SLOTS);
         others.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");

@@ -169,10 +169,10 @@ class SweepScenarioTest extends Scenario {
         script.waitFor("it to be served", () -> script.serves(replicas.get(1)));
         assertThat(value()).isEqualTo("first");
         script.cluster().startNode(damaged, StoreHealth.WHOLE);
-        assertThat(script.cluster().core(damaged).doubtfulSlots()).isPositive();
+        assertThat(script.cluster().core(damaged).suspectSlotCount()).isPositive();
         awaitEverywhere();
         assertThat(value()).isEqualTo("first");
-        assertThat(script.cluster().core(damaged).doubtfulSlots()).isZero();
+        assertThat(script.cluster().core(damaged).suspectSlotCount()).isZero();
     }
 
     /** The primary cannot query the partitioned replica, but still compares the other one. */

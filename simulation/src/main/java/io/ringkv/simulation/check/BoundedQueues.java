@@ -17,9 +17,9 @@ final class BoundedQueues extends Invariant {
     void turnEnded(String node, NodeBacklog backlog) {
         boolean bounded = backlog.openRequests() <= bounds.openOperationsMax()
                 && backlog.heldValueBytes() <= bounds.heldValuesBytes() + SLACK_BYTES
-                && backlog.earlyQuestionBytes() <= NodeBounds.EARLY_QUESTION_BYTES
+                && backlog.earlyRequestBytes() <= NodeBounds.EARLY_QUESTION_BYTES
                 && backlog.peerBytes() <= bounds.peerBacklogBytes() + SLACK_BYTES
-                && backlog.copyBytes() <= bounds.copiesInFlightBytes() + SLACK_BYTES;
+                && backlog.transferBytes() <= bounds.copiesInFlightBytes() + SLACK_BYTES;
         if (!bounded) {
             throw broken(node + " holds " + backlog + ", and may hold " + bounds);
         }

@@ -169,9 +169,9 @@ public final class SimCluster {
                 what -> trace.accept(node.name() + ": " + what));
         NodeCore core = NodeCore.create(config, ports);
         if (saved != null) {
-            core.remember(ViewCodec.decode(saved));
+            core.restore(ViewCodec.decode(saved));
         }
-        core.remember(disk.users());
+        core.restore(disk.users());
         node.boot(core);
         core.diskFull(full.contains(node.name()));
         SimHost pulse = pulse(node);
@@ -229,13 +229,13 @@ public final class SimCluster {
         return mismatchesOfExitedProcesses
                 + nodes.stream()
                         .filter(SimHost::running)
-                        .mapToLong(node -> core(node).differing())
+                        .mapToLong(node -> core(node).mismatchCount())
                         .sum();
     }
 
     private void terminate(SimHost node, boolean silently) {
-        mismatchesOfExitedProcesses += node.running() ? core(node).differing() : 0;
-        if (node.running() && core(node).doubtfulSlots() == 0) {
+        mismatchesOfExitedProcesses += node.running() ? core(node).mismatchCount() : 0;
+        if (node.running() && core(node).suspectSlotCount() == 0) {
             disks.of(node).markInSync();
         }
         for (SimHost process : List.of(node, pulse(node))) {
@@ -261,7 +261,7 @@ public final class SimCluster {
                 stopped.run();
             }
         });
-        node.deliver(actor -> ((NodeCore) actor).leave(node.clock(), gone));
+        node.deliver(actor -> ((NodeCore) actor).shutDown(node.clock(), gone));
     }
 
     /** Cuts the machine's power. Unsynced changes are lost, and no other process is notified. */

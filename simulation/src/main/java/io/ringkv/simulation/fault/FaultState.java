@@ -57,7 +57,7 @@ final class FaultState {
         return cluster.replicas().unequalSlot() < 0
                 && cluster.nodes().stream()
                         .allMatch(
-                                node -> node.running() && cluster.core(node).doubtfulSlots() == 0);
+                                node -> node.running() && cluster.core(node).suspectSlotCount() == 0);
     }
 
     /** Polls until all replicas are in sync, and then allows the next loss. */

@@ -70,7 +70,7 @@ public final class SimDisk implements NodeDisk {
         bootedBefore = true;
         Store store = new Store();
         if (store.keepsSlotStates() && !damaged) {
-            StoredStates.requireAsRows(store);
+            StoredStates.requireMatchesRows(store);
         }
         return store;
     }

@@ -12,30 +12,30 @@ import io.ringkv.node.core.serving.ReadConfirmation;
  *
  * @param openRequests requests that were admitted and have no reply yet
  * @param heldValueBytes values in replies that wait for read confirmation
- * @param earlyQuestionBytes requests from other nodes that refer to a view that has not arrived here
+ * @param earlyRequestBytes requests from other nodes that refer to a view that has not arrived here
  * @param peerBytes the unacknowledged bytes of the peer with the largest backlog
- * @param copyBytes the same, for slot transfers only
+ * @param transferBytes the same, for slot transfers only
  */
 public record NodeBacklog(
         long openRequests,
         long heldValueBytes,
-        long earlyQuestionBytes,
+        long earlyRequestBytes,
         long peerBytes,
-        long copyBytes) {
+        long transferBytes) {
 
     static NodeBacklog of(
             Answers answers, ReadConfirmation reads, ReplicaReports reports, Peers peers) {
         long peerBytes = 0;
-        long copyBytes = 0;
+        long transferBytes = 0;
         for (Peer peer : peers.all()) {
             peerBytes = Math.max(peerBytes, peer.inFlightBytes());
-            copyBytes = Math.max(copyBytes, peer.copyBytes());
+            transferBytes = Math.max(transferBytes, peer.copyBytes());
         }
         return new NodeBacklog(
-                answers.open(), reads.heldBytes(), reports.earlyBytes(), peerBytes, copyBytes);
+                answers.open(), reads.heldBytes(), reports.earlyBytes(), peerBytes, transferBytes);
     }
 
     public boolean isEmpty() {
-        return openRequests + heldValueBytes + earlyQuestionBytes + peerBytes + copyBytes == 0;
+        return openRequests + heldValueBytes + earlyRequestBytes + peerBytes + transferBytes == 0;
     }
 }

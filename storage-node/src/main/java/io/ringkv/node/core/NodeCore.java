@@ -35,11 +35,11 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** Reads the store once, and builds a node that waits for {@link #start}. */
     public static NodeCore create(NodeConfig config, NodePorts ports) {
-        boolean trusting =
+        boolean ignoresSuspectStore =
                 !config.rules().keep(Rule.DOUBT) && config.health() == StoreHealth.DOUBTFUL;
-        NodeConfig judged = trusting ? config.withHealth(StoreHealth.WHOLE) : config;
-        SlotTable slots = SlotTable.load(ports.store(), judged.health());
-        return new NodeCore(new NodeParts(judged, ports, slots));
+        NodeConfig effective = ignoresSuspectStore ? config.withHealth(StoreHealth.WHOLE) : config;
+        SlotTable slots = SlotTable.load(ports.store(), effective.health());
+        return new NodeCore(new NodeParts(effective, ports, slots));
     }
 
     @Override
@@ -102,12 +102,12 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.peers.disconnected(now, connection);
             parts.handshakes.disconnected(connection);
             parts.reports.disconnected(connection);
-            parts.pieces.disconnected(connection);
+            parts.chunkRequests.disconnected(connection);
             parts.frameReceiver.disconnected(connection);
             parts.data.abandon(connection);
             parts.scans.disconnected(connection);
             parts.backups.disconnected(connection);
-            parts.follows.disconnected(connection);
+            parts.subscriptions.disconnected(connection);
         }
     }
 
@@ -132,7 +132,7 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     /** Restores the user list that was saved on disk. Call this before the start. */
-    public void remember(Users saved) {
+    public void restore(Users saved) {
         parts.users.remember(saved);
     }
 
@@ -146,7 +146,7 @@ public final class NodeCore implements Actor, DiskEvents {
      * Restores the view that was saved on disk. Call this before the start. A coordinator that lost its metadata may
      * need the view (rule M4).
      */
-    public void remember(View saved) {
+    public void restore(View saved) {
         parts.views.remember(saved);
     }
 
@@ -170,11 +170,11 @@ public final class NodeCore implements Actor, DiskEvents {
     /**
      * Starts a graceful shutdown: hands off this node's primary roles, and unregisters it until the next start.
      *
-     * @param gone runs once, within an event loop turn, when the process may exit
+     * @param onFinished runs once, within an event loop turn, when the process may exit
      */
-    public void leave(long now, Runnable gone) {
+    public void shutDown(long now, Runnable onFinished) {
         parts.data.leave();
-        parts.departure.begin(now, gone);
+        parts.shutdown.begin(now, onFinished);
     }
 
     /** The epoch of this node's current view. */
@@ -184,7 +184,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** The number of slots whose term recovery on this node has not finished yet. */
     public int recovering() {
-        return parts.takeOver.recoveringCount();
+        return parts.termRecovery.recoveringCount();
     }
 
     /** The last term of the slot that this node was in sync with; 0 while a slot transfer is partly applied. */
@@ -203,7 +203,7 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     /** The number of replicas whose rows were found to differ from this node's, since the process started. */
-    public long differing() {
+    public long mismatchCount() {
         return parts.repair.differing();
     }
 
@@ -213,7 +213,7 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     public NodeBacklog backlog() {
-        return NodeBacklog.of(parts.answers, parts.data.reads(), parts.reports, parts.peers);
+        return NodeBacklog.of(parts.replies, parts.data.reads(), parts.reports, parts.peers);
     }
 
     /** The state of a slot on this node, and of its followers where this node is the primary; for traces. */
@@ -222,8 +222,8 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     /** The number of slots whose newest rows may be missing here. Such a replica does not count toward a majority. */
-    public int doubtfulSlots() {
-        return parts.doubtfulSlots.slots();
+    public int suspectSlotCount() {
+        return parts.suspectSlots.slots();
     }
 
     @Override
@@ -234,20 +234,20 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.peers.tick(now);
         parts.probes.tick(now);
         parts.gossip.tick(now);
-        parts.pace.tick(now, parts.data.served());
+        parts.moveThrottle.tick(now, parts.data.served());
         parts.catchUp.ask(now);
         parts.roleKeeper.expire(now);
         parts.data.expire(now);
-        parts.floors.tick(now);
+        parts.sessionFloors.tick(now);
         parts.purges.tick(now);
         parts.expiries.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
-        parts.follows.tick(now);
-        parts.handOver.yielding().tick(now);
+        parts.subscriptions.tick(now);
+        parts.handoff.yielding().tick(now);
         parts.promotion.yielding().tick(now);
         parts.movedSlotCleanup.tick(now);
-        parts.sizes.tick(now);
+        parts.sizeReport.tick(now);
         parts.rows.tidy(parts.data.writes().refusals().diskIsFull());
         parts.reports.tick();
         parts.repair.tick(now);
@@ -257,10 +257,10 @@ public final class NodeCore implements Actor, DiskEvents {
     public boolean hasPendingWork() {
         return parts.scans.unfinished()
                 || parts.backups.unfinished()
-                || parts.follows.unfinished()
+                || parts.subscriptions.unfinished()
                 || parts.expiries.unfinished()
-                || parts.pieces.unfinished()
-                || parts.replacements.unfinished()
+                || parts.chunkRequests.unfinished()
+                || parts.transferInstaller.unfinished()
                 || parts.catchUp.unfinished();
     }
 
@@ -273,13 +273,13 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.data.routeArrivals(now);
         parts.scans.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
-        parts.follows.beginTurnEnd(now);
-        parts.keptCopies.endTurn();
-        parts.replacements.endTurn();
-        parts.takeOver.endTurn(now);
-        parts.pieces.endTurn();
+        parts.subscriptions.beginTurnEnd(now);
+        parts.stagedTransfers.endTurn();
+        parts.transferInstaller.endTurn();
+        parts.termRecovery.endTurn(now);
+        parts.chunkRequests.endTurn();
         parts.catchUp.endTurn(now);
-        List<PrimaryRole> serving = parts.takeOver.letServe();
+        List<PrimaryRole> serving = parts.termRecovery.letServe();
         if (!serving.isEmpty()) {
             parts.data.serve(now, serving);
         }
@@ -291,11 +291,11 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.data.endTurn(now);
         parts.scans.endTurn(now);
         parts.backups.endTurn(now);
-        parts.follows.endTurn(now);
+        parts.subscriptions.endTurn(now);
         parts.coordinator.reportActive();
-        parts.handOver.yielding().endTurn(now);
+        parts.handoff.yielding().endTurn(now);
         parts.promotion.yielding().endTurn(now);
-        parts.departure.endTurn(now);
+        parts.shutdown.endTurn(now);
         parts.frameSender.endTurn();
         parts.frameReceiver.endTurn();
     }

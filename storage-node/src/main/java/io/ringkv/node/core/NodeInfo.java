@@ -40,12 +40,12 @@ final class NodeInfo {
     private final Rows rows;
     private final ViewKeeper views;
     private final DataRequests data;
-    private final DoubtfulSlots doubtfulSlots;
-    private final SlotsBehind slotsBehind;
+    private final DoubtfulSlots suspectSlots;
+    private final SlotsBehind laggingSlots;
     private final NodeDisk disk;
-    private final List<Counted> parts;
+    private final List<Counted> statsSources;
 
-    /** @param parts add their counters to {@code STATS}, in this order */
+    /** @param statsSources add their counters to {@code STATS}, in this order */
     NodeInfo(
             NodeConfig config,
             SlotTable slots,
@@ -53,19 +53,19 @@ final class NodeInfo {
             Rows rows,
             ViewKeeper views,
             DataRequests data,
-            DoubtfulSlots doubtfulSlots,
+            DoubtfulSlots suspectSlots,
             NodeDisk disk,
-            List<Counted> parts) {
+            List<Counted> statsSources) {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
         this.rows = rows;
         this.views = views;
         this.data = data;
-        this.doubtfulSlots = doubtfulSlots;
-        this.slotsBehind = new SlotsBehind(config.disk(), slots);
+        this.suspectSlots = suspectSlots;
+        this.laggingSlots = new SlotsBehind(config.disk(), slots);
         this.disk = disk;
-        this.parts = parts;
+        this.statsSources = statsSources;
     }
 
     /** {@code STATS} and {@code INFO}. */
@@ -78,8 +78,8 @@ final class NodeInfo {
             primaryKeys += roles.of(slot.number()) == null ? 0 : slot.counts().keys();
             tombstones += slot.counts().tombstones();
         }
-        SlotSet held = slotsBehind.held(views.view());
-        int heldOfHashed = held.intersection(SlotSet.HASHED).size();
+        SlotSet held = laggingSlots.held(views.view());
+        int heldInDatabase0 = held.intersection(SlotSet.HASHED).size();
         Reply stats = Reply.ok()
                 .with("node", config.id())
                 .with(
@@ -88,7 +88,7 @@ final class NodeInfo {
                                         views.view(),
                                         config.disk(),
                                         config.incarnation(),
-                                        slotsBehind.in(views.view()))
+                                        laggingSlots.in(views.view()))
                                 .name())
                 .withItem(Item.of("node", config.id()))
                 .withItem(Counted.count("epoch", views.epoch()))
@@ -96,9 +96,9 @@ final class NodeInfo {
                 .withItem(Counted.count("keys-primary", primaryKeys))
                 .withItem(Counted.count("tombstones", tombstones))
                 .withItem(Counted.count("bytes-on-disk", rows.bytesOnDisk()))
-                .withItem(Counted.count("slots-held", heldOfHashed))
-                .withItem(Counted.count("databases-held", held.size() - heldOfHashed));
-        for (Counted part : parts) {
+                .withItem(Counted.count("slots-held", heldInDatabase0))
+                .withItem(Counted.count("databases-held", held.size() - heldInDatabase0));
+        for (Counted part : statsSources) {
             stats = part.counted(stats);
         }
         Percentiles fsync = disk.latency();
@@ -176,13 +176,13 @@ final class NodeInfo {
     }
 
     CoordinatorLink.Health health() {
-        SlotSet late = slotsBehind.in(views.view());
-        byte[] behindText =
-                late.isEmpty() ? new byte[0] : late.toString().getBytes(StandardCharsets.US_ASCII);
+        SlotSet lagging = laggingSlots.in(views.view());
+        byte[] laggingText =
+                lagging.isEmpty() ? new byte[0] : lagging.toString().getBytes(StandardCharsets.US_ASCII);
         return new CoordinatorLink.Health(
                 data.writes().count(),
-                doubtfulSlots.ofStore(),
+                suspectSlots.ofStore(),
                 data.writes().refusals().full(),
-                behindText);
+                laggingText);
     }
 }

@@ -70,45 +70,45 @@ final class NodeParts {
     final Peers peers;
     final Handshakes handshakes;
     final Probes probes;
-    final ViewFetch fetch;
+    final ViewFetch viewFetch;
     final GossipLink gossip;
     final CoordinatorLink coordinator;
     final UserKeeper users;
     final DurableEffects durableEffects;
     final RoleKeeper roleKeeper;
     final CatchUp catchUp;
-    final KeptCopies keptCopies;
-    final Replacements replacements;
-    final MovePace pace;
-    final TakeOver takeOver;
+    final KeptCopies stagedTransfers;
+    final Replacements transferInstaller;
+    final MovePace moveThrottle;
+    final TakeOver termRecovery;
     final ReplicaStream stream;
     final PeerRequests peerRequests;
     final PeerReplies peerReplies;
     final ReplicaReports reports;
-    final PieceRequests pieces;
+    final PieceRequests chunkRequests;
     final DataRequests data;
     final ScriptKill scriptKill;
-    final SessionFloors floors;
+    final SessionFloors sessionFloors;
     final Purges purges;
     final Expiries expiries;
     final Evictions evictions;
-    final HandOver handOver;
+    final HandOver handoff;
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
-    final SizeReport sizes;
-    final Departure departure;
-    final DoubtfulSlots doubtfulSlots;
+    final SizeReport sizeReport;
+    final GracefulShutdown shutdown;
+    final DoubtfulSlots suspectSlots;
     final Repair repair;
     final NodeInfo info;
     final NodeStatus status;
     final SlotTable slots;
     final GrantedLeases leases;
-    final Answers answers;
+    final Answers replies;
     final FrameSender frameSender;
     final FrameReceiver frameReceiver;
     final Scans scans;
     final Backups backups;
-    final Follows follows;
+    final Follows subscriptions;
 
     NodeParts(NodeConfig nodeConfig, NodePorts ports, SlotTable table) {
         slots = table;
@@ -124,35 +124,35 @@ final class NodeParts {
         peers = new Peers(config, network, views, ports.journal());
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
-        answers = new Answers(network, frameReceiver, new Traces(ports.journal()));
+        replies = new Answers(network, frameReceiver, new Traces(ports.journal()));
         AgreedClock clock = new AgreedClock(ports.clock());
-        AskedSlots asked = new AskedSlots();
+        AskedSlots readRepairQueue = new AskedSlots();
         RoleTable roleTable = new RoleTable();
-        StoreRoom room = new StoreRoom(config, rows, slots.bytes());
-        LastUses uses = new LastUses(config);
+        StoreRoom capacity = new StoreRoom(config, rows, slots.bytes());
+        LastUses accessTimes = new LastUses(config);
         data = new DataRequests(
                 config,
                 ports.background(),
                 slots,
                 roleTable,
                 rows,
-                room,
-                uses,
+                capacity,
+                accessTimes,
                 views,
                 peers, frameSender,
-                answers,
+                replies,
                 clock,
-                asked);
+                readRepairQueue);
         scriptKill = data.scriptKill(network);
         CopyWriter writer = new CopyWriter(rows, config.rules());
-        keptCopies = new KeptCopies(slots, rows);
-        replacements = new Replacements(slots, rows, writer, config.bounds().copyChunkBytes());
-        pace = new MovePace(ports.random());
-        catchUp = new CatchUp(slots, rows, config.bounds(), pace);
+        stagedTransfers = new KeptCopies(slots, rows);
+        transferInstaller = new Replacements(slots, rows, writer, config.bounds().copyChunkBytes());
+        moveThrottle = new MovePace(ports.random());
+        catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
         roleKeeper = new RoleKeeper(
-                config, slots, roleTable, peers, answers, catchUp, asked, ports.journal());
+                config, slots, roleTable, peers, replies, catchUp, readRepairQueue, ports.journal());
         leases = new GrantedLeases(config);
-        takeOver = new TakeOver(
+        termRecovery = new TakeOver(
                 config,
                 roleTable,
                 views,
@@ -160,31 +160,31 @@ final class NodeParts {
                 leases,
                 rows,
                 writer,
-                keptCopies,
-                replacements,
+                stagedTransfers,
+                transferInstaller,
                 durableEffects,
                 catchUp,
                 this::activated);
-        leases.whenFree(takeOver::lookAgain);
-        roleKeeper.takeOverBy(takeOver);
+        leases.whenFree(termRecovery::lookAgain);
+        roleKeeper.takeOverBy(termRecovery);
         Fence fence = new Fence(views, config.rules());
         stream = new ReplicaStream(
                 slots,
                 rows,
                 writer,
-                keptCopies,
-                replacements,
+                stagedTransfers,
+                transferInstaller,
                 fence,
                 durableEffects,
-                room,
+                capacity,
                 network,
                 config.rules());
-        doubtfulSlots = new DoubtfulSlots(config, slots, views, ports.disk(), ports.journal());
+        suspectSlots = new DoubtfulSlots(config, slots, views, ports.disk(), ports.journal());
         RowDigests rowDigests = new RowDigests(slots, rows, fence, views, network);
         reports = new ReplicaReports(
-                slots, fence, leases, views, rowDigests, durableEffects, room, network);
-        pieces = new PieceRequests(slots, writer, catchUp.reader(), fence, network);
-        repair = new Repair(roleTable, rows, catchUp, asked, ports, config.timing());
+                slots, fence, leases, views, rowDigests, durableEffects, capacity, network);
+        chunkRequests = new PieceRequests(slots, writer, catchUp.reader(), fence, network);
+        repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
         handshakes = new Handshakes(
                 config,
                 ports,
@@ -192,12 +192,12 @@ final class NodeParts {
                 peers,
                 clock,
                 new CoordinatorReferral(config, () -> knownCoordinator()));
-        peerRequests = new PeerRequests(network, handshakes, stream, reports, pieces);
+        peerRequests = new PeerRequests(network, handshakes, stream, reports, chunkRequests);
         probes = new Probes(network);
-        fetch = new ViewFetch(views);
-        peerReplies = new PeerReplies(peers, roleKeeper, takeOver, data.reads(), fetch);
-        gossip = new GossipLink(config, ports.random(), peers, views, fetch, clock);
-        floors = new SessionFloors(roleKeeper, data.writes(), clock, config.timing());
+        viewFetch = new ViewFetch(views);
+        peerReplies = new PeerReplies(peers, roleKeeper, termRecovery, data.reads(), viewFetch);
+        gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
+        sessionFloors = new SessionFloors(roleKeeper, data.writes(), clock, config.timing());
         purges = new Purges(roleKeeper, rows, data.writes(), config);
         expiries = new Expiries(roleKeeper, rows, data.writes(), clock, config);
         scans = new Scans(
@@ -212,7 +212,7 @@ final class NodeParts {
                 clock,
                 ports.random());
         evictions = new Evictions(
-                config, room, slots, rows, uses, roleKeeper, peers, data.writes(), purges, clock);
+                config, capacity, slots, rows, accessTimes, roleKeeper, peers, data.writes(), purges, clock);
         info = new NodeInfo(
                 config,
                 slots,
@@ -220,12 +220,12 @@ final class NodeParts {
                 rows,
                 views,
                 data,
-                doubtfulSlots,
+                suspectSlots,
                 ports.disk(),
                 List.of(
                         roleKeeper,
-                        takeOver,
-                        doubtfulSlots,
+                        termRecovery,
+                        suspectSlots,
                         data,
                         stream,
                         peers,
@@ -236,7 +236,7 @@ final class NodeParts {
                         evictions,
                         gossip));
         coordinator = new CoordinatorLink(
-                config, network, views, info::health, clock, pace, ports.journal());
+                config, network, views, info::health, clock, moveThrottle, ports.journal());
         coordinator.countWrites(data.writes()::count);
         users = new UserKeeper(network, ports.disk(), coordinator);
         backups = new Backups(
@@ -251,40 +251,40 @@ final class NodeParts {
                 clock,
                 ports.random(),
                 users::users);
-        follows = new Follows(
+        subscriptions = new Follows(
                 config, network, views, peers, roleKeeper, roleTable, rows, data, ports.random());
         coordinator.aboutUsers(users::heard, () -> users.users().version());
         status = new NodeStatus(config, views, peers, coordinator);
-        coordinator.whenAdmitted(doubtfulSlots::admitted);
+        coordinator.whenAdmitted(suspectSlots::admitted);
         coordinator.whenRegistered(this::registered);
         coordinator.tell(Option.SUSPECTS, gossip::suspects);
         coordinator.tell(Option.UNCONNECTED, peers::unconnected);
-        handOver = new HandOver(
+        handoff = new HandOver(
                 config,
                 roleKeeper,
                 views,
-                pace,
+                moveThrottle,
                 () -> data.writes().refusals().full(),
                 coordinator);
-        promotion = new Promotion(config, roleKeeper, views, pace, coordinator);
+        promotion = new Promotion(config, roleKeeper, views, moveThrottle, coordinator);
         movedSlotCleanup =
-                new MovedSlotCleanup(config, slots, roleTable, rows, views, pace, coordinator);
-        sizes = new SizeReport(roleKeeper, coordinator);
-        departure = new Departure(handOver, data, answers, follows, coordinator);
+                new MovedSlotCleanup(config, slots, roleTable, rows, views, moveThrottle, coordinator);
+        sizeReport = new SizeReport(roleKeeper, coordinator);
+        shutdown = new GracefulShutdown(handoff, data, replies, subscriptions, coordinator);
         data.reads()
                 .leases()
                 .noneWhile(() ->
-                        handOver.yielding().givesAway() || promotion.yielding().givesAway());
+                        handoff.yielding().givesAway() || promotion.yielding().givesAway());
         // The leases must see a new view before the role keeper, which makes this node's own
         // promise for each new term.
         views.listen(leases);
-        views.listen(doubtfulSlots);
+        views.listen(suspectSlots);
         views.listen(peers);
         views.listen(roleKeeper);
-        views.listen((now, before, view) -> takeOver.lookAgain());
+        views.listen((now, before, view) -> termRecovery.lookAgain());
         views.listen((now, before, view) -> reports.viewAdopted());
         views.listen((now, before, view) -> data.viewAdopted(now));
-        views.listen(uses::adopted);
+        views.listen(accessTimes::adopted);
         peers.listen(frameSender);
         peers.listen(roleKeeper);
         peers.listen(data.scripts());
@@ -299,8 +299,8 @@ final class NodeParts {
      * replicas that were replaced.
      */
     private void registered() {
-        doubtfulSlots.settle();
-        takeOver.lookAgain();
+        suspectSlots.settle();
+        termRecovery.lookAgain();
         for (PrimaryRole role : roleKeeper.all()) {
             if (role.active()) {
                 coordinator.active(role.slot().number(), role.term());

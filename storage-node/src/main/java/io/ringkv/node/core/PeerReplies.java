@@ -13,19 +13,19 @@ import io.ringkv.protocol.Reply;
 final class PeerReplies {
     private final Peers peers;
     private final RoleKeeper roleKeeper;
-    private final TakeOver takeOver;
+    private final TakeOver recovery;
     private final ReadConfirmation reads;
     private final ViewFetch fetch;
 
     PeerReplies(
             Peers peers,
             RoleKeeper roleKeeper,
-            TakeOver takeOver,
+            TakeOver recovery,
             ReadConfirmation reads,
             ViewFetch fetch) {
         this.peers = peers;
         this.roleKeeper = roleKeeper;
-        this.takeOver = takeOver;
+        this.recovery = recovery;
         this.reads = reads;
         this.fetch = fetch;
     }
@@ -33,20 +33,20 @@ final class PeerReplies {
     void reply(long now, Peer peer, Reply reply) {
         peer.heard(now);
         if (Peer.isOfStream(reply)) {
-            acknowledged(now, peer, reply);
+            onStreamAck(now, peer, reply);
         } else if (ReadConfirmation.CONFIRM_TAG.equals(reply.tag())) {
-            confirmed(now, peer, reply);
+            onConfirmReply(now, peer, reply);
         } else if (Peers.HELLO_TAG.equals(reply.tag())) {
             peers.greeted(now, peer, reply);
             reads.askSoon();
         } else {
             peer.passToHandler(reply);
-            takeOver.changed();
+            recovery.changed();
         }
     }
 
     /** Handles refusals first: the acknowledgement does not cover the records of the refused slots (rule W0). */
-    private void acknowledged(long now, Peer peer, Reply reply) {
+    private void onStreamAck(long now, Peer peer, Reply reply) {
         if (!reply.isOk()) {
             peers.drop(now, peer);
             return;
@@ -57,19 +57,19 @@ final class PeerReplies {
         }
         peer.excess().tell(reply);
         peer.acknowledge(reply.longField("pos", 0));
-        takeOver.changed();
+        recovery.changed();
         reads.changed();
     }
 
-    private void confirmed(long now, Peer peer, Reply reply) {
+    private void onConfirmReply(long now, Peer peer, Reply reply) {
         if (reply.isOk()) {
             long round = reply.longField("round", 0);
             peer.confirmed(round);
             peer.roundTrip().confirmed(now, round);
             peer.excess().tell(reply);
-            long leased = reply.longField("lease", 0);
-            if (leased > 0) {
-                peer.leased(new Peer.Lease(round, leased));
+            long leaseEpoch = reply.longField("lease", 0);
+            if (leaseEpoch > 0) {
+                peer.leased(new Peer.Lease(round, leaseEpoch));
             }
             reads.changed();
         } else {

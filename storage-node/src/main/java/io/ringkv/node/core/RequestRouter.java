@@ -24,7 +24,7 @@ final class RequestRouter {
             return;
         }
         if (request.verb() == Verb.FORWARD) {
-            forwarded(now, connection, sequence, request);
+            receiveForwarded(now, connection, sequence, request);
             return;
         }
         parts.data.routeArrivals(now);
@@ -44,7 +44,7 @@ final class RequestRouter {
             }
             case SCAN, COUNT, DELETE_ALL -> parts.scans.request(now, connection, sequence, request);
             case BACKUP -> parts.backups.request(now, connection, sequence, request);
-            case FOLLOW -> parts.follows.request(now, connection, sequence, request);
+            case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> parts.handshakes.hello(now, connection, sequence, request);
             case PROBE ->
                 parts.probes.request(now, connection, sequence, isServer(connection), request);
@@ -73,11 +73,11 @@ final class RequestRouter {
                                         request.longOption(Option.IF_NEWER, -1))
                                 .with("node", parts.config.id())
                                 .with("cluster-port", parts.config.clusterPort()));
-            default -> parts.network.sendReply(connection, sequence, simple(request));
+            default -> parts.network.sendReply(connection, sequence, simpleReply(request));
         }
     }
 
-    private void forwarded(long now, long connection, long sequence, Request frame) {
+    private void receiveForwarded(long now, long connection, long sequence, Request frame) {
         if (parts.handshakes.inboundPeer(connection) == null) {
             parts.network.sendReply(connection, sequence, NodesOnly.refusal(frame.verb()));
         } else {
@@ -85,7 +85,7 @@ final class RequestRouter {
         }
     }
 
-    private Reply simple(Request request) {
+    private Reply simpleReply(Request request) {
         return switch (request.verb()) {
             case PING -> Reply.pong();
             case LIST_USERS -> UserReplies.list(parts.users.users(), request);

@@ -16,7 +16,7 @@ public final class StoredStates {
     private StoredStates() {}
 
     /** Throws if a slot's stored state does not match its rows. */
-    public static void requireAsRows(KeyValueStore store) {
+    public static void requireMatchesRows(KeyValueStore store) {
         SlotTable slots = SlotTable.load(store, StoreHealth.WHOLE);
         Rows rows = new Rows(store, 0);
         for (Slot slot : slots.all()) {

@@ -126,7 +126,7 @@ final class DiskWatch implements AutoCloseable {
      */
     private void endDoubtIfInSync(NodeCore core) {
         boolean before = doubtedNothing;
-        doubtedNothing = core.epoch() > 0 && core.doubtfulSlots() == 0;
+        doubtedNothing = core.epoch() > 0 && core.suspectSlotCount() == 0;
         if (before && doubtedNothing) {
             disk.soon(() -> {
                 if (!closed && opened.directory().health() == StoreHealth.DOUBTFUL) {

@@ -142,10 +142,10 @@ public final class NodeProcess implements ServerCommand.Running {
         // long-lived objects; after this one it takes a tenth of the time.
         System.gc();
         if (saved.epoch() > 0) {
-            core.remember(saved);
+            core.restore(saved);
         }
         // Releases up to 0.2.0 saved no users file while the cluster had no users.
-        core.remember(opened.directory()
+        core.restore(opened.directory()
                 .savedUsers()
                 .map(Users::decode)
                 .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
@@ -226,7 +226,7 @@ public final class NodeProcess implements ServerCommand.Running {
 
     private void leave() {
         CountDownLatch gone = new CountDownLatch(1);
-        loop.execute(actor -> core.leave(loop.now(), gone::countDown));
+        loop.execute(actor -> core.shutDown(loop.now(), gone::countDown));
         try {
             if (!gone.await(LEAVE_SECONDS_MAX, TimeUnit.SECONDS)) {
                 LOG.warn("this node stops before all of its slots were handed over");

@@ -226,7 +226,7 @@ class FollowsTest {
     @Test
     void a_client_is_told_when_the_node_stops() {
         follow();
-        primary.node.turn(() -> primary.node.core.leave(primary.node.now(), () -> {}));
+        primary.node.turn(() -> primary.node.core.shutDown(primary.node.now(), () -> {}));
         primary.runFor(10);
         assertThat(events()).containsExactly("END");
         assertThat(primary.node.network.closed()).contains(1L);

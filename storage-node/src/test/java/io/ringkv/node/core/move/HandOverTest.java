@@ -300,7 +300,7 @@ class HandOverTest {
     void before_a_stop_all_go_at_once() {
         ScriptedNode node = activeOnMany("n1");
         node.client(put("a"));
-        node.turn(() -> node.core.leave(node.now(), () -> {}));
+        node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.seconds(0.01);
         assertThat(hasAsked(node)).isFalse();
         node.acknowledges("n2", 2);
@@ -331,7 +331,7 @@ class HandOverTest {
         node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), refused);
         long before = handOvers(node);
         AtomicBoolean gone = new AtomicBoolean();
-        node.turn(() -> node.core.leave(node.now(), () -> gone.set(true)));
+        node.turn(() -> node.core.shutDown(node.now(), () -> gone.set(true)));
         node.seconds(0.1);
         assertThat(handOvers(node)).isEqualTo(before + 1);
         assertThat(gone).isFalse();

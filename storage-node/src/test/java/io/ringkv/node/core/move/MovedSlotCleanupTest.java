@@ -97,11 +97,11 @@ class MovedSlotCleanupTest {
         ScriptedNode doubtful = new ScriptedNode(StoreHealth.DOUBTFUL);
         doubtful.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
         doubtful.seconds(1.5);
-        assertThat(doubtful.core.doubtfulSlots()).isPositive();
+        assertThat(doubtful.core.suspectSlotCount()).isPositive();
         doubtful.coordinatorReplies(
                 doubtful.toCoordinator(Verb.RELEASE),
                 Reply.ok().withBlock(("6 " + SLOT).getBytes(StandardCharsets.US_ASCII)));
         doubtful.seconds(0.2);
-        assertThat(doubtful.core.doubtfulSlots()).isZero();
+        assertThat(doubtful.core.suspectSlotCount()).isZero();
     }
 }

@@ -69,11 +69,11 @@ class DoubtfulSlotsTest {
     @Test
     void a_slot_counts_again_once_its_primary_has_brought_it_in_sync() {
         node.joined(view(5, 5, "n2", "n2"));
-        assertThat(node.core.doubtfulSlots()).isEqualTo(1);
+        assertThat(node.core.suspectSlotCount()).isEqualTo(1);
         assertThat(saidOfTheStore()).isEqualTo("doubtful");
         assertThat(saidToBeBehind()).isEqualTo(Integer.toString(SLOT));
         assertThat(node.requestFrom("n2", termBump(0, 5, 0, 0)).items()).isEmpty();
-        assertThat(node.core.doubtfulSlots()).isZero();
+        assertThat(node.core.suspectSlotCount()).isZero();
         assertThat(saidOfTheStore()).isEqualTo("whole");
         assertThat(saidToBeBehind()).isEqualTo("-");
     }
@@ -82,14 +82,14 @@ class DoubtfulSlotsTest {
     @Test
     void a_store_in_doubt_confirms_like_any_other() {
         node.joined(view(5, 5, "n2", "n2"));
-        assertThat(node.core.doubtfulSlots()).isEqualTo(1);
+        assertThat(node.core.suspectSlotCount()).isEqualTo(1);
         assertThat(confirms()).isTrue();
     }
 
     @Test
     void a_slot_counts_in_a_term_that_accepts_the_doubt() {
         node.joined(accepting(view(5, 5, "n2", "n2")));
-        assertThat(node.core.doubtfulSlots()).isZero();
+        assertThat(node.core.suspectSlotCount()).isZero();
         assertThat(confirms()).isTrue();
     }
 
@@ -97,11 +97,11 @@ class DoubtfulSlotsTest {
     void a_slot_that_an_earlier_list_alone_names_is_doubted_and_hinders_no_confirmation() {
         View view = view(5, 5, "n2", voters("n2", "n3"), List.of(list(4, "n1", "n2")));
         node.joined(view);
-        assertThat(node.core.doubtfulSlots()).isEqualTo(1);
+        assertThat(node.core.suspectSlotCount()).isEqualTo(1);
         assertThat(saidOfTheStore()).isEqualTo("doubtful-before");
         assertThat(confirms()).isTrue();
         node.push(accepting(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2")))));
-        assertThat(node.core.doubtfulSlots()).isZero();
+        assertThat(node.core.suspectSlotCount()).isZero();
         assertThat(saidOfTheStore()).isEqualTo("whole");
     }
 
@@ -109,10 +109,10 @@ class DoubtfulSlotsTest {
     void a_view_from_before_this_start_settles_nothing() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
         node.push(accepting(view(4, 4, "n2", "n2")));
-        assertThat(node.core.doubtfulSlots()).isEqualTo(SlotSet.SLOTS);
+        assertThat(node.core.suspectSlotCount()).isEqualTo(SlotSet.SLOTS);
         assertThat(confirms()).as("of an epoch that it may have seen before").isFalse();
         node.joined(view(5, 5, "n2", "n2"));
-        assertThat(node.core.doubtfulSlots()).isEqualTo(1);
+        assertThat(node.core.suspectSlotCount()).isEqualTo(1);
     }
 
     @Test
@@ -122,7 +122,7 @@ class DoubtfulSlotsTest {
         node.register(5);
         node.connectPeer("n2");
         node.connectPeer("n3");
-        assertThat(node.core.doubtfulSlots()).isZero();
+        assertThat(node.core.suspectSlotCount()).isZero();
         node.seconds(0.2);
         node.promiseFrom("n2", holds(4, 7));
         node.promiseFrom("n3", holds(4, 7));
@@ -136,17 +136,17 @@ class DoubtfulSlotsTest {
     @Test
     void an_older_copy_of_a_disk_is_doubtful_from_the_moment_it_is_told() {
         ScriptedNode copy = new ScriptedNode(StoreHealth.WHOLE);
-        assertThat(copy.core.doubtfulSlots()).isZero();
+        assertThat(copy.core.suspectSlotCount()).isZero();
         copy.registerAs("doubtful", 5);
         assertThat(copy.markedSuspect()).isTrue();
         copy.push(view(5, 5, "n2", "n2"));
-        assertThat(copy.core.doubtfulSlots()).isEqualTo(1);
+        assertThat(copy.core.suspectSlotCount()).isEqualTo(1);
         copy.connectPeer("n2");
         assertThat(copy.requestFrom("n2", termBump(0, 5, 0, 0)).items()).isEmpty();
         copy.disconnect(copy.coordinator());
         copy.seconds(0.5);
         copy.registerAs("doubtful", 5);
-        assertThat(copy.core.doubtfulSlots())
+        assertThat(copy.core.suspectSlotCount())
                 .as("it has been brought in sync since")
                 .isZero();
     }

@@ -108,7 +108,7 @@ class LeasesTest {
     @Test
     void leases_are_given_up_before_a_slot_goes_to_another_node() {
         readsByALease();
-        primary.turn(() -> primary.core.leave(primary.now(), () -> {}));
+        primary.turn(() -> primary.core.shutDown(primary.now(), () -> {}));
         primary.seconds(0.02);
         assertThat(primary.newestTo("n2", Verb.CONFIRM).option(Option.MODE)).isNull();
     }

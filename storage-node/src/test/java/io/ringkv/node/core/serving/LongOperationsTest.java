@@ -212,7 +212,7 @@ class LongOperationsTest {
     @Test
     void it_is_handed_over_when_its_node_stops() {
         node.client(eval(ADD));
-        node.turn(() -> node.core.leave(node.now(), () -> {}));
+        node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.seconds(0.1);
         assertThat(node.toCoordinator(Verb.HAND_OVER)).isNotNull();
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
@@ -223,7 +223,7 @@ class LongOperationsTest {
     @Test
     void a_node_that_nobody_relieves_refuses_it_in_the_end() {
         node.client(eval(ADD));
-        node.turn(() -> node.core.leave(node.now(), () -> {}));
+        node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT), Reply.error(ErrorCode.UNAVAILABLE, "no"));
         node.seconds(4.5);

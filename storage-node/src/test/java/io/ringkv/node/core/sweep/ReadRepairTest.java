@@ -70,7 +70,7 @@ class ReadRepairTest {
         told("n3", WHOLE);
         node.seconds(0.1);
         assertCounted(2, 0, 0);
-        assertThat(node.core.differing()).isZero();
+        assertThat(node.core.mismatchCount()).isZero();
     }
 
     @Test
@@ -116,7 +116,7 @@ class ReadRepairTest {
         node.acknowledges("n3", 3);
         node.seconds(1);
         assertCounted(1, 1, 0);
-        assertThat(node.core.differing()).isEqualTo(1);
+        assertThat(node.core.mismatchCount()).isEqualTo(1);
     }
 
     @Test
@@ -162,7 +162,7 @@ class ReadRepairTest {
         node.seconds(0.05);
         node.replies("n3", ofTheRead, says(WITHOUT_ROWS));
         node.seconds(0.05);
-        assertThat(node.core.differing()).isEqualTo(1);
+        assertThat(node.core.mismatchCount()).isEqualTo(1);
     }
 
     @Test

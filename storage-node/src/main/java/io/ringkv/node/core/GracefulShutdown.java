@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * The graceful shutdown of a node: it hands off its primary roles, drains in-flight requests, and unregisters. Each
  * step has a timeout, so that the node also stops when no other node can take over.
  */
-final class Departure {
-    private static final long HAND_OVER_NANOS_MAX = 4_000_000_000L;
-    private static final long FINISH_NANOS_MAX = 1_000_000_000L;
-    private static final long SIGN_OFF_NANOS_MAX = 1_000_000_000L;
+final class GracefulShutdown {
+    private static final long HANDOFF_TIMEOUT_NANOS = 4_000_000_000L;
+    private static final long DRAIN_TIMEOUT_NANOS = 1_000_000_000L;
+    private static final long UNREGISTER_TIMEOUT_NANOS = 1_000_000_000L;
     /** A node whose registration is still pending has no roles to hand off, so it can afford this longer timeout. */
-    private static final long ADMISSION_NANOS_MAX = 5_000_000_000L;
+    private static final long REGISTRATION_TIMEOUT_NANOS = 5_000_000_000L;
 
     private enum Step {
         HANDING_OVER,
@@ -26,85 +26,85 @@ final class Departure {
         GONE
     }
 
-    private final HandOver handOver;
+    private final HandOver handoff;
     private final DataRequests data;
     private final Answers answers;
-    private final Follows follows;
+    private final Follows subscriptions;
     private final CoordinatorLink coordinator;
-    private @Nullable Runnable whenGone;
+    private @Nullable Runnable onFinished;
     private Step step = Step.HANDING_OVER;
-    private long since;
+    private long stepStartedAt;
 
-    Departure(
-            HandOver handOver,
+    GracefulShutdown(
+            HandOver handoff,
             DataRequests data,
             Answers answers,
-            Follows follows,
+            Follows subscriptions,
             CoordinatorLink coordinator) {
-        this.handOver = handOver;
+        this.handoff = handoff;
         this.data = data;
         this.answers = answers;
-        this.follows = follows;
+        this.subscriptions = subscriptions;
         this.coordinator = coordinator;
     }
 
-    /** @param gone runs once, when the process may exit */
-    void begin(long now, Runnable gone) {
-        if (whenGone == null) {
-            whenGone = gone;
-            since = now;
+    /** @param finished runs once, when the process may exit */
+    void begin(long now, Runnable finished) {
+        if (onFinished == null) {
+            onFinished = finished;
+            stepStartedAt = now;
             coordinator.leave(now);
-            handOver.leave();
+            handoff.leave();
         }
     }
 
     void endTurn(long now) {
-        if (whenGone == null) {
+        if (onFinished == null) {
             return;
         }
-        long waited = now - since;
+        long waited = now - stepStartedAt;
         switch (step) {
             case HANDING_OVER -> {
-                if (handOver.yielding().done() || waited > HAND_OVER_NANOS_MAX) {
+                if (handoff.yielding().done() || waited > HANDOFF_TIMEOUT_NANOS) {
                     data.admitNothing();
                     advance(now, Step.FINISHING);
                 }
             }
             case FINISHING -> {
-                boolean admissionKnown =
-                        !coordinator.mayBeAdmitted() || waited > ADMISSION_NANOS_MAX;
-                if (admissionKnown && (answers.open() == 0 || waited > FINISH_NANOS_MAX)) {
-                    signOff(now);
+                boolean registrationResolved =
+                        !coordinator.mayBeAdmitted() || waited > REGISTRATION_TIMEOUT_NANOS;
+                if (registrationResolved && (answers.open() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
+                    unregister(now);
                 }
             }
             case SIGNING_OFF -> {
-                if (!coordinator.registered() || waited > SIGN_OFF_NANOS_MAX) {
-                    gone(now);
+                if (!coordinator.registered() || waited > UNREGISTER_TIMEOUT_NANOS) {
+                    finished(now);
                 }
             }
             case GONE -> {}
         }
     }
 
-    private void signOff(long now) {
-        follows.leave();
+    private void unregister(long now) {
+        subscriptions.leave();
         advance(now, Step.SIGNING_OFF);
         if (coordinator.registered()) {
-            coordinator.signOff((answeredAt, reply) -> gone(answeredAt));
+            coordinator.signOff((answeredAt, reply) -> finished(answeredAt));
         } else {
-            gone(now);
+            finished(now);
         }
     }
 
-    private void gone(long now) {
-        if (step != Step.GONE && whenGone != null) {
+    private void finished(long now) {
+        if (step != Step.GONE && onFinished != null) {
             advance(now, Step.GONE);
-            whenGone.run();
+            onFinished.run();
         }
     }
 
     private void advance(long now, Step next) {
         step = next;
-        since = now;
+        stepStartedAt = now;
     }
 }

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** n1 is the active primary of the slot in term 5, with n2 in sync, and is asked to shut down gracefully. */
-class DepartureTest {
+class GracefulShutdownTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
     private final AtomicBoolean stopped = new AtomicBoolean();
 
@@ -28,7 +28,7 @@ class DepartureTest {
     }
 
     private void leave() {
-        node.turn(() -> node.core.leave(node.now(), () -> stopped.set(true)));
+        node.turn(() -> node.core.shutDown(node.now(), () -> stopped.set(true)));
     }
 
     /** The coordinator hands the slot off to n2, as requested. */
