@@ -21,9 +21,9 @@ class CutTest {
 
     private void begin() {
         node.client(Request.builder(Verb.BACKUP).argument("BEGIN"));
-        answers("n2", Reply.ok());
+        replyFrom("n2", Reply.ok());
         assertThat(stepsOf("n2")).as("n3 has not tried yet").containsExactly(Cut.TRY);
-        answers("n3", Reply.ok());
+        replyFrom("n3", Reply.ok());
     }
 
     private List<String> stepsOf(String id) {
@@ -32,29 +32,29 @@ class CutTest {
                 .toList();
     }
 
-    private void answers(String id, Reply reply) {
+    private void replyFrom(String id, Reply reply) {
         node.replies(id, node.newestTo(id, Verb.BACKUP), reply);
     }
 
     @Test
-    void rows_are_frozen_only_when_all_primaries_let_writes_wait() {
+    void snapshots_are_taken_only_when_all_primaries_hold_writes() {
         begin();
-        answers("n2", Reply.ok());
+        replyFrom("n2", Reply.ok());
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD);
-        answers("n3", Reply.ok());
+        replyFrom("n3", Reply.ok());
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.FREEZE);
-        answers("n3", Reply.ok().with("held-us", 7));
+        replyFrom("n3", Reply.ok().with("held-us", 7));
         assertThat(node.clientReplies()).isEmpty();
-        answers("n2", Reply.ok().with("held-us", 5));
+        replyFrom("n2", Reply.ok().with("held-us", 5));
         Reply done = node.lastClientReply();
         assertThat(done.items()).hasToString("[* NODE n2 n2:5000, * NODE n3 n3:5000]");
         assertThat(done.field("held-us")).isEqualTo("7");
     }
 
     @Test
-    void a_primary_that_is_lost_ends_the_cut_on_all_others() {
+    void a_lost_primary_aborts_the_snapshot_on_all_others() {
         begin();
-        answers("n2", Reply.ok());
+        replyFrom("n2", Reply.ok());
         node.disconnect(node.to("n3"));
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.END);
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
@@ -62,9 +62,9 @@ class CutTest {
     }
 
     @Test
-    void a_primary_that_does_not_answer_ends_it_after_a_while() {
+    void a_silent_primary_aborts_the_snapshot_after_a_timeout() {
         begin();
-        answers("n2", Reply.ok());
+        replyFrom("n2", Reply.ok());
         node.seconds(2.1);
         assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.END);
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();

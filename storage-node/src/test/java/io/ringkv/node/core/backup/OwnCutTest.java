@@ -20,17 +20,17 @@ class OwnCutTest {
     private static final String KEY = " {user:alice}";
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
-    private int answered;
+    private int repliesSeen;
 
     private static String step(String step) {
         return "BACKUP --forwarded --epoch=5 " + step + " b1 " + (ScriptedPrimary.START_MS + 100);
     }
 
     /** Returns the replies since the last call. */
-    private List<Reply> answers() {
+    private List<Reply> newReplies() {
         List<Reply> all = primary.node.clientReplies();
-        List<Reply> latest = List.copyOf(all.subList(answered, all.size()));
-        answered = all.size();
+        List<Reply> latest = List.copyOf(all.subList(repliesSeen, all.size()));
+        repliesSeen = all.size();
         return latest;
     }
 
@@ -57,22 +57,22 @@ class OwnCutTest {
     }
 
     @Test
-    void writes_wait_from_the_first_step_to_the_second_and_reads_go_on() {
+    void writes_wait_from_hold_to_freeze_and_reads_continue() {
         put("a", "1");
-        answers();
+        newReplies();
         primary.send(step(Cut.HOLD));
-        assertThat(answers()).singleElement().matches(Reply::isOk);
+        assertThat(newReplies()).singleElement().matches(Reply::isOk);
         assertThat(primary.execute("GET" + KEY + "a").isError()).isFalse();
-        answers();
+        newReplies();
         int written = primary.rows().size();
         primary.send("PUT" + KEY + "a 2");
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).isEmpty();
+        assertThat(newReplies()).isEmpty();
         assertThat(primary.rows()).hasSize(written);
         primary.send(step(Cut.FREEZE));
         assertThat(primary.rows()).as("at once").hasSize(written + 1);
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).hasSize(2).allMatch(Reply::isOk);
+        assertThat(newReplies()).hasSize(2).allMatch(Reply::isOk);
         assertThat(keys(primary.execute("BACKUP READ b1"))).containsExactly("a=1");
     }
 
@@ -80,36 +80,36 @@ class OwnCutTest {
     void no_read_overtakes_a_write_that_waits() {
         put("a", "1");
         primary.send(step(Cut.HOLD));
-        answers();
+        newReplies();
         primary.send("PUT" + KEY + "a 2");
         primary.send("GET" + KEY + "a");
         primary.send("EXISTS" + KEY + "a");
         primary.node.seconds(0.1);
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).isEmpty();
+        assertThat(newReplies()).isEmpty();
 
         primary.send(step(Cut.FREEZE));
         primary.acknowledgeAndConfirm();
 
-        assertThat(answers())
+        assertThat(newReplies())
                 .filteredOn(reply -> reply.field("v") != null)
                 .extracting(reply -> reply.field("v"))
                 .containsExactly("5.2", "5.2", "5.2");
     }
 
     @Test
-    void nobody_waits_for_the_trial_and_it_leaves_nothing() {
+    void the_try_step_blocks_nothing_and_leaves_no_snapshot() {
         primary.send(step(Cut.TRY));
         primary.send("PUT" + KEY + "a 1");
         assertThat(primary.rows()).hasSize(1);
-        assertThat(answers()).isEmpty();
+        assertThat(newReplies()).isEmpty();
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).hasSize(2).allMatch(Reply::isOk);
+        assertThat(newReplies()).hasSize(2).allMatch(Reply::isOk);
         assertThat(primary.execute("BACKUP READ b1").isError()).isTrue();
     }
 
     @Test
-    void writes_go_on_after_a_second_and_then_no_rows_are_frozen() {
+    void writes_resume_after_a_second_and_the_freeze_then_fails() {
         primary.send(step(Cut.HOLD));
         primary.send("PUT" + KEY + "a 1");
         primary.node.seconds(0.9);
@@ -121,25 +121,25 @@ class OwnCutTest {
     }
 
     @Test
-    void frozen_rows_count_only_when_they_are_committed_and_the_term_is_confirmed() {
+    void a_snapshot_is_valid_only_once_it_is_committed_and_the_term_is_confirmed() {
         primary.send("PUT" + KEY + "a 1");
         primary.send(step(Cut.HOLD));
         primary.send(step(Cut.FREEZE));
-        assertThat(answers()).as("of the first step").hasSize(1);
+        assertThat(newReplies()).as("of the first step").hasSize(1);
         primary.node.confirms("n2");
-        assertThat(answers()).isEmpty();
+        assertThat(newReplies()).isEmpty();
         primary.acknowledgeAll();
-        assertThat(answers()).as("of the write and the second step").hasSize(2);
+        assertThat(newReplies()).as("of the write and the second step").hasSize(2);
     }
 
     @Test
-    void a_new_view_ends_the_cut() {
+    void a_new_view_aborts_the_snapshot() {
         primary.send(step(Cut.HOLD));
         primary.send("PUT" + KEY + "a 1");
-        answers();
+        newReplies();
         primary.node.push(TestViews.view(6, 5, "n1", "n1").withFormat(Formats.NEWEST));
         primary.send(step(Cut.FREEZE));
-        assertThat(answers())
+        assertThat(newReplies())
                 .singleElement()
                 .matches(refused -> refused.isError(ErrorCode.STALE_EPOCH));
         primary.send(step(Cut.END));
@@ -147,7 +147,7 @@ class OwnCutTest {
     }
 
     @Test
-    void a_client_reads_the_values_of_that_moment_page_by_page() {
+    void a_client_reads_the_snapshot_page_by_page() {
         for (int i = 0; i < 300; i++) {
             put("" + i, "old");
         }
@@ -168,15 +168,15 @@ class OwnCutTest {
     }
 
     @Test
-    void frozen_rows_go_with_their_client_or_after_a_minute_or_for_want_of_room() {
-        List<Runnable> ends = List.of(
+    void a_snapshot_is_released_on_disconnect_or_after_a_minute_or_on_a_full_disk() {
+        List<Runnable> releaseTriggers = List.of(
                 () -> primary.node.disconnect(1),
                 () -> primary.runFor(61),
                 () -> primary.node.core.diskFull(true));
-        for (Runnable end : ends) {
+        for (Runnable trigger : releaseTriggers) {
             freeze();
             assertThat(primary.execute("BACKUP READ b1").isOk()).isTrue();
-            end.run();
+            trigger.run();
             assertThat(primary.execute("BACKUP READ b1").text()).contains("Start a new backup");
         }
     }
@@ -190,7 +190,7 @@ class OwnCutTest {
     }
 
     @Test
-    void clients_that_type_something_else_learn_the_steps() {
+    void an_unknown_step_gets_an_error_that_lists_the_steps() {
         assertThat(primary.execute("BACKUP FORWARD").text()).contains("BEGIN", "READ");
         assertThat(primary.execute("BACKUP --forwarded --epoch=5 HOLD").isError())
                 .isTrue();
