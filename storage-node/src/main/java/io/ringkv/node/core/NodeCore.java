@@ -256,7 +256,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public boolean hasPendingWork() {
         return parts.scans.unfinished()
-                || parts.backups.unfinished()
+                || parts.backups.hasPendingWork()
                 || parts.subscriptions.unfinished()
                 || parts.expiries.unfinished()
                 || parts.chunkRequests.unfinished()

@@ -30,9 +30,9 @@ import java.util.random.RandomGenerator;
  * consistent point in time, and the client then reads each primary's snapshot.
  */
 public final class Backups implements Counted {
-    private static final int OPEN_MAX = 16;
+    private static final int PENDING_MAX = 16;
 
-    private record Asked(long connection, long sequence, Cut cut) {}
+    private record PendingBackup(long connection, long sequence, BackupSnapshotProtocol snapshot) {}
 
     private final Network network;
     private final ViewKeeper views;
@@ -41,10 +41,10 @@ public final class Backups implements Counted {
     private final RandomGenerator random;
     private final Supplier<Users> users;
     private final UnconfirmedParts unconfirmed;
-    private final FrozenParts parts = new FrozenParts();
-    private final OwnCut own;
+    private final NodeSnapshots snapshots = new NodeSnapshots();
+    private final SnapshotParticipant participant;
     private final Primaries primaries;
-    private final List<Asked> open = new ArrayList<>();
+    private final List<PendingBackup> pending = new ArrayList<>();
     private long savedAtMs;
 
     /** @param users returns the current users, which are part of a backup */
@@ -67,23 +67,23 @@ public final class Backups implements Counted {
         this.random = random;
         this.users = users;
         unconfirmed = new UnconfirmedParts(config.id(), views, roles, roleTable, data.reads());
-        own = new OwnCut(config.rules(), views, roles, rows, data, unconfirmed, parts);
-        primaries = new Primaries(config, views, peers, own::request);
+        participant = new SnapshotParticipant(config.rules(), views, roles, rows, data, unconfirmed, snapshots);
+        primaries = new Primaries(config, views, peers, participant::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply tooNew = data.refusalOfFormat(request);
-        if (tooNew != null) {
-            network.sendReply(connection, sequence, tooNew);
+        Reply formatError = data.refusalOfFormat(request);
+        if (formatError != null) {
+            network.sendReply(connection, sequence, formatError);
         } else if (request.has(Option.FORWARDED)) {
-            own.request(now, request, reply -> network.sendReply(connection, sequence, reply));
+            participant.request(now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
             begin(now, connection, sequence);
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("SAVED")) {
             savedAtMs = clock.millis(now);
             network.sendReply(connection, sequence, Reply.ok());
         } else {
-            network.sendReply(connection, sequence, parts.answer(now, connection, request));
+            network.sendReply(connection, sequence, snapshots.handleRead(now, connection, request));
         }
     }
 
@@ -93,7 +93,7 @@ public final class Backups implements Counted {
     }
 
     private void begin(long now, long connection, long sequence) {
-        if (open.size() >= OPEN_MAX) {
+        if (pending.size() >= PENDING_MAX) {
             network.sendReply(
                     connection,
                     sequence,
@@ -104,16 +104,16 @@ public final class Backups implements Counted {
             return;
         }
         String id = Long.toHexString(random.nextLong());
-        open.add(new Asked(
+        pending.add(new PendingBackup(
                 connection,
                 sequence,
-                new Cut(primaries, views.view(), id, clock.millis(now), now)));
+                new BackupSnapshotProtocol(primaries, views.view(), id, clock.millis(now), now)));
     }
 
     public void tick(long now) {
-        own.tick(now);
-        parts.tick(now);
-        open.forEach(asked -> asked.cut.tick(now));
+        participant.tick(now);
+        snapshots.tick(now);
+        pending.forEach(backup -> backup.snapshot.tick(now));
     }
 
     /**
@@ -121,9 +121,9 @@ public final class Backups implements Counted {
      * are sent.
      */
     public void beginTurnEnd(long now) {
-        for (Asked asked : open) {
-            while (asked.cut.isReady()) {
-                asked.cut.goOn(now);
+        for (PendingBackup backup : pending) {
+            while (backup.snapshot.isReady()) {
+                backup.snapshot.advance(now);
             }
         }
     }
@@ -131,34 +131,34 @@ public final class Backups implements Counted {
     /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
         unconfirmed.endTurn(now);
-        for (Iterator<Asked> all = open.iterator(); all.hasNext(); ) {
-            Asked asked = all.next();
-            Reply answer = asked.cut.answer();
-            if (answer != null) {
+        for (Iterator<PendingBackup> all = pending.iterator(); all.hasNext(); ) {
+            PendingBackup backup = all.next();
+            Reply result = backup.snapshot.result();
+            if (result != null) {
                 all.remove();
-                network.sendReply(asked.connection, asked.sequence, withUsers(answer));
+                network.sendReply(backup.connection, backup.sequence, withUsers(result));
             }
         }
     }
 
-    private Reply withUsers(Reply answer) {
-        Users present = users.get();
-        return answer.isError() || present.version() == 0
-                ? answer
-                : answer.withBlock(present.encode());
+    private Reply withUsers(Reply result) {
+        Users current = users.get();
+        return result.isError() || current.version() == 0
+                ? result
+                : result.withBlock(current.encode());
     }
 
     /** Whether a step can start immediately. */
-    public boolean unfinished() {
-        return !open.isEmpty() && open.stream().anyMatch(asked -> asked.cut.isReady());
+    public boolean hasPendingWork() {
+        return !pending.isEmpty() && pending.stream().anyMatch(backup -> backup.snapshot.isReady());
     }
 
     public void disconnected(long connection) {
-        parts.disconnected(connection);
+        snapshots.disconnected(connection);
     }
 
     /** Discards all snapshots, because the store needs their disk space. */
     public void diskFull() {
-        parts.endAll();
+        snapshots.releaseAll();
     }
 }

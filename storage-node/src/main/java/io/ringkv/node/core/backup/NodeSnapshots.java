@@ -14,34 +14,34 @@ import java.util.function.Predicate;
  * This node's snapshot for each backup, kept until the client has read it. Old rows take space, so a snapshot is
  * released when its client disconnects or is idle for a minute.
  */
-final class FrozenParts {
-    private static final long IDLE_NANOS_MAX = 60_000_000_000L;
+final class NodeSnapshots {
+    private static final long IDLE_TIMEOUT_NANOS = 60_000_000_000L;
     private static final int OPEN_MAX = 4;
-    private static final long NOBODY = -1;
+    private static final long NO_CONNECTION = -1;
 
-    private static final class Open {
-        final FrozenPart part;
-        long reader = NOBODY;
+    private static final class OpenSnapshot {
+        final NodeSnapshot snapshot;
+        long readerConnection = NO_CONNECTION;
         long usedAt;
 
-        Open(FrozenPart part, long now) {
-            this.part = part;
+        OpenSnapshot(NodeSnapshot snapshot, long now) {
+            this.snapshot = snapshot;
             this.usedAt = now;
         }
     }
 
-    private final Map<String, Open> byId = new LinkedHashMap<>();
+    private final Map<String, OpenSnapshot> byId = new LinkedHashMap<>();
 
     /** Adds a snapshot. At the limit, the oldest one is released. */
-    void add(long now, String id, FrozenPart part) {
+    void add(long now, String id, NodeSnapshot snapshot) {
         if (byId.size() >= OPEN_MAX) {
-            end(byId.keySet().iterator().next());
+            release(byId.keySet().iterator().next());
         }
-        byId.put(id, new Open(part, now));
+        byId.put(id, new OpenSnapshot(snapshot, now));
     }
 
     /** Returns the reply to {@code BACKUP READ}: one page, or an error. */
-    Reply answer(long now, long connection, Request request) {
+    Reply handleRead(long now, long connection, Request request) {
         boolean isRead = request.argument(0).toUpperCase(Locale.ROOT).equals("READ");
         if (!isRead || request.arguments().size() != 2) {
             return Reply.error(
@@ -49,7 +49,7 @@ final class FrozenParts {
                     "BACKUP knows BEGIN, READ with the id of a backup, and SAVED");
         }
         String id = request.argument(1);
-        Open open = byId.get(id);
+        OpenSnapshot open = byId.get(id);
         if (open == null) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
@@ -57,36 +57,36 @@ final class FrozenParts {
                             + " any more: it has restarted, is low on disk space, or received no read for a minute. Start a new backup");
         }
         open.usedAt = now;
-        open.reader = connection;
-        return open.part.read(request.longOption(Option.POS, 0));
+        open.readerConnection = connection;
+        return open.snapshot.read(request.longOption(Option.POS, 0));
     }
 
-    void end(String id) {
-        Open ended = byId.remove(id);
-        if (ended != null) {
-            ended.part.close();
+    void release(String id) {
+        OpenSnapshot released = byId.remove(id);
+        if (released != null) {
+            released.snapshot.close();
         }
     }
 
     void tick(long now) {
-        endIf(open -> now - open.usedAt >= IDLE_NANOS_MAX);
+        releaseIf(open -> now - open.usedAt >= IDLE_TIMEOUT_NANOS);
     }
 
     void disconnected(long connection) {
-        endIf(open -> open.reader == connection);
+        releaseIf(open -> open.readerConnection == connection);
     }
 
-    void endAll() {
-        endIf(open -> true);
+    void releaseAll() {
+        releaseIf(open -> true);
     }
 
-    private void endIf(Predicate<Open> isOver) {
+    private void releaseIf(Predicate<OpenSnapshot> condition) {
         byId.values().removeIf(open -> {
-            boolean ends = isOver.test(open);
-            if (ends) {
-                open.part.close();
+            boolean matches = condition.test(open);
+            if (matches) {
+                open.snapshot.close();
             }
-            return ends;
+            return matches;
         });
     }
 }

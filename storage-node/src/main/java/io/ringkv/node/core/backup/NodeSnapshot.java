@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A snapshot of the rows of this node's slots, which a client reads page by page. A page has keys of one database. */
-final class FrozenPart {
+final class NodeSnapshot {
     /** About a millisecond of work. */
     private static final int ROWS_MAX = 250;
 
@@ -21,11 +21,11 @@ final class FrozenPart {
 
     private final FrozenRows rows;
     private final long atMs;
-    private boolean isOnRow;
+    private boolean hasUnreadRow;
     private long read;
-    private Reply last = Reply.ok();
+    private Reply lastPage = Reply.ok();
 
-    FrozenPart(FrozenRows rows, long atMs) {
+    NodeSnapshot(FrozenRows rows, long atMs) {
         this.rows = rows;
         this.atMs = atMs;
     }
@@ -33,7 +33,7 @@ final class FrozenPart {
     /** @param page counts from 0; the previous page can be read again, because its reply may have been lost */
     Reply read(long page) {
         if (page == read - 1) {
-            return last;
+            return lastPage;
         }
         if (page != read) {
             return Reply.error(ErrorCode.BAD_ARGUMENT, "page " + read + " comes next, not " + page);
@@ -45,8 +45,8 @@ final class FrozenPart {
                             + " values; take it when the write load is lower");
         }
         read++;
-        last = next();
-        return last;
+        lastPage = next();
+        return lastPage;
     }
 
     private Reply next() {
@@ -54,17 +54,17 @@ final class FrozenPart {
         int database = -1;
         long bytes = 0;
         for (int steps = 0; steps < ROWS_MAX && bytes < BYTES_MAX; steps++) {
-            isOnRow = isOnRow || rows.next();
-            if (!isOnRow) {
+            hasUnreadRow = hasUnreadRow || rows.next();
+            if (!hasUnreadRow) {
                 rows.close();
                 return page(database, keys).with("last", 1);
             }
-            int here = Slots.databaseOf(rows.slot());
-            if (database >= 0 && here != database) {
+            int rowDatabase = Slots.databaseOf(rows.slot());
+            if (database >= 0 && rowDatabase != database) {
                 break;
             }
-            database = here;
-            isOnRow = false;
+            database = rowDatabase;
+            hasUnreadRow = false;
             byte[] key = rows.key();
             Row row = Rows.trusted(rows.slot(), key, rows.row());
             if (row.isPut() && !row.hasExpiredAt(atMs)) {

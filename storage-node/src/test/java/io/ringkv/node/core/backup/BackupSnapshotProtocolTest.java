@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** How the node that receives a BACKUP coordinates a consistent snapshot across all primaries. */
-class CutTest {
+class BackupSnapshotProtocolTest {
     private final ScriptedNode node =
             ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));
 
     private void begin() {
         node.client(Request.builder(Verb.BACKUP).argument("BEGIN"));
         replyFrom("n2", Reply.ok());
-        assertThat(stepsOf("n2")).as("n3 has not tried yet").containsExactly(Cut.TRY);
+        assertThat(stepsOf("n2")).as("n3 has not tried yet").containsExactly(BackupSnapshotProtocol.TRY);
         replyFrom("n3", Reply.ok());
     }
 
@@ -40,9 +40,9 @@ class CutTest {
     void snapshots_are_taken_only_when_all_primaries_hold_writes() {
         begin();
         replyFrom("n2", Reply.ok());
-        assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD);
+        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD);
         replyFrom("n3", Reply.ok());
-        assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.FREEZE);
+        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD, BackupSnapshotProtocol.FREEZE);
         replyFrom("n3", Reply.ok().with("held-us", 7));
         assertThat(node.clientReplies()).isEmpty();
         replyFrom("n2", Reply.ok().with("held-us", 5));
@@ -56,7 +56,7 @@ class CutTest {
         begin();
         replyFrom("n2", Reply.ok());
         node.disconnect(node.to("n3"));
-        assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.END);
+        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD, BackupSnapshotProtocol.END);
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
         assertThat(node.lastClientReply().text()).contains("n3");
     }
@@ -66,7 +66,7 @@ class CutTest {
         begin();
         replyFrom("n2", Reply.ok());
         node.seconds(2.1);
-        assertThat(stepsOf("n2")).containsExactly(Cut.TRY, Cut.HOLD, Cut.END);
+        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD, BackupSnapshotProtocol.END);
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 }

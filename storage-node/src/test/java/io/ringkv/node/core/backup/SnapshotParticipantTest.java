@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A primary's part in a backup snapshot that another node coordinates, and what a client then reads. */
-class OwnCutTest {
+class SnapshotParticipantTest {
     private static final String KEY = " {user:alice}";
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
@@ -39,14 +39,14 @@ class OwnCutTest {
     }
 
     private void freeze() {
-        primary.execute(step(Cut.HOLD));
-        assertThat(primary.execute(step(Cut.FREEZE)).isOk()).isTrue();
+        primary.execute(step(BackupSnapshotProtocol.HOLD));
+        assertThat(primary.execute(step(BackupSnapshotProtocol.FREEZE)).isOk()).isTrue();
     }
 
     private static List<String> keys(Reply page) {
         assertThat(page.isOk()).as(page.toString()).isTrue();
         return ListedKeys.decode(page.block()).stream()
-                .map(OwnCutTest::text)
+                .map(SnapshotParticipantTest::text)
                 .sorted()
                 .toList();
     }
@@ -60,7 +60,7 @@ class OwnCutTest {
     void writes_wait_from_hold_to_freeze_and_reads_continue() {
         put("a", "1");
         newReplies();
-        primary.send(step(Cut.HOLD));
+        primary.send(step(BackupSnapshotProtocol.HOLD));
         assertThat(newReplies()).singleElement().matches(Reply::isOk);
         assertThat(primary.execute("GET" + KEY + "a").isError()).isFalse();
         newReplies();
@@ -69,7 +69,7 @@ class OwnCutTest {
         primary.acknowledgeAndConfirm();
         assertThat(newReplies()).isEmpty();
         assertThat(primary.rows()).hasSize(written);
-        primary.send(step(Cut.FREEZE));
+        primary.send(step(BackupSnapshotProtocol.FREEZE));
         assertThat(primary.rows()).as("at once").hasSize(written + 1);
         primary.acknowledgeAndConfirm();
         assertThat(newReplies()).hasSize(2).allMatch(Reply::isOk);
@@ -79,7 +79,7 @@ class OwnCutTest {
     @Test
     void no_read_overtakes_a_write_that_waits() {
         put("a", "1");
-        primary.send(step(Cut.HOLD));
+        primary.send(step(BackupSnapshotProtocol.HOLD));
         newReplies();
         primary.send("PUT" + KEY + "a 2");
         primary.send("GET" + KEY + "a");
@@ -88,7 +88,7 @@ class OwnCutTest {
         primary.acknowledgeAndConfirm();
         assertThat(newReplies()).isEmpty();
 
-        primary.send(step(Cut.FREEZE));
+        primary.send(step(BackupSnapshotProtocol.FREEZE));
         primary.acknowledgeAndConfirm();
 
         assertThat(newReplies())
@@ -99,7 +99,7 @@ class OwnCutTest {
 
     @Test
     void the_try_step_blocks_nothing_and_leaves_no_snapshot() {
-        primary.send(step(Cut.TRY));
+        primary.send(step(BackupSnapshotProtocol.TRY));
         primary.send("PUT" + KEY + "a 1");
         assertThat(primary.rows()).hasSize(1);
         assertThat(newReplies()).isEmpty();
@@ -110,21 +110,21 @@ class OwnCutTest {
 
     @Test
     void writes_resume_after_a_second_and_the_freeze_then_fails() {
-        primary.send(step(Cut.HOLD));
+        primary.send(step(BackupSnapshotProtocol.HOLD));
         primary.send("PUT" + KEY + "a 1");
         primary.node.seconds(0.9);
         assertThat(primary.rows()).isEmpty();
         primary.node.seconds(0.2);
         assertThat(primary.rows()).hasSize(1);
-        primary.send(step(Cut.FREEZE));
+        primary.send(step(BackupSnapshotProtocol.FREEZE));
         assertThat(primary.node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
     @Test
     void a_snapshot_is_valid_only_once_it_is_committed_and_the_term_is_confirmed() {
         primary.send("PUT" + KEY + "a 1");
-        primary.send(step(Cut.HOLD));
-        primary.send(step(Cut.FREEZE));
+        primary.send(step(BackupSnapshotProtocol.HOLD));
+        primary.send(step(BackupSnapshotProtocol.FREEZE));
         assertThat(newReplies()).as("of the first step").hasSize(1);
         primary.node.confirms("n2");
         assertThat(newReplies()).isEmpty();
@@ -134,15 +134,15 @@ class OwnCutTest {
 
     @Test
     void a_new_view_aborts_the_snapshot() {
-        primary.send(step(Cut.HOLD));
+        primary.send(step(BackupSnapshotProtocol.HOLD));
         primary.send("PUT" + KEY + "a 1");
         newReplies();
         primary.node.push(TestViews.view(6, 5, "n1", "n1").withFormat(Formats.NEWEST));
-        primary.send(step(Cut.FREEZE));
+        primary.send(step(BackupSnapshotProtocol.FREEZE));
         assertThat(newReplies())
                 .singleElement()
                 .matches(refused -> refused.isError(ErrorCode.STALE_EPOCH));
-        primary.send(step(Cut.END));
+        primary.send(step(BackupSnapshotProtocol.END));
         assertThat(primary.rows()).as("the write goes on").hasSize(1);
     }
 
@@ -184,7 +184,7 @@ class OwnCutTest {
     @Test
     void a_delete_of_all_keys_waits_too() {
         put("a", "1");
-        primary.execute(step(Cut.HOLD));
+        primary.execute(step(BackupSnapshotProtocol.HOLD));
         Reply refused = primary.execute("DELETE_ALL --forwarded --epoch=5");
         assertThat(refused.isError(ErrorCode.UNAVAILABLE)).isTrue();
     }

@@ -19,7 +19,7 @@ import java.util.Objects;
  * Coordinates a consistent snapshot of all slots, from a client's request to its reply. First all primaries pause
  * writes, and only then does each one freeze its rows (rule B3).
  */
-final class Cut {
+final class BackupSnapshotProtocol {
     /**
      * A dry run of HOLD and FREEZE, so that writes are not paused for a step that is slow on first use or that fails.
      */
@@ -53,12 +53,12 @@ final class Cut {
     private final List<String> nodes;
     private State state = State.READY;
     private int step;
-    private int missing;
+    private int pendingReplies;
     private long heldMicros;
-    private @Nullable Reply answer;
+    private @Nullable Reply result;
 
     /** @param atMs the time against which expiry is checked */
-    Cut(Primaries primaries, View view, String id, long atMs, long now) {
+    BackupSnapshotProtocol(Primaries primaries, View view, String id, long atMs, long now) {
         this.primaries = primaries;
         this.view = view;
         this.id = id;
@@ -69,8 +69,8 @@ final class Cut {
 
     /** Returns the reply for the client; null until the snapshot has succeeded or failed. */
     @Nullable
-    Reply answer() {
-        return state == State.ENDED ? answer : null;
+    Reply result() {
+        return state == State.ENDED ? result : null;
     }
 
     boolean isReady() {
@@ -84,35 +84,35 @@ final class Cut {
     }
 
     /** Starts the next step. */
-    void goOn(long now) {
+    void advance(long now) {
         if (state == State.FAILS) {
             state = State.ENDED;
-            ask(now, END);
+            broadcast(now, END);
         } else if (nodes.isEmpty()) {
             fail("this node has no view of the cluster yet");
         } else {
             state = State.ASKS;
-            ask(now, STEPS.get(step));
+            broadcast(now, STEPS.get(step));
         }
     }
 
-    private void ask(long now, String what) {
-        Request question = Request.builder(Verb.BACKUP)
+    private void broadcast(long now, String stepName) {
+        Request request = Request.builder(Verb.BACKUP)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, view.epoch())
-                .argument(what)
+                .argument(stepName)
                 .argument(id)
                 .argument(Long.toString(atMs))
                 .build();
-        missing = nodes.size();
-        int asked = step;
+        pendingReplies = nodes.size();
+        int sentStep = step;
         for (String node : nodes) {
-            primaries.ask(now, node, question, reply -> arrived(asked, node, reply));
+            primaries.ask(now, node, request, reply -> onReply(sentStep, node, reply));
         }
     }
 
-    private void arrived(int asked, String node, Reply reply) {
-        if (state != State.ASKS || step != asked) {
+    private void onReply(int sentStep, String node, Reply reply) {
+        if (state != State.ASKS || step != sentStep) {
             return;
         }
         if (reply.isError()) {
@@ -120,8 +120,8 @@ final class Cut {
             return;
         }
         heldMicros = Math.max(heldMicros, reply.longField("held-us", 0));
-        missing--;
-        if (missing > 0) {
+        pendingReplies--;
+        if (pendingReplies > 0) {
             return;
         }
         step++;
@@ -129,16 +129,16 @@ final class Cut {
             state = State.READY;
         } else {
             state = State.ENDED;
-            answer = success();
+            result = success();
         }
     }
 
-    private void fail(String why) {
+    private void fail(String reason) {
         if (state != State.ENDED && state != State.FAILS) {
             state = State.FAILS;
-            answer = Reply.error(
+            result = Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    "could not take a consistent snapshot on all nodes: " + why + ". Writes continue; try again");
+                    "could not take a consistent snapshot on all nodes: " + reason + ". Writes continue; try again");
         }
     }
 

@@ -19,12 +19,12 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 
 /**
- * This node's part in a {@link Cut}, for the slots of which it is the primary. Writes are paused for a second at most,
+ * This node's part in a {@link BackupSnapshotProtocol}, for the slots of which it is the primary. Writes are paused for a second at most,
  * whatever happens to the other nodes.
  */
-final class OwnCut {
-    private static final long HOLD_NANOS_MAX = 1_000_000_000L;
-    private static final long CONFIRM_NANOS_MAX = 2_000_000_000L;
+final class SnapshotParticipant {
+    private static final long PAUSE_TIMEOUT_NANOS = 1_000_000_000L;
+    private static final long CONFIRM_TIMEOUT_NANOS = 2_000_000_000L;
     private static final String NONE = "";
 
     private final Rules rules;
@@ -33,60 +33,60 @@ final class OwnCut {
     private final Rows rows;
     private final DataRequests data;
     private final UnconfirmedParts unconfirmed;
-    private final FrozenParts parts;
+    private final NodeSnapshots snapshots;
     /** The id of the backup for which writes are paused. */
-    private String holding = NONE;
+    private String pausedForBackup = NONE;
 
-    private long heldSince;
+    private long pausedAt;
 
-    OwnCut(
+    SnapshotParticipant(
             Rules rules,
             ViewKeeper views,
             RoleKeeper roles,
             Rows rows,
             DataRequests data,
             UnconfirmedParts unconfirmed,
-            FrozenParts parts) {
+            NodeSnapshots snapshots) {
         this.rules = rules;
         this.views = views;
         this.roles = roles;
         this.rows = rows;
         this.data = data;
         this.unconfirmed = unconfirmed;
-        this.parts = parts;
+        this.snapshots = snapshots;
     }
 
     /** All nodes must have the same view. Otherwise a slot might be in no node's snapshot, or in two. */
-    void request(long now, Request request, Consumer<Reply> answer) {
+    void request(long now, Request request, Consumer<Reply> onReply) {
         String id = request.arguments().size() < 3 ? NONE : request.argument(1);
         String step = request.argument(0);
-        if (step.equals(Cut.END)) {
-            if (holding.equals(id)) {
-                goOn(now);
+        if (step.equals(BackupSnapshotProtocol.END)) {
+            if (pausedForBackup.equals(id)) {
+                resumeWrites(now);
             }
-            parts.end(id);
-            answer.accept(Reply.ok());
+            snapshots.release(id);
+            onReply.accept(Reply.ok());
             return;
         }
         Reply refusal = refusal(request, id);
         if (refusal != null) {
-            answer.accept(refusal);
+            onReply.accept(refusal);
             return;
         }
         long atMs = Long.parseLong(request.argument(2));
-        if (step.equals(Cut.FREEZE)) {
-            freeze(now, id, atMs, answer);
-        } else if (!holding.isEmpty()) {
-            answer.accept(Reply.error(
+        if (step.equals(BackupSnapshotProtocol.FREEZE)) {
+            freeze(now, id, atMs, onReply);
+        } else if (!pausedForBackup.isEmpty()) {
+            onReply.accept(Reply.error(
                     ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
-        } else if (step.equals(Cut.HOLD)) {
-            hold(now, id);
-            answer.accept(Reply.ok());
+        } else if (step.equals(BackupSnapshotProtocol.HOLD)) {
+            pauseWrites(now, id);
+            onReply.accept(Reply.ok());
         } else {
-            hold(now, id);
+            pauseWrites(now, id);
             freeze(now, id, atMs, reply -> {
-                parts.end(id);
-                answer.accept(reply);
+                snapshots.release(id);
+                onReply.accept(reply);
             });
         }
     }
@@ -102,9 +102,9 @@ final class OwnCut {
                         .with("epoch", views.epoch());
     }
 
-    private void hold(long now, String id) {
-        holding = id;
-        heldSince = now;
+    private void pauseWrites(long now, String id) {
+        pausedForBackup = id;
+        pausedAt = now;
         if (rules.keep(Rule.B3)) {
             data.holdWrites();
         }
@@ -114,28 +114,28 @@ final class OwnCut {
      * Writes resume at once. The snapshot is valid only when its rows are committed and majorities have confirmed the
      * terms (rule B4).
      */
-    private void freeze(long now, String id, long atMs, Consumer<Reply> answer) {
-        if (!holding.equals(id)) {
-            answer.accept(Reply.error(
+    private void freeze(long now, String id, long atMs, Consumer<Reply> onReply) {
+        if (!pausedForBackup.equals(id)) {
+            onReply.accept(Reply.error(
                     ErrorCode.UNAVAILABLE, "the write pause timed out before all nodes were ready"));
             return;
         }
-        BitSet led = new BitSet(SlotSet.SLOTS);
-        roles.all().forEach(role -> led.set(role.slot().number()));
-        parts.add(now, id, new FrozenPart(rows.freeze(SlotSet.of(led)), atMs));
-        Reply frozen = Reply.ok().with("held-us", (now - heldSince) / 1_000);
-        unconfirmed.add(now, now + CONFIRM_NANOS_MAX, frozen, answer);
-        goOn(now);
+        BitSet primarySlots = new BitSet(SlotSet.SLOTS);
+        roles.all().forEach(role -> primarySlots.set(role.slot().number()));
+        snapshots.add(now, id, new NodeSnapshot(rows.freeze(SlotSet.of(primarySlots)), atMs));
+        Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
+        unconfirmed.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
+        resumeWrites(now);
     }
 
     void tick(long now) {
-        if (!holding.isEmpty() && now - heldSince >= HOLD_NANOS_MAX) {
-            goOn(now);
+        if (!pausedForBackup.isEmpty() && now - pausedAt >= PAUSE_TIMEOUT_NANOS) {
+            resumeWrites(now);
         }
     }
 
-    private void goOn(long now) {
-        holding = NONE;
+    private void resumeWrites(long now) {
+        pausedForBackup = NONE;
         data.letWrite(now);
     }
 }
