@@ -8,78 +8,78 @@ import org.junit.jupiter.api.Test;
 class AgreedClockTest {
     private static final long HOUR = 3_600_000;
     private static final long NOON = 1_700_000_000_000L;
-    private static final long AT = 3_600_000_000_000L;
+    private static final long NOW = 3_600_000_000_000L;
 
-    private long own = NOON;
-    private final AgreedClock clock = new AgreedClock(() -> own);
+    private long localMs = NOON;
+    private final AgreedClock clock = new AgreedClock(() -> localMs);
 
-    private void nodes(long second, long third) {
-        clock.heardNode(AT, "n2", second);
-        clock.heardNode(AT, "n3", third);
+    private void peerClocks(long second, long third) {
+        clock.heardNode(NOW, "n2", second);
+        clock.heardNode(NOW, "n3", third);
     }
 
     @Test
-    void alone_a_node_knows_its_own_clock_and_no_floor_rises() {
-        assertThat(clock.millis(AT)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(AT)).isZero();
+    void without_other_clocks_a_node_uses_its_own_and_raises_no_session_floor() {
+        assertThat(clock.millis(NOW)).isEqualTo(NOON);
+        assertThat(clock.floorMillis(NOW)).isZero();
     }
 
     @Test
     void of_two_clocks_the_earlier_one_counts() {
-        clock.heard(AT, NOON - HOUR);
-        assertThat(clock.millis(AT)).isEqualTo(NOON - HOUR);
-        clock.heard(AT, NOON + HOUR);
-        assertThat(clock.millis(AT)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(AT)).isEqualTo(NOON);
+        clock.heard(NOW, NOON - HOUR);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON - HOUR);
+        clock.heard(NOW, NOON + HOUR);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON);
+        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
     }
 
     @Test
     void one_node_of_three_whose_clock_is_wrong_changes_nothing() {
-        clock.heard(AT, NOON);
+        clock.heard(NOW, NOON);
         for (long wrong : new long[] {NOON + 25 * HOUR, NOON - 48 * HOUR}) {
-            nodes(NOON, wrong);
-            assertThat(clock.millis(AT)).isEqualTo(NOON);
-            assertThat(clock.floorMillis(AT)).isEqualTo(NOON);
-            nodes(NOON, NOON);
-            own = wrong;
-            assertThat(clock.millis(AT)).isEqualTo(NOON);
-            assertThat(clock.isFarAhead(AT, NOON)).isFalse();
-            own = NOON;
+            peerClocks(NOON, wrong);
+            assertThat(clock.millis(NOW)).isEqualTo(NOON);
+            assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
+            peerClocks(NOON, NOON);
+            localMs = wrong;
+            assertThat(clock.millis(NOW)).isEqualTo(NOON);
+            assertThat(clock.isFarAhead(NOW, NOON)).isFalse();
+            localMs = NOON;
         }
     }
 
     @Test
     void a_coordinator_whose_clock_is_wrong_changes_no_session_and_raises_no_floor() {
-        nodes(NOON, NOON);
-        clock.heard(AT, NOON + 48 * HOUR);
-        assertThat(clock.millis(AT)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(AT)).isEqualTo(NOON);
-        clock.heard(AT, NOON - 48 * HOUR);
-        assertThat(clock.millis(AT)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(AT)).isEqualTo(NOON - 48 * HOUR);
+        peerClocks(NOON, NOON);
+        clock.heard(NOW, NOON + 48 * HOUR);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON);
+        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
+        clock.heard(NOW, NOON - 48 * HOUR);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON);
+        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON - 48 * HOUR);
     }
 
     @Test
     void a_coordinator_and_a_node_in_one_process_are_wrong_together_and_change_nothing() {
-        clock.heard(AT, NOON + 48 * HOUR);
-        own = NOON + 48 * HOUR;
-        nodes(NOON, NOON);
-        assertThat(clock.millis(AT)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(AT)).isEqualTo(NOON);
+        clock.heard(NOW, NOON + 48 * HOUR);
+        localMs = NOON + 48 * HOUR;
+        peerClocks(NOON, NOON);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON);
+        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
     }
 
     @Test
-    void clocks_go_on_between_two_answers() {
-        nodes(NOON, NOON);
-        own = NOON + HOUR;
-        assertThat(clock.millis(AT + HOUR * 1_000_000)).isEqualTo(NOON + HOUR);
+    void remote_clocks_advance_between_reports() {
+        peerClocks(NOON, NOON);
+        localMs = NOON + HOUR;
+        assertThat(clock.millis(NOW + HOUR * 1_000_000)).isEqualTo(NOON + HOUR);
     }
 
     @Test
-    void who_is_no_member_any_more_does_not_count() {
-        nodes(NOON - HOUR, NOON - HOUR);
-        assertThat(clock.millis(AT)).isEqualTo(NOON - HOUR);
+    void the_clock_of_a_former_member_does_not_count() {
+        peerClocks(NOON - HOUR, NOON - HOUR);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON - HOUR);
         clock.keep(node -> node.equals("n3"));
-        assertThat(clock.millis(AT)).isEqualTo(NOON);
+        assertThat(clock.millis(NOW)).isEqualTo(NOON);
     }
 }

@@ -78,7 +78,7 @@ class ViewKeeperTest {
         assertThat(keeper.wants(6)).isTrue();
     }
 
-    private static View leapt(View view, long from, long to) {
+    private static View withGap(View view, long from, long to) {
         return new View(
                 view.clusterId(),
                 view.clusterName(),
@@ -91,8 +91,8 @@ class ViewKeeperTest {
     }
 
     @Test
-    void a_view_whose_history_lacks_what_was_seen_here_is_refused_however_new() {
-        View outdated = leapt(view(900, 900, "n1", "n1"), 5, 899);
+    void a_view_whose_history_lacks_an_epoch_seen_here_is_refused_however_new() {
+        View outdated = withGap(view(900, 900, "n1", "n1"), 5, 899);
         ViewKeeper keeper = keeper(0);
         offer(keeper, view(6, 6, "n1", "n1"));
         assertThat(keeper.isOutdated(outdated)).isTrue();
@@ -100,7 +100,7 @@ class ViewKeeperTest {
         assertThat(keeper.wants(900)).as("asked for again and again").isFalse();
         assertThat(keeper(6).isOutdated(outdated)).as("after a restart").isTrue();
         assertThat(keeper(4).isOutdated(outdated)).isFalse();
-        offer(keeper, leapt(view(901, 901, "n1", "n1"), 7, 900));
+        offer(keeper, withGap(view(901, 901, "n1", "n1"), 7, 900));
         assertThat(saving).containsExactly(6L, 901L);
     }
 
@@ -114,7 +114,7 @@ class ViewKeeperTest {
     }
 
     @Test
-    void nothing_is_accepted_before_registration_and_a_view_as_new_as_any_that_was_promised() {
+    void requests_are_accepted_only_after_registration_and_with_the_promised_epoch() {
         ViewKeeper keeper = keeper(6);
         offer(keeper, view(5, 5, "n1", "n1"));
         keeper.saved(0, 5);
