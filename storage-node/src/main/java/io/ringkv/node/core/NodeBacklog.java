@@ -29,7 +29,7 @@ public record NodeBacklog(
         long transferBytes = 0;
         for (Peer peer : peers.all()) {
             peerBytes = Math.max(peerBytes, peer.inFlightBytes());
-            transferBytes = Math.max(transferBytes, peer.copyBytes());
+            transferBytes = Math.max(transferBytes, peer.transferBytes());
         }
         return new NodeBacklog(
                 answers.open(), reads.heldBytes(), reports.earlyBytes(), peerBytes, transferBytes);

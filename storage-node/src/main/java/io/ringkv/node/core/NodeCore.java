@@ -76,7 +76,7 @@ public final class NodeCore implements Actor, DiskEvents {
         if (parts.coordinator.owns(connection)) {
             parts.coordinator.reply(now, reply);
         } else if (parts.probes.owns(connection)) {
-            parts.probes.ended(connection, true);
+            parts.probes.complete(connection, true);
         } else if (peer != null) {
             parts.peerReplies.reply(now, peer, reply);
         }
@@ -97,7 +97,7 @@ public final class NodeCore implements Actor, DiskEvents {
         if (parts.coordinator.owns(connection)) {
             parts.coordinator.disconnected(now);
         } else if (parts.probes.owns(connection)) {
-            parts.probes.ended(connection, false);
+            parts.probes.complete(connection, false);
         } else {
             parts.peers.disconnected(now, connection);
             parts.handshakes.disconnected(connection);
@@ -147,7 +147,7 @@ public final class NodeCore implements Actor, DiskEvents {
      * need the view (rule M4).
      */
     public void restore(View saved) {
-        parts.views.remember(saved);
+        parts.views.setStartupView(saved);
     }
 
     /** While the disk is nearly full, this node refuses puts as a primary. */

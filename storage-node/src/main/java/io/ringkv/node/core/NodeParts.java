@@ -5,7 +5,7 @@ import io.ringkv.node.core.forward.FrameSender;
 
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.cluster.AgreedClock;
-import io.ringkv.node.core.cluster.CoordinatorReferral;
+import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.Probes;
@@ -191,7 +191,7 @@ final class NodeParts {
                 views,
                 peers,
                 clock,
-                new CoordinatorReferral(config, () -> knownCoordinator()));
+                new CoordinatorRedirect(config, () -> knownCoordinator()));
         peerRequests = new PeerRequests(network, handshakes, stream, reports, chunkRequests);
         probes = new Probes(network);
         viewFetch = new ViewFetch(views);

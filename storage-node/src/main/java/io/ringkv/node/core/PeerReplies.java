@@ -31,13 +31,13 @@ final class PeerReplies {
     }
 
     void reply(long now, Peer peer, Reply reply) {
-        peer.heard(now);
-        if (Peer.isOfStream(reply)) {
+        peer.markReceived(now);
+        if (Peer.isStreamAck(reply)) {
             onStreamAck(now, peer, reply);
         } else if (ReadConfirmation.CONFIRM_TAG.equals(reply.tag())) {
             onConfirmReply(now, peer, reply);
         } else if (Peers.HELLO_TAG.equals(reply.tag())) {
-            peers.greeted(now, peer, reply);
+            peers.onHelloReply(now, peer, reply);
             reads.askSoon();
         } else {
             peer.passToHandler(reply);
@@ -55,7 +55,7 @@ final class PeerReplies {
             roleKeeper.refused(
                     now, peer, (int) item.longField("slot", -1), item.longField("pos", -1));
         }
-        peer.excess().tell(reply);
+        peer.excess().update(reply);
         peer.acknowledge(reply.longField("pos", 0));
         recovery.changed();
         reads.changed();
@@ -66,15 +66,15 @@ final class PeerReplies {
             long round = reply.longField("round", 0);
             peer.confirmed(round);
             peer.roundTrip().confirmed(now, round);
-            peer.excess().tell(reply);
+            peer.excess().update(reply);
             long leaseEpoch = reply.longField("lease", 0);
             if (leaseEpoch > 0) {
-                peer.leased(new Peer.Lease(round, leaseEpoch));
+                peer.acceptLease(new Peer.Lease(round, leaseEpoch));
             }
             reads.changed();
         } else {
             reads.refused(peer, reply.longField("epoch", 0));
-            fetch.from(peer, reply.longField("epoch", 0));
+            fetch.fetchIfNewer(peer, reply.longField("epoch", 0));
         }
     }
 }

@@ -68,7 +68,7 @@ final class RequestRouter {
                         sequence,
                         ViewReplies.view(
                                         parts.handshakes.isCoordinator(connection)
-                                                ? parts.views.carried()
+                                                ? parts.views.durableView()
                                                 : parts.views.view(),
                                         request.longOption(Option.IF_NEWER, -1))
                                 .with("node", parts.config.id())

@@ -14,60 +14,60 @@ import java.util.function.Predicate;
  */
 public final class AgreedClock {
     /** A day. Clocks that an operator maintains never differ that much. */
-    private static final long FAR_MILLIS = 86_400_000L;
+    private static final long MAX_SKEW_MILLIS = 86_400_000L;
 
-    private static final int CLOCKS_ENOUGH = 3;
+    private static final int MEDIAN_CLOCKS_MIN = 3;
 
-    private final WallClock own;
+    private final WallClock localClock;
     /** Each other node's clock minus this process's monotonic clock, in milliseconds. */
-    private final Map<String, Long> ahead = new TreeMap<>();
+    private final Map<String, Long> offsets = new TreeMap<>();
 
-    private long heardMillis;
-    private long heardAt;
+    private long coordinatorSampleMillis;
+    private long coordinatorSampledAt;
 
-    public AgreedClock(WallClock own) {
-        this.own = own;
+    public AgreedClock(WallClock localClock) {
+        this.localClock = localClock;
     }
 
     /** Returns this node's own clock, which other nodes use for their median. */
-    public long ownMillis() {
-        return own.millis();
+    public long localMillis() {
+        return localClock.millis();
     }
 
     /** @param millis the coordinator's clock when it replied; 0 if the reply had none */
-    public void heard(long now, long millis) {
+    public void onCoordinatorClock(long now, long millis) {
         if (millis > 0) {
-            heardMillis = millis;
-            heardAt = now;
+            coordinatorSampleMillis = millis;
+            coordinatorSampledAt = now;
         }
     }
 
     /** @param millis another node's clock when it replied; 0 if the reply had none */
-    public void heardNode(long now, String node, long millis) {
+    public void onNodeClock(long now, String node, long millis) {
         if (millis > 0) {
-            ahead.put(node, millis - now / 1_000_000);
+            offsets.put(node, millis - now / 1_000_000);
         }
     }
 
     /** Forgets the clocks of former members. */
-    public void keep(Predicate<String> isMember) {
-        ahead.keySet().removeIf(isMember.negate());
+    public void retainMembers(Predicate<String> isMember) {
+        offsets.keySet().removeIf(isMember.negate());
     }
 
     /** Whether a timestamp is so far ahead of all known clocks that no process of the cluster can have generated it. */
     public boolean isFarAhead(long now, long millis) {
         // This runs for each write, so the costly median comes last.
-        return millis > own.millis() + FAR_MILLIS
-                && millis > coordinatorMillis(now) + FAR_MILLIS
-                && millis > millis(now) + FAR_MILLIS;
+        return millis > localClock.millis() + MAX_SKEW_MILLIS
+                && millis > coordinatorMillis(now) + MAX_SKEW_MILLIS
+                && millis > millis(now) + MAX_SKEW_MILLIS;
     }
 
     /** Returns the agreed time, in milliseconds since 1970. */
     public long millis(long now) {
-        if (ahead.size() + 1 >= CLOCKS_ENOUGH) {
+        if (offsets.size() + 1 >= MEDIAN_CLOCKS_MIN) {
             return median(now);
         }
-        return heardMillis == 0 ? own.millis() : Math.min(own.millis(), coordinatorMillis(now));
+        return coordinatorSampleMillis == 0 ? localClock.millis() : Math.min(localClock.millis(), coordinatorMillis(now));
     }
 
     /**
@@ -76,21 +76,21 @@ public final class AgreedClock {
      * coordinator has replied.
      */
     public long floorMillis(long now) {
-        return heardMillis == 0 ? 0 : Math.min(millis(now), coordinatorMillis(now));
+        return coordinatorSampleMillis == 0 ? 0 : Math.min(millis(now), coordinatorMillis(now));
     }
 
     private long coordinatorMillis(long now) {
-        return heardMillis == 0 ? 0 : heardMillis + (now - heardAt) / 1_000_000;
+        return coordinatorSampleMillis == 0 ? 0 : coordinatorSampleMillis + (now - coordinatorSampledAt) / 1_000_000;
     }
 
     /** Returns the median; of an even number of clocks, the earlier of the middle two. */
     private long median(long now) {
-        long[] clocks = new long[ahead.size() + 1];
+        long[] clocks = new long[offsets.size() + 1];
         int i = 0;
-        for (long offset : ahead.values()) {
+        for (long offset : offsets.values()) {
             clocks[i++] = offset + now / 1_000_000;
         }
-        clocks[i] = own.millis();
+        clocks[i] = localClock.millis();
         Arrays.sort(clocks);
         return clocks[(clocks.length - 1) / 2];
     }

@@ -28,12 +28,12 @@ public final class Handshakes {
     private final ViewKeeper views;
     private final Peers peers;
     private final Network network;
-    private final Map<Long, InboundPeer> upstreams = new LinkedHashMap<>();
-    private final Map<String, InboundPeer> newest = new LinkedHashMap<>();
+    private final Map<Long, InboundPeer> inboundByConnection = new LinkedHashMap<>();
+    private final Map<String, InboundPeer> newestByNode = new LinkedHashMap<>();
     private final Set<Long> loopback = new LinkedHashSet<>();
     private final Set<Long> coordinators = new LinkedHashSet<>();
     private final AgreedClock clock;
-    private final CoordinatorReferral coordinatorReferral;
+    private final CoordinatorRedirect redirect;
 
     public Handshakes(
             NodeConfig config,
@@ -41,10 +41,10 @@ public final class Handshakes {
             ViewKeeper views,
             Peers peers,
             AgreedClock clock,
-            CoordinatorReferral coordinatorReferral) {
+            CoordinatorRedirect redirect) {
         this.peers = peers;
         this.clock = clock;
-        this.coordinatorReferral = coordinatorReferral;
+        this.redirect = redirect;
         this.config = config;
         this.ports = ports;
         this.views = views;
@@ -60,15 +60,15 @@ public final class Handshakes {
     public void disconnected(long connection) {
         loopback.remove(connection);
         coordinators.remove(connection);
-        InboundPeer gone = upstreams.remove(connection);
-        if (gone != null) {
-            newest.remove(gone.node(), gone);
+        InboundPeer closed = inboundByConnection.remove(connection);
+        if (closed != null) {
+            newestByNode.remove(closed.node(), closed);
         }
     }
 
     /** Returns the node that opened this connection; null before its HELLO. */
     public @Nullable InboundPeer inboundPeer(long connection) {
-        return upstreams.get(connection);
+        return inboundByConnection.get(connection);
     }
 
     /** Whether a coordinator opened this connection. Coordinators may send {@code PROBE}. */
@@ -78,12 +78,12 @@ public final class Handshakes {
 
     public void hello(long now, long connection, long sequence, Request request) {
         if (!ClusterSecret.isFromServer(request)) {
-            network.sendReply(connection, sequence, client(now, connection, request));
+            network.sendReply(connection, sequence, clientReply(now, connection, request));
             return;
         }
         Reply refusal = refusal(connection, request);
-        if (refusal == null && coordinatorReferral.isSought(request)) {
-            refusal = coordinatorReferral.sendOn();
+        if (refusal == null && redirect.isForCoordinator(request)) {
+            refusal = redirect.redirect();
         }
         if (refusal != null) {
             network.sendReply(connection, sequence, refusal);
@@ -105,7 +105,7 @@ public final class Handshakes {
                         .with("epoch", views.epoch()));
     }
 
-    private Reply client(long now, long connection, Request request) {
+    private Reply clientReply(long now, long connection, Request request) {
         String cluster = request.option(Option.CLUSTER);
         if (cluster != null && !cluster.equals(views.view().clusterId()) && views.epoch() > 0) {
             return Reply.error(
@@ -139,7 +139,7 @@ public final class Handshakes {
             return Reply.error(ErrorCode.WRONG_CLUSTER, "this node belongs to cluster " + ours);
         }
         String to = request.option(Option.TO);
-        if (to != null && !to.equals(config.id()) && !coordinatorReferral.isSought(request)) {
+        if (to != null && !to.equals(config.id()) && !redirect.isForCoordinator(request)) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     "this is node " + config.id() + ", not " + to
@@ -148,7 +148,7 @@ public final class Handshakes {
         }
         ClusterSecret secret = new ClusterSecret(config.secret());
         return secret.admits(request.option(Option.TOKEN), loopback.contains(connection))
-                ? refusalOfCopy(request)
+                ? rejectDuplicateNode(request)
                 : secret.refusal();
     }
 
@@ -158,11 +158,11 @@ public final class Handshakes {
      * coordinator's directory was copied. A normal restart is rejected only briefly, because the cluster soon learns of
      * it or the earlier incarnation stops responding.
      */
-    private @Nullable Reply refusalOfCopy(Request request) {
+    private @Nullable Reply rejectDuplicateNode(Request request) {
         String id = request.option(Option.NODE);
         Member other = id == null
                 ? null
-                : peers.otherStartOf(id, request.longOption(Option.INCARNATION, 0));
+                : peers.otherIncarnationOf(id, request.longOption(Option.INCARNATION, 0));
         return other == null
                 ? null
                 : Reply.error(
@@ -177,11 +177,11 @@ public final class Handshakes {
         String id = request.option(Option.NODE);
         InboundPeer inboundPeer = new InboundPeer(
                 id == null ? "" : id, request.longOption(Option.INCARNATION, 0), connection);
-        InboundPeer older = newest.put(inboundPeer.node(), inboundPeer);
+        InboundPeer older = newestByNode.put(inboundPeer.node(), inboundPeer);
         if (older != null) {
             older.supersede();
             network.close(older.connection());
         }
-        upstreams.put(connection, inboundPeer);
+        inboundByConnection.put(connection, inboundPeer);
     }
 }

@@ -39,12 +39,12 @@ public final class Peer {
         void acknowledged(long streamPosition);
 
         /** Prefetches the data that the acknowledgement will need into the CPU cache. The result is meaningless. */
-        default long touch() {
+        default long prefetch() {
             return 0;
         }
 
         /** Whether this is a chunk of a slot transfer. Transfers have their own in-flight limit. */
-        default boolean isCopy() {
+        default boolean isTransferChunk() {
             return false;
         }
     }
@@ -69,19 +69,19 @@ public final class Peer {
     private boolean ready;
     private String dataId = "";
     private long incarnation;
-    private long lastHeard;
+    private long lastReceivedAt;
     private long nextTag;
-    private final Map<String, ReplyHandler> awaited = new LinkedHashMap<>();
+    private final Map<String, ReplyHandler> pendingHandlers = new LinkedHashMap<>();
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long firstInFlight;
     private long inFlightBytes;
-    private long copyBytes;
-    private int copyPieces;
+    private long transferBytes;
+    private int transferChunks;
     private byte[] records = new byte[RECORDS_BYTES];
     private int recordsLength;
     private int recordsCount;
     private long confirmedRound;
-    private boolean confirms;
+    private boolean isConfirming;
     private Lease lease = Lease.NONE;
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final PeerExcess excess = new PeerExcess();
@@ -89,7 +89,7 @@ public final class Peer {
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
-    private long touched;
+    private long prefetchSink;
 
     public Peer(Network network, String id) {
         this.network = network;
@@ -114,7 +114,7 @@ public final class Peer {
         ready = true;
         dataId = peerDataId;
         incarnation = peerIncarnation;
-        lastHeard = now;
+        lastReceivedAt = now;
     }
 
     /** Resets the connection state and reports an unknown outcome to all pending requests. */
@@ -125,12 +125,12 @@ public final class Peer {
         inFlight.clear();
         firstInFlight = 0;
         inFlightBytes = 0;
-        copyBytes = 0;
-        copyPieces = 0;
+        transferBytes = 0;
+        transferChunks = 0;
         recordsLength = 0;
         recordsCount = 0;
-        List<ReplyHandler> lost = new ArrayList<>(awaited.values());
-        awaited.clear();
+        List<ReplyHandler> lost = new ArrayList<>(pendingHandlers.values());
+        pendingHandlers.clear();
         lost.forEach(ReplyHandler::lost);
     }
 
@@ -150,12 +150,12 @@ public final class Peer {
         return incarnation;
     }
 
-    public long lastHeard() {
-        return lastHeard;
+    public long lastReceivedAt() {
+        return lastReceivedAt;
     }
 
-    public void heard(long now) {
-        lastHeard = now;
+    public void markReceived(long now) {
+        lastReceivedAt = now;
     }
 
     /** Returns the newest round of read confirmations that this peer has confirmed on any connection. */
@@ -165,10 +165,10 @@ public final class Peer {
 
     public void confirmed(long round) {
         confirmedRound = Math.max(confirmedRound, round);
-        confirms = true;
+        isConfirming = true;
     }
 
-    public void leased(Lease granted) {
+    public void acceptLease(Lease granted) {
         lease = granted.round > lease.round ? granted : lease;
     }
 
@@ -178,13 +178,13 @@ public final class Peer {
     }
 
     /** Records that the peer refused a confirmation: it has a later view in which this node has lost a slot. */
-    public void refused() {
-        confirms = false;
+    public void confirmRefused() {
+        isConfirming = false;
     }
 
     /** Whether the peer has confirmed this node's terms in a round sent at this time or later. */
     public boolean hasConfirmedSince(long time) {
-        return confirms && confirmedRound >= time;
+        return isConfirming && confirmedRound >= time;
     }
 
     public RoundTrip roundTrip() {
@@ -200,20 +200,20 @@ public final class Peer {
     }
 
     /** Sends a request and registers a handler for its reply. */
-    public void ask(Request request, ReplyHandler handler) {
+    public void sendRequest(Request request, ReplyHandler handler) {
         String tag = "q" + nextTag++;
-        awaited.put(tag, handler);
+        pendingHandlers.put(tag, handler);
         network.request(connection, request.withTag(tag));
     }
 
     /** Sends a request without registering a reply handler. */
-    public void tell(Request request) {
+    public void sendOneWay(Request request) {
         network.request(connection, request);
     }
 
     /** Passes a reply to its handler. Returns false if the reply belongs to the stream or to a confirmation. */
     public boolean passToHandler(Reply reply) {
-        ReplyHandler handler = awaited.remove(reply.tag());
+        ReplyHandler handler = pendingHandlers.remove(reply.tag());
         if (handler == null) {
             return false;
         }
@@ -233,20 +233,20 @@ public final class Peer {
     }
 
     /** Returns the unacknowledged bytes of slot transfers. */
-    public long copyBytes() {
-        return copyBytes;
+    public long transferBytes() {
+        return transferBytes;
     }
 
     /** Returns the number of unacknowledged chunks of slot transfers. */
-    public int copyPieces() {
-        return copyPieces;
+    public int transferChunks() {
+        return transferChunks;
     }
 
     /**
      * Flushes the current message if the records of one operation would make it too long. The records stay in one
      * message, so that the peer gets all of them or none (rule G1).
      */
-    public void makeRoomFor(int bytes) {
+    public void flushIfNoSpaceFor(int bytes) {
         if (recordsLength + bytes > MESSAGE_BYTES_MAX) {
             flush();
         }
@@ -267,11 +267,11 @@ public final class Peer {
     /** Sends a message that takes one position of the stream, such as a chunk of a slot transfer. */
     public void streamMessage(Request.Builder request, int bytes, StreamEntry entry) {
         flush();
-        tell(request.tag(STREAM_TAG).option(Option.POS, nextPosition()).build());
+        sendOneWay(request.tag(STREAM_TAG).option(Option.POS, nextPosition()).build());
         inFlight.add(new Sent(entry, bytes));
         inFlightBytes += bytes;
-        copyBytes += entry.isCopy() ? bytes : 0;
-        copyPieces += entry.isCopy() ? 1 : 0;
+        transferBytes += entry.isTransferChunk() ? bytes : 0;
+        transferChunks += entry.isTransferChunk() ? 1 : 0;
     }
 
     /** Returns the buffered records. A buffer that grew for one large value is not kept. */
@@ -292,7 +292,7 @@ public final class Peer {
             return;
         }
         long first = nextPosition() - recordsCount;
-        tell(Request.builder(Verb.REPLICATE)
+        sendOneWay(Request.builder(Verb.REPLICATE)
                 .tag(STREAM_TAG)
                 .option(Option.POS, first)
                 .option(Option.COUNT, recordsCount)
@@ -303,7 +303,7 @@ public final class Peer {
     }
 
     /** Whether the reply acknowledges the stream. */
-    public static boolean isOfStream(Reply reply) {
+    public static boolean isStreamAck(Reply reply) {
         return STREAM_TAG.equals(reply.tag());
     }
 
@@ -315,13 +315,13 @@ public final class Peer {
                 position <= nextPosition(), "a peer acknowledges only what was sent");
         Iterator<Sent> next = inFlight.iterator();
         for (long i = firstInFlight; i < position; i++) {
-            touched += next.next().entry.touch();
+            prefetchSink += next.next().entry.prefetch();
         }
         while (firstInFlight < position) {
             Sent sent = inFlight.remove();
             inFlightBytes -= sent.bytes;
-            copyBytes -= sent.entry.isCopy() ? sent.bytes : 0;
-            copyPieces -= sent.entry.isCopy() ? 1 : 0;
+            transferBytes -= sent.entry.isTransferChunk() ? sent.bytes : 0;
+            transferChunks -= sent.entry.isTransferChunk() ? 1 : 0;
             long at = firstInFlight++;
             sent.entry.acknowledged(at);
         }

@@ -5,16 +5,16 @@ import io.ringkv.protocol.Reply;
 
 /** How far a peer's store is over its size limit, in millionths of the limit, as reported in the peer's replies. */
 public final class PeerExcess {
-    private long told;
+    private long reported;
     private boolean isNew;
 
-    public void tell(Reply reply) {
-        told = reply.longField(StoreRoom.EXCESS, 0);
+    public void update(Reply reply) {
+        reported = reply.longField(StoreRoom.EXCESS, 0);
         isNew = true;
     }
 
-    public long told() {
-        return told;
+    public long reported() {
+        return reported;
     }
 
     /**
@@ -22,13 +22,13 @@ public final class PeerExcess {
      * one causes.
      */
     public long take() {
-        long taken = isNew ? told : 0;
+        long taken = isNew ? reported : 0;
         isNew = false;
         return taken;
     }
 
     void forget() {
-        told = 0;
+        reported = 0;
         isNew = false;
     }
 }

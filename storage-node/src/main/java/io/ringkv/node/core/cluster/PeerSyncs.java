@@ -16,36 +16,36 @@ public final class PeerSyncs implements Peer.ReplyHandler {
     public static final String MODE = "synced";
 
     private final Peer peer;
-    private long asked;
-    private long done;
-    private boolean wanted;
-    private boolean waiting;
+    private long syncsRequested;
+    private long syncsCompleted;
+    private boolean needed;
+    private boolean inFlight;
 
     PeerSyncs(Peer peer) {
         this.peer = peer;
     }
 
     /** Returns the number of sync requests so far. The next request covers everything sent before it. */
-    public long asked() {
-        return asked;
+    public long syncsRequested() {
+        return syncsRequested;
     }
 
-    public boolean haveCovered(long askedBefore) {
-        return done > askedBefore;
+    public boolean hasSyncedSince(long requestedBefore) {
+        return syncsCompleted > requestedBefore;
     }
 
     /** Records that a slot transfer needs a sync. */
-    public void want() {
-        wanted = true;
+    public void markNeeded() {
+        needed = true;
     }
 
     /** Only one sync request is in flight at a time. */
-    public void ask() {
-        if (wanted && !waiting && peer.ready()) {
-            wanted = false;
-            waiting = true;
-            asked++;
-            peer.ask(
+    public void requestIfNeeded() {
+        if (needed && !inFlight && peer.ready()) {
+            needed = false;
+            inFlight = true;
+            syncsRequested++;
+            peer.sendRequest(
                     Request.builder(Verb.DIGEST)
                             .option(Option.MODE, MODE)
                             .value(new SlotTerms().encode())
@@ -56,11 +56,11 @@ public final class PeerSyncs implements Peer.ReplyHandler {
 
     @Override
     public void reply(Reply reply) {
-        waiting = false;
+        inFlight = false;
         if (reply.isOk()) {
-            done = asked;
+            syncsCompleted = syncsRequested;
         } else {
-            wanted = true;
+            needed = true;
         }
     }
 
@@ -70,6 +70,6 @@ public final class PeerSyncs implements Peer.ReplyHandler {
      */
     @Override
     public void lost() {
-        waiting = false;
+        inFlight = false;
     }
 }

@@ -45,7 +45,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
     private final Map<String, Long> retryAt = new TreeMap<>();
     private final List<Listener> listeners = new ArrayList<>();
     private final Journal journal;
-    private final RepeatedLogFilter said = new RepeatedLogFilter();
+    private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
 
     public Peers(NodeConfig config, Network network, ViewKeeper views, Journal journal) {
         this.journal = journal;
@@ -79,7 +79,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
 
     /** Returns the member if another incarnation of it responds at its address; otherwise null. */
     @Nullable
-    Member otherStartOf(String id, long incarnation) {
+    Member otherIncarnationOf(String id, long incarnation) {
         Member member = views.view().member(id);
         Peer peer = peers.get(id);
         if (member == null || peer == null || member.incarnation() == incarnation) {
@@ -140,7 +140,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
                 retryAt.put(member.id(), now + config.timing().reconnectNanos());
                 Peer peer = of(member.id());
                 peer.connecting(network.connect(member.host(), member.port()));
-                peer.heard(now);
+                peer.markReceived(now);
                 byConnection.put(peer.connection(), peer);
             }
         }
@@ -150,7 +150,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
     public void connected(long connection) {
         Peer peer = byConnection.get(connection);
         if (peer != null) {
-            peer.tell(hello(config, peer.id())
+            peer.sendOneWay(hello(config, peer.id())
                     .option(Option.CLUSTER, views.view().clusterId())
                     .tag(HELLO_TAG)
                     .build());
@@ -171,12 +171,12 @@ public final class Peers implements ViewKeeper.Listener, Counted {
         return config.secret().isEmpty() ? hello : hello.option(Option.TOKEN, config.secret());
     }
 
-    public void greeted(long now, Peer peer, Reply reply) {
-        boolean right = reply.isOk() && peer.id().equals(reply.field("node"));
-        if (!right) {
-            String why = peer.id() + " refuses this node: " + reply.text();
-            if (reply.isError() && said.shouldLog(now, why)) {
-                journal.event(why);
+    public void onHelloReply(long now, Peer peer, Reply reply) {
+        boolean accepted = reply.isOk() && peer.id().equals(reply.field("node"));
+        if (!accepted) {
+            String reason = peer.id() + " refuses this node: " + reply.text();
+            if (reply.isError() && logFilter.shouldLog(now, reason)) {
+                journal.event(reason);
             }
             drop(now, peer);
             return;
@@ -210,7 +210,7 @@ public final class Peers implements ViewKeeper.Listener, Counted {
     public void tick(long now) {
         for (Peer peer : List.copyOf(peers.values())) {
             boolean silent = peer.connection() >= 0
-                    && now - peer.lastHeard() > config.timing().peerSilenceNanos();
+                    && now - peer.lastReceivedAt() > config.timing().peerSilenceNanos();
             boolean slow = peer.inFlightBytes() > config.bounds().peerBacklogBytes();
             if (silent || slow) {
                 drop(now, peer);

@@ -15,20 +15,20 @@ import java.util.Map;
 
 /** Handles {@code PROBE}: checks an address on behalf of another process, with a separate connection and one PING. */
 public final class Probes {
-    private record Probe(long askerConnection, long askerSequence, long deadline) {}
+    private record Probe(long callerConnection, long callerSequence, long deadline) {}
 
     private static final long TIMEOUT_NANOS_MAX = 1_000_000_000L;
 
     private final Network network;
-    private final Map<Long, Probe> open = new LinkedHashMap<>();
+    private final Map<Long, Probe> inFlight = new LinkedHashMap<>();
 
     public Probes(Network network) {
         this.network = network;
     }
 
     /** Replies when the address has responded or the probe has timed out. */
-    public void request(long now, long connection, long sequence, boolean mayAsk, Request request) {
-        Reply refusal = refusal(mayAsk, request);
+    public void request(long now, long connection, long sequence, boolean authorized, Request request) {
+        Reply refusal = refusal(authorized, request);
         if (refusal == null) {
             start(now, connection, sequence, request);
         } else {
@@ -37,8 +37,8 @@ public final class Probes {
     }
 
     /** Returns null if the probe is allowed. */
-    private static @Nullable Reply refusal(boolean mayAsk, Request request) {
-        if (!mayAsk) {
+    private static @Nullable Reply refusal(boolean authorized, Request request) {
+        if (!authorized) {
             return Reply.error(
                     ErrorCode.NOT_AUTHORIZED,
                     "PROBE is for nodes and coordinators: the connection must open with HELLO --role=");
@@ -54,34 +54,34 @@ public final class Probes {
         long nanos =
                 Math.min(TIMEOUT_NANOS_MAX, request.nanosOption(Option.TIMEOUT, TIMEOUT_NANOS_MAX));
         int port = Integer.parseInt(request.argument(1));
-        open.put(
+        inFlight.put(
                 network.connect(request.argument(0), port),
                 new Probe(connection, sequence, now + nanos));
     }
 
     public boolean owns(long connection) {
-        return open.containsKey(connection);
+        return inFlight.containsKey(connection);
     }
 
     public void connected(long connection) {
         network.request(connection, Request.of(Verb.PING));
     }
 
-    public void ended(long connection, boolean reachable) {
-        Probe probe = open.remove(connection);
+    public void complete(long connection, boolean reachable) {
+        Probe probe = inFlight.remove(connection);
         if (probe != null) {
             network.close(connection);
             network.sendReply(
-                    probe.askerConnection,
-                    probe.askerSequence,
+                    probe.callerConnection,
+                    probe.callerSequence,
                     Reply.ok().with("reachable", reachable ? "1" : "0"));
         }
     }
 
     public void tick(long now) {
-        for (Map.Entry<Long, Probe> entry : new LinkedHashMap<>(open).entrySet()) {
+        for (Map.Entry<Long, Probe> entry : new LinkedHashMap<>(inFlight).entrySet()) {
             if (entry.getValue().deadline <= now) {
-                ended(entry.getKey(), false);
+                complete(entry.getKey(), false);
             }
         }
     }

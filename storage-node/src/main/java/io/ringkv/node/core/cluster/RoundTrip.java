@@ -6,23 +6,23 @@ package io.ringkv.node.core.cluster;
 public final class RoundTrip {
     private long lastNanos;
     private long newestRound;
-    private boolean isAwaited;
-    private long awaitedSince;
+    private boolean isPending;
+    private long pendingSince;
 
-    public void asked(long round) {
+    public void onSent(long round) {
         newestRound = round;
-        awaitedSince = isAwaited ? awaitedSince : round;
-        isAwaited = true;
+        pendingSince = isPending ? pendingSince : round;
+        isPending = true;
     }
 
     public void confirmed(long now, long round) {
         lastNanos = now - round;
-        isAwaited = round < newestRound;
-        awaitedSince = now;
+        isPending = round < newestRound;
+        pendingSince = now;
     }
 
     /** Returns the latency of the last confirmation, or the age of the pending one if that is longer. */
     public long nanos(long now) {
-        return isAwaited ? Math.max(lastNanos, now - awaitedSince) : lastNanos;
+        return isPending ? Math.max(lastNanos, now - pendingSince) : lastNanos;
     }
 }

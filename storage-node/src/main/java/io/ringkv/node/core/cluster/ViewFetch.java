@@ -13,33 +13,33 @@ import io.ringkv.protocol.view.ViewCodec;
  */
 public final class ViewFetch {
     private final ViewKeeper views;
-    private long taken;
+    private long fetched;
 
     public ViewFetch(ViewKeeper views) {
         this.views = views;
     }
 
-    public void from(Peer peer, long epoch) {
-        if (views.wants(epoch)) {
-            Request ask = Request.builder(Verb.GET_VIEW)
+    public void fetchIfNewer(Peer peer, long epoch) {
+        if (views.needsEpoch(epoch)) {
+            Request request = Request.builder(Verb.GET_VIEW)
                     .option(Option.IF_NEWER, views.newestEpoch())
                     .build();
-            peer.ask(ask, new Answer());
+            peer.sendRequest(request, new ViewReplyHandler());
         }
     }
 
     /** Returns the number of views fetched from other nodes. */
-    public long taken() {
-        return taken;
+    public long fetched() {
+        return fetched;
     }
 
-    private final class Answer implements Peer.ReplyHandler {
+    private final class ViewReplyHandler implements Peer.ReplyHandler {
         @Override
         public void reply(Reply reply) {
             byte[] block = reply.block();
             View view = block == null ? View.none() : ViewCodec.decode(block);
             if (view.epoch() > views.newestEpoch() && !views.isForeign(view)) {
-                taken++;
+                fetched++;
                 views.offer(view);
             }
         }

@@ -23,9 +23,9 @@ public final class ViewKeeper {
     private final String savedCluster;
     private final Rules rules;
     private final List<Listener> listeners = new ArrayList<>();
-    private final List<View> saving = new ArrayList<>();
+    private final List<View> pendingSaves = new ArrayList<>();
     private View view = View.none();
-    private View remembered = View.none();
+    private View startupView = View.none();
     private long neededEpoch;
     private long refusedEpoch;
     private boolean registered;
@@ -57,8 +57,8 @@ public final class ViewKeeper {
      * Keeps the view that was on disk at startup. The node never acts on this view; it is for coordinators that have
      * lost their metadata.
      */
-    public void remember(View saved) {
-        remembered = saved;
+    public void setStartupView(View saved) {
+        startupView = saved;
         if (!rules.keep(Rule.E3)) {
             view = saved;
             registered = true;
@@ -66,8 +66,8 @@ public final class ViewKeeper {
     }
 
     /** Returns the newest view that survives a crash of this process. */
-    public View carried() {
-        return view.epoch() >= remembered.epoch() ? view : remembered;
+    public View durableView() {
+        return view.epoch() >= startupView.epoch() ? view : startupView;
     }
 
     /** Records the epoch in which the coordinator admitted this incarnation. */
@@ -85,7 +85,7 @@ public final class ViewKeeper {
 
     /** Returns the newest epoch that is adopted or being saved. */
     long newestEpoch() {
-        return saving.isEmpty() ? view.epoch() : saving.get(saving.size() - 1).epoch();
+        return pendingSaves.isEmpty() ? view.epoch() : pendingSaves.get(pendingSaves.size() - 1).epoch();
     }
 
     /**
@@ -113,14 +113,14 @@ public final class ViewKeeper {
         if (isOutdated(received)) {
             refusedEpoch = Math.max(refusedEpoch, received.epoch());
         } else if (received.epoch() > newestEpoch()) {
-            saving.add(received);
+            pendingSaves.add(received);
             disk.saveView(received);
         }
     }
 
     public void saved(long now, long epoch) {
-        while (!saving.isEmpty() && saving.get(0).epoch() <= epoch) {
-            View next = saving.remove(0);
+        while (!pendingSaves.isEmpty() && pendingSaves.get(0).epoch() <= epoch) {
+            View next = pendingSaves.remove(0);
             View before = view;
             view = next;
             for (Listener listener : listeners) {
@@ -130,7 +130,7 @@ public final class ViewKeeper {
     }
 
     /** Whether an epoch that another process has reported is newer than all received views. */
-    public boolean wants(long epoch) {
+    public boolean needsEpoch(long epoch) {
         return epoch > Math.max(newestEpoch(), refusedEpoch);
     }
 }

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.coordinator;
 
 import io.ringkv.node.core.cluster.AgreedClock;
-import io.ringkv.node.core.cluster.CoordinatorReferral;
+import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
@@ -93,7 +93,7 @@ public final class CoordinatorLink {
         this.pace = pace;
         this.journal = journal;
         this.feed = new ViewFeed(views);
-        this.addresses = new CoordinatorAddresses(config.coordinators(), views::carried);
+        this.addresses = new CoordinatorAddresses(config.coordinators(), views::durableView);
     }
 
     /** Logs why this node is not in its cluster. A lasting reason is logged once, even if it alternates with others. */
@@ -194,7 +194,7 @@ public final class CoordinatorLink {
         mayBeAdmitted = !admitted;
         network.request(
                 connection,
-                Peers.hello(config, CoordinatorReferral.SOUGHT)
+                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR)
                         .tag(Peers.HELLO_TAG)
                         .build());
         ask(register(), this::registrationAnswered);
@@ -257,7 +257,7 @@ public final class CoordinatorLink {
             return;
         }
         if (reply.isOk()) {
-            clock.heard(now, reply.longField("clock", 0));
+            clock.onCoordinatorClock(now, reply.longField("clock", 0));
             registered = true;
             admitted = true;
             readsFormats = reply.field("format") != null;
@@ -276,7 +276,7 @@ public final class CoordinatorLink {
     }
 
     private void heartbeatAnswered(long now, Reply reply) {
-        clock.heard(now, reply.longField("clock", 0));
+        clock.onCoordinatorClock(now, reply.longField("clock", 0));
         readsFormats = reply.field("format") != null;
         if (!reply.isOk()) {
             drop(now);
@@ -284,7 +284,7 @@ public final class CoordinatorLink {
         }
         pace.heard(reply);
         whenUsersHeard.accept(reply.longField("users", 0));
-        if (views.wants(reply.longField("epoch", 0))) {
+        if (views.needsEpoch(reply.longField("epoch", 0))) {
             ask(Request.builder(Verb.GET_VIEW), this::viewAnswered);
         }
     }

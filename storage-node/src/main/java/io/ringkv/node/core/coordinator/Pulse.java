@@ -1,6 +1,6 @@
 package io.ringkv.node.core.coordinator;
 
-import io.ringkv.node.core.cluster.CoordinatorReferral;
+import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
@@ -76,7 +76,7 @@ public final class Pulse implements ClientActor {
         open = true;
         lastHeard = now;
         network.request(
-                connection, Peers.hello(config, CoordinatorReferral.SOUGHT).build());
+                connection, Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).build());
     }
 
     private void beat(long now) {

@@ -63,7 +63,7 @@ public final class FrameSender implements Peers.Listener {
         if (channel == null || frame == null || !push.event().equals(Push.FORWARDED_REPLIES)) {
             return;
         }
-        primary.heard(now);
+        primary.markReceived(now);
         ByteBuf in = Unpooled.wrappedBuffer(frame);
         while (in.isReadable()) {
             long id;
@@ -119,7 +119,7 @@ public final class FrameSender implements Peers.Listener {
             if (firstId == nextId) {
                 return;
             }
-            peer.ask(
+            peer.sendRequest(
                     Request.builder(Verb.FORWARD).option(Option.EPOCH, peers.epoch()).option(Option.POS, firstId).value(ByteBufUtil.getBytes(frame)).build(),
                     new FrameReply(this, firstId, nextId));
             frame.clear();

@@ -58,7 +58,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
     @Override
     public void adopted(long at, View before, View view) {
         gossip.viewed(at, view);
-        clock.keep(node -> view.member(node) != null);
+        clock.retainMembers(node -> view.member(node) != null);
     }
 
     public void tick(long at) {
@@ -80,7 +80,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
         try {
             return gossip.asked(at, GossipMessage.of(request))
                     .reply()
-                    .with("clock", clock.ownMillis());
+                    .with("clock", clock.localMillis());
         } catch (IllegalArgumentException e) {
             return Reply.error(
                     ErrorCode.SYNTAX,
@@ -99,7 +99,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
     public Reply counted(Reply stats) {
         return stats.withItem(Counted.count("gossip-sent", gossip.sent()))
                 .withItem(Counted.count("gossip-suspects", gossip.suspected()))
-                .withItem(Counted.count("gossip-views", fetch.taken()));
+                .withItem(Counted.count("gossip-views", fetch.fetched()));
     }
 
     // Gossip.Transport
@@ -112,7 +112,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
 
     @Override
     public void ask(String node, GossipMessage message) {
-        peers.of(node).ask(message.request(), new Answer(node));
+        peers.of(node).sendRequest(message.request(), new Answer(node));
     }
 
     @Override
@@ -125,14 +125,14 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
                     .argument(member.host())
                     .argument(Integer.toString(member.port()))
                     .build();
-            peers.of(helper).ask(probe, new Probed(target));
+            peers.of(helper).sendRequest(probe, new Probed(target));
         }
     }
 
     @Override
     public void fetchView(String node, long epoch) {
         if (isConnected(node)) {
-            fetch.from(peers.of(node), epoch);
+            fetch.fetchIfNewer(peers.of(node), epoch);
         }
     }
 
@@ -147,7 +147,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
         public void reply(Reply reply) {
             // The reply arrived after the last tick. With that tick's time, the peer's clock would
             // seem ahead.
-            clock.heardNode(peers.of(node).lastHeard(), node, reply.longField("clock", 0));
+            clock.onNodeClock(peers.of(node).lastReceivedAt(), node, reply.longField("clock", 0));
             gossip.answered(now, message(reply));
         }
 

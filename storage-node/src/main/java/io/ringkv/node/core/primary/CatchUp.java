@@ -191,7 +191,7 @@ public final class CatchUp implements Counted {
         }
         lookAt = now + RETRY_NANOS;
         for (Peer peer : followersOutOfSync.peers()) {
-            peer.syncs().ask();
+            peer.syncs().requestIfNeeded();
             boolean canBeAsked = peer.ready() && !asking.contains(peer);
             List<Follower> due = canBeAsked ? followersOutOfSync.due(peer, now) : List.of();
             if (!due.isEmpty()) {
@@ -207,7 +207,7 @@ public final class CatchUp implements Counted {
             follower.asked();
         }
         asking.add(peer);
-        peer.ask(
+        peer.sendRequest(
                 Request.builder(Verb.DIGEST).value(question.encode()).build(),
                 new Reports(now, peer, followers));
     }

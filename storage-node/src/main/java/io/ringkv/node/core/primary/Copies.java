@@ -70,8 +70,8 @@ final class Copies {
     }
 
     private boolean isFull(Peer peer) {
-        return peer.copyPieces() >= PIECES_IN_FLIGHT
-                || peer.copyBytes() >= bounds.copiesInFlightBytes();
+        return peer.transferChunks() >= PIECES_IN_FLIGHT
+                || peer.transferBytes() >= bounds.copiesInFlightBytes();
     }
 
     /** Reads within this turn's budget. Returns whether the transfer's next chunk is ready to send. */

@@ -149,7 +149,7 @@ public final class Follower {
         state = State.IN_SYNC;
         sentFrom = Math.min(sentFrom, streamPosition);
         validFrom = streamPosition;
-        syncsBefore = peer.syncs().asked();
+        syncsBefore = peer.syncs().syncsRequested();
         copy = null;
     }
 
@@ -219,7 +219,7 @@ public final class Follower {
         refusals = 0;
         copied = null;
         if (heldSequence < 0 && !isVoter()) {
-            peer.syncs().want();
+            peer.syncs().markNeeded();
         }
         heldSequence = Math.max(heldSequence, sequence);
         role.held(this, sequence);
@@ -227,7 +227,7 @@ public final class Follower {
 
     /** Whether the replica's data survives a power failure. A learner must first have fsynced its transfer. */
     public boolean isOnDisk() {
-        return isVoter() || peer.syncs().haveCovered(syncsBefore);
+        return isVoter() || peer.syncs().hasSyncedSince(syncsBefore);
     }
 
     /**
@@ -238,10 +238,10 @@ public final class Follower {
         if (!isVoter() || state != State.IN_SYNC) {
             return false;
         }
-        boolean covered = peer.syncs().haveCovered(syncsBefore);
+        boolean covered = peer.syncs().hasSyncedSince(syncsBefore);
         if (!covered) {
-            peer.syncs().want();
-            peer.syncs().ask();
+            peer.syncs().markNeeded();
+            peer.syncs().requestIfNeeded();
         }
         return covered;
     }

@@ -169,7 +169,7 @@ final class SlotCopy {
         }
 
         @Override
-        public boolean isCopy() {
+        public boolean isTransferChunk() {
             return true;
         }
     }

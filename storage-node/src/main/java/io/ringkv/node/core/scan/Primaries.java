@@ -92,7 +92,7 @@ public final class Primaries {
             then.accept(UNREACHABLE);
             return;
         }
-        peer.ask(part, new Peer.ReplyHandler() {
+        peer.sendRequest(part, new Peer.ReplyHandler() {
             @Override
             public void reply(Reply reply) {
                 then.accept(reply);

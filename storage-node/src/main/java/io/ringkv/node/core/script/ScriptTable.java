@@ -166,7 +166,7 @@ public final class ScriptTable implements Peers.Listener {
     }
 
     private void tellAll(Request request) {
-        peers.all().stream().filter(Peer::ready).forEach(peer -> peer.tell(request));
+        peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(request));
     }
 
     private Reply flush(Request request) {
@@ -190,7 +190,7 @@ public final class ScriptTable implements Peers.Listener {
     /** The peer may have just started, with an empty cache. */
     @Override
     public void opened(long now, Peer peer) {
-        sources.values().forEach(source -> peer.tell(toNode(source)));
+        sources.values().forEach(source -> peer.sendOneWay(toNode(source)));
     }
 
     @Override

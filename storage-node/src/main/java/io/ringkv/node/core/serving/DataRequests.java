@@ -340,7 +340,7 @@ public final class DataRequests implements Counted {
      * reply.
      */
     private void answerMisdirected(long now, Operation operation, Assignment assignment) {
-        if (views.wants(operation.request().longOption(Option.EPOCH, 0))) {
+        if (views.needsEpoch(operation.request().longOption(Option.EPOCH, 0))) {
             held.add(now, operation);
         } else {
             redirects.redirect(operation, assignment);

@@ -136,7 +136,7 @@ public final class Evictions implements Counted {
     /** Whether a follower of the slot is over its limit. */
     private static boolean isOnFull(PrimaryRole role) {
         return role.followers().stream()
-                .anyMatch(follower -> follower.peer().excess().told() > 0);
+                .anyMatch(follower -> follower.peer().excess().reported() > 0);
     }
 
     private boolean evictNext(long now, long nowMs) {

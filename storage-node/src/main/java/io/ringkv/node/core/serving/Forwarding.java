@@ -102,7 +102,7 @@ final class Forwarding {
             return;
         }
         frames.flush(primary);
-        primary.ask(
+        primary.sendRequest(
                 (upgrading ? Format2Bridge.wrap(request) : request).toBuilder()
                         .option(Option.FORWARDED)
                         .option(Option.TIMEOUT, timeoutMs + "ms")

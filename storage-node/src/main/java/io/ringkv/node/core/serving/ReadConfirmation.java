@@ -138,7 +138,7 @@ public final class ReadConfirmation {
             boolean heard = follower.reachable()
                     && (level == Operation.Level.ONE
                             ? peer.hasConfirmedSince(now - timing.levelOneNanos())
-                            : now - peer.lastHeard() <= timing.peerSilenceNanos());
+                            : now - peer.lastReceivedAt() <= timing.peerSilenceNanos());
             boolean counts = follower.isVoter() && heard;
             up += counts
                             && (level != Operation.Level.ALL
@@ -165,7 +165,7 @@ public final class ReadConfirmation {
      */
     public void refused(Peer peer, long peerEpoch) {
         if (peerEpoch > epoch.getAsLong()) {
-            peer.refused();
+            peer.confirmRefused();
         }
     }
 

@@ -100,7 +100,7 @@ public final class Refusals {
     private boolean isOverLimit(PrimaryRole role) {
         boolean over = room.isTooMuch(room.excess());
         for (Follower follower : role.followers()) {
-            over |= room.isTooMuch(follower.peer().excess().told());
+            over |= room.isTooMuch(follower.peer().excess().reported());
         }
         return over;
     }

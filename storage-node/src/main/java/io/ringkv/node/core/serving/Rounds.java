@@ -119,8 +119,8 @@ final class Rounds {
         Request confirm = question.build();
         for (Peer peer : to) {
             if (peer.ready()) {
-                peer.tell(confirm);
-                peer.roundTrip().asked(last);
+                peer.sendOneWay(confirm);
+                peer.roundTrip().onSent(last);
             }
         }
     }

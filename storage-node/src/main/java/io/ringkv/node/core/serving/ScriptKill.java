@@ -44,7 +44,7 @@ public final class ScriptKill {
                 : peers.all().stream().filter(Peer::ready).toList();
         Asked asked = new Asked(connection, sequence, others.size());
         asked.add(0, longOnes.kill(now));
-        others.forEach(peer -> peer.ask(TO_NODE, asked));
+        others.forEach(peer -> peer.sendRequest(TO_NODE, asked));
     }
 
     /** One client request and the nodes that it waits for. It completes as soon as one node has killed a script. */

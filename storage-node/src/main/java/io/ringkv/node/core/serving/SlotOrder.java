@@ -43,7 +43,7 @@ final class SlotOrder {
         }
 
         @Override
-        public long touch() {
+        public long prefetch() {
             return follower.heldSequence() + follower.role().touchForAnswer();
         }
     }
@@ -103,7 +103,7 @@ final class SlotOrder {
         long sequence = records.get(last).row().sequence();
         for (Follower follower : role.followers()) {
             if (follower.receivesRecords()) {
-                follower.peer().makeRoomFor(bytes);
+                follower.peer().flushIfNoSpaceFor(bytes);
                 for (int i = 0; i < last; i++) {
                     follower.peer().stream(records.get(i), PART);
                 }

@@ -64,7 +64,7 @@ final class CheckBatch {
             }
             unanswered++;
             peer.flush();
-            peer.ask(
+            peer.sendRequest(
                     Request.builder(Verb.DIGEST)
                             .option(Option.MODE, RowDigests.MODE)
                             .value(question.encode())

@@ -129,7 +129,7 @@ final class SlotFetch {
             if (newerThan != null) {
                 piece.option(Option.VERSION, newerThan.toString());
             }
-            peer.ask(piece.build(), this);
+            peer.sendRequest(piece.build(), this);
         }
 
         @Override

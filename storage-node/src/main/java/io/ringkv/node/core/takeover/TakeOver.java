@@ -321,7 +321,7 @@ public final class TakeOver implements Counted {
             } else {
                 askedAt.put(peer, now);
                 Disk voter = peer.disk();
-                peer.ask(
+                peer.sendRequest(
                         Request.builder(Verb.TAKE_OVER)
                                 .option(Option.EPOCH, peers.epoch())
                                 .value(question.encode())

@@ -14,8 +14,8 @@ class AgreedClockTest {
     private final AgreedClock clock = new AgreedClock(() -> localMs);
 
     private void peerClocks(long second, long third) {
-        clock.heardNode(NOW, "n2", second);
-        clock.heardNode(NOW, "n3", third);
+        clock.onNodeClock(NOW, "n2", second);
+        clock.onNodeClock(NOW, "n3", third);
     }
 
     @Test
@@ -26,16 +26,16 @@ class AgreedClockTest {
 
     @Test
     void of_two_clocks_the_earlier_one_counts() {
-        clock.heard(NOW, NOON - HOUR);
+        clock.onCoordinatorClock(NOW, NOON - HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON - HOUR);
-        clock.heard(NOW, NOON + HOUR);
+        clock.onCoordinatorClock(NOW, NOON + HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
         assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
     }
 
     @Test
     void one_node_of_three_whose_clock_is_wrong_changes_nothing() {
-        clock.heard(NOW, NOON);
+        clock.onCoordinatorClock(NOW, NOON);
         for (long wrong : new long[] {NOON + 25 * HOUR, NOON - 48 * HOUR}) {
             peerClocks(NOON, wrong);
             assertThat(clock.millis(NOW)).isEqualTo(NOON);
@@ -51,17 +51,17 @@ class AgreedClockTest {
     @Test
     void a_coordinator_whose_clock_is_wrong_changes_no_session_and_raises_no_floor() {
         peerClocks(NOON, NOON);
-        clock.heard(NOW, NOON + 48 * HOUR);
+        clock.onCoordinatorClock(NOW, NOON + 48 * HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
         assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
-        clock.heard(NOW, NOON - 48 * HOUR);
+        clock.onCoordinatorClock(NOW, NOON - 48 * HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
         assertThat(clock.floorMillis(NOW)).isEqualTo(NOON - 48 * HOUR);
     }
 
     @Test
     void a_coordinator_and_a_node_in_one_process_are_wrong_together_and_change_nothing() {
-        clock.heard(NOW, NOON + 48 * HOUR);
+        clock.onCoordinatorClock(NOW, NOON + 48 * HOUR);
         localMs = NOON + 48 * HOUR;
         peerClocks(NOON, NOON);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
@@ -79,7 +79,7 @@ class AgreedClockTest {
     void the_clock_of_a_former_member_does_not_count() {
         peerClocks(NOON - HOUR, NOON - HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON - HOUR);
-        clock.keep(node -> node.equals("n3"));
+        clock.retainMembers(node -> node.equals("n3"));
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
     }
 }

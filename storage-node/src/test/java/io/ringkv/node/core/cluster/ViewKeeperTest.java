@@ -74,8 +74,8 @@ class ViewKeeperTest {
         offer(keeper, view(5, 5, "n1", "n1"));
         offer(keeper, view(4, 4, "n1", "n1"));
         assertThat(saving).containsExactly(5L);
-        assertThat(keeper.wants(5)).isFalse();
-        assertThat(keeper.wants(6)).isTrue();
+        assertThat(keeper.needsEpoch(5)).isFalse();
+        assertThat(keeper.needsEpoch(6)).isTrue();
     }
 
     private static View withGap(View view, long from, long to) {
@@ -97,7 +97,7 @@ class ViewKeeperTest {
         offer(keeper, view(6, 6, "n1", "n1"));
         assertThat(keeper.isOutdated(outdated)).isTrue();
         offer(keeper, outdated);
-        assertThat(keeper.wants(900)).as("asked for again and again").isFalse();
+        assertThat(keeper.needsEpoch(900)).as("asked for again and again").isFalse();
         assertThat(keeper(6).isOutdated(outdated)).as("after a restart").isTrue();
         assertThat(keeper(4).isOutdated(outdated)).isFalse();
         offer(keeper, withGap(view(901, 901, "n1", "n1"), 7, 900));

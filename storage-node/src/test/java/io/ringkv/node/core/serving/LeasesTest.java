@@ -121,17 +121,17 @@ class LeasesTest {
         Peer peer = new Peer(new ScriptedNetwork(), "n2");
         assertThat(leases.ask(100)).isTrue();
         assertThat(leases.ask(200)).isTrue();
-        peer.leased(new Peer.Lease(100, 5));
+        peer.acceptLease(new Peer.Lease(100, 5));
         leases.endTurn(300);
         assertThat(leases.useIfLasting(peer, 5)).isTrue();
         givesAway[0] = true;
         assertThat(leases.areDue(200)).isTrue();
         assertThat(leases.ask(300)).isFalse();
-        peer.leased(new Peer.Lease(200, 5));
+        peer.acceptLease(new Peer.Lease(200, 5));
         assertThat(leases.useIfLasting(peer, 5)).isFalse();
         givesAway[0] = false;
         assertThat(leases.ask(400)).isTrue();
-        peer.leased(new Peer.Lease(400, 5));
+        peer.acceptLease(new Peer.Lease(400, 5));
         assertThat(leases.useIfLasting(peer, 5)).isTrue();
     }
 

@@ -14,33 +14,33 @@ import java.util.function.Supplier;
  * Redirects a node that mistakes this node for a coordinator. The address of any member is therefore enough to join a
  * cluster.
  */
-public final class CoordinatorReferral {
+public final class CoordinatorRedirect {
     /**
      * The {@code --to} value of a HELLO that is meant for a coordinator. The sender does not know coordinator ids at
      * that point.
      */
-    public static final String SOUGHT = "coordinator";
+    public static final String ANY_COORDINATOR = "coordinator";
 
     private final NodeConfig config;
     private final Supplier<NodeConfig.@Nullable Endpoint> coordinator;
 
     /** @param coordinator returns a known coordinator, the leader if possible */
-    public CoordinatorReferral(
+    public CoordinatorRedirect(
             NodeConfig config, Supplier<NodeConfig.@Nullable Endpoint> coordinator) {
         this.config = config;
         this.coordinator = coordinator;
     }
 
-    boolean isSought(Request hello) {
-        return SOUGHT.equals(hello.option(Option.TO)) && !SOUGHT.equals(config.id());
+    boolean isForCoordinator(Request hello) {
+        return ANY_COORDINATOR.equals(hello.option(Option.TO)) && !ANY_COORDINATOR.equals(config.id());
     }
 
-    Reply sendOn() {
+    Reply redirect() {
         NodeConfig.Endpoint to = coordinator.get();
-        String here = "this is node " + config.id() + " and no coordinator";
+        String message = "this is node " + config.id() + " and no coordinator";
         return to == null
-                ? Reply.error(ErrorCode.NOT_LEADER, here + "; it does not know one yet")
-                : Reply.error(ErrorCode.NOT_LEADER, here + "; ask the one at this address")
+                ? Reply.error(ErrorCode.NOT_LEADER, message + "; it does not know one yet")
+                : Reply.error(ErrorCode.NOT_LEADER, message + "; ask the one at this address")
                         .with("addr", to.toString());
     }
 }
