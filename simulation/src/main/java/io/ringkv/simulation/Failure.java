@@ -93,7 +93,7 @@ record Failure(Simulation.Outcome run, Simulation.Outcome minimal) {
                                     .map(Fault::toString)
                                     .collect(Collectors.joining(",")));
         }
-        Rule leftOut = settings.rules().leftOut();
+        Rule leftOut = settings.rules().disabled();
         if (leftOut != null) {
             words.addAll(List.of("--hunt", leftOut.name()));
         }

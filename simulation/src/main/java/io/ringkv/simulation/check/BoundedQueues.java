@@ -17,9 +17,9 @@ final class BoundedQueues extends Invariant {
     void turnEnded(String node, NodeBacklog backlog) {
         boolean bounded = backlog.openRequests() <= bounds.openOperationsMax()
                 && backlog.heldValueBytes() <= bounds.heldValuesBytes() + SLACK_BYTES
-                && backlog.earlyRequestBytes() <= NodeBounds.EARLY_QUESTION_BYTES
+                && backlog.earlyRequestBytes() <= NodeBounds.EARLY_REQUEST_BYTES
                 && backlog.peerBytes() <= bounds.peerBacklogBytes() + SLACK_BYTES
-                && backlog.transferBytes() <= bounds.copiesInFlightBytes() + SLACK_BYTES;
+                && backlog.transferBytes() <= bounds.transferInFlightBytes() + SLACK_BYTES;
         if (!bounded) {
             throw broken(node + " holds " + backlog + ", and may hold " + bounds);
         }

@@ -2,7 +2,7 @@ package io.ringkv.simulation.cluster;
 
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;
@@ -179,7 +179,7 @@ public final class SimCluster {
     }
 
     private NodeTiming timing() {
-        NodeTiming usual = NodeTiming.of(housekeeping(), GossipPace.DEFAULT);
+        NodeTiming usual = NodeTiming.of(housekeeping(), GossipSettings.DEFAULT);
         long lease = settings.cluster().leaseNanos();
         return lease == 0 ? usual : usual.withLease(lease);
     }
@@ -195,7 +195,7 @@ public final class SimCluster {
      */
     private long incarnation(SimDisk disk) {
         long drawn = world.machines().nextLong(1L << 62);
-        boolean isNewIncarnation = settings.rules().keep(Rule.E2) || disk.lastRegistered() == 0;
+        boolean isNewIncarnation = settings.rules().isEnabled(Rule.E2) || disk.lastRegistered() == 0;
         return isNewIncarnation ? drawn : disk.lastRegistered();
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.gossip;
 
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.protocol.view.View;
 
 import java.util.Locale;
@@ -94,7 +94,7 @@ public record GossipMeasurement(
 
     @Override
     public String toString() {
-        double rounds = spreadSeconds * GossipCluster.SECOND / GossipPace.DEFAULT.intervalNanos();
+        double rounds = spreadSeconds * GossipCluster.SECOND / GossipSettings.DEFAULT.intervalNanos();
         return String.format(
                 Locale.ROOT,
                 "%d nodes, %d %% of packets lost: a new view is everywhere after %.1f s (%.1f rounds);"

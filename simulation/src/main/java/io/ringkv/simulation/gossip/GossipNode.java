@@ -2,7 +2,7 @@ package io.ringkv.simulation.gossip;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.gossip.Gossip;
 import io.ringkv.node.core.gossip.GossipEntry;
 import io.ringkv.node.core.gossip.GossipMessage;
@@ -32,7 +32,7 @@ final class GossipNode implements Gossip.Wire {
         this.id = GossipCluster.id(number);
         GossipEntry own = new GossipEntry(
                 id, GossipCluster.incarnation(number), 0, GossipCluster.address(number), List.of());
-        gossip = new Gossip(own, GossipPace.DEFAULT, random, this);
+        gossip = new Gossip(own, GossipSettings.DEFAULT, random, this);
     }
 
     Gossip gossip() {

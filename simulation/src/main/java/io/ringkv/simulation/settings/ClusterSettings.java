@@ -149,7 +149,7 @@ public record ClusterSettings(
     /** Returns small limits, so that runs reach them. */
     public NodeBounds bounds() {
         return new NodeBounds(1 << 12, 1 << 20, copyChunkBytes, 1 << 12, 1 << 20, 10_000, 2_000)
-                .withWholeCopies(copyChunkBytes);
+                .withSingleChunkBytes(copyChunkBytes);
     }
 
     /** Returns how far the cluster clock can drift ahead in a minute without readings of other nodes' clocks. */

@@ -40,7 +40,7 @@ public record SimSettings(
                 FaultSettings.draw(random.split(), cluster.replicas(), cluster.survivesPowerCut());
         SimSettings drawn =
                 new SimSettings(seed, cluster, network, workload, faults, seconds, rules);
-        Rule leftOut = rules.leftOut();
+        Rule leftOut = rules.disabled();
         long leaseNanos = separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
         return leftOut == null
                 ? drawn.cluster(cluster.withLeases(leaseNanos).withStoreLimit(storeLimit(seed)))
@@ -155,7 +155,7 @@ public record SimSettings(
 
     /** Whether replicas are compared: if no rule is disabled, or if the disabled rule is about that comparison. */
     private boolean comparesReplicas() {
-        return rules.areAll() || !rules.keep(Rule.B2);
+        return rules.allEnabled() || !rules.isEnabled(Rule.B2);
     }
 
     /** Returns the time of one sync of a disk. */

@@ -219,7 +219,7 @@ public final class SimDisk implements NodeDisk {
 
     /** With rule E3 disabled, promises need not survive a crash: the disk lags one view behind. */
     private void keepView(View next) {
-        view = settings.rules().keep(Rule.E3) ? next : delayedView;
+        view = settings.rules().isEnabled(Rule.E3) ? next : delayedView;
         delayedView = next;
     }
 

@@ -21,9 +21,9 @@ class BoundedQueuesTest {
                 new NodeBacklog(
                         BOUNDS.openOperationsMax() + requests,
                         BOUNDS.heldValuesBytes() + SLACK_BYTES + values,
-                        NodeBounds.EARLY_QUESTION_BYTES + earlyRequests,
+                        NodeBounds.EARLY_REQUEST_BYTES + earlyRequests,
                         BOUNDS.peerBacklogBytes() + SLACK_BYTES + toPeer,
-                        BOUNDS.copiesInFlightBytes() + SLACK_BYTES + transfers));
+                        BOUNDS.transferInFlightBytes() + SLACK_BYTES + transfers));
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ public final class NodeCore implements Actor, DiskEvents {
     /** Reads the store once, and builds a node that waits for {@link #start}. */
     public static NodeCore create(NodeConfig config, NodePorts ports) {
         boolean ignoresSuspectStore =
-                !config.rules().keep(Rule.DOUBT) && config.health() == StoreHealth.DOUBTFUL;
+                !config.rules().isEnabled(Rule.DOUBT) && config.health() == StoreHealth.DOUBTFUL;
         NodeConfig effective = ignoresSuspectStore ? config.withHealth(StoreHealth.WHOLE) : config;
         SlotTable slots = SlotTable.load(ports.store(), effective.health());
         return new NodeCore(new NodeParts(effective, ports, slots));

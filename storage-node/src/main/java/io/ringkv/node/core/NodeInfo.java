@@ -4,7 +4,7 @@ import io.ringkv.hashing.Ring;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.RingSettings;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.Follower;
@@ -43,7 +43,7 @@ final class NodeInfo {
     private final DoubtfulSlots suspectSlots;
     private final SlotsBehind laggingSlots;
     private final NodeDisk disk;
-    private final List<Counted> statsSources;
+    private final List<StatsSource> statsSources;
 
     /** @param statsSources add their counters to {@code STATS}, in this order */
     NodeInfo(
@@ -55,7 +55,7 @@ final class NodeInfo {
             DataRequests data,
             DoubtfulSlots suspectSlots,
             NodeDisk disk,
-            List<Counted> statsSources) {
+            List<StatsSource> statsSources) {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
@@ -91,21 +91,21 @@ final class NodeInfo {
                                         laggingSlots.in(views.view()))
                                 .name())
                 .withItem(Item.of("node", config.id()))
-                .withItem(Counted.count("epoch", views.epoch()))
-                .withItem(Counted.count("keys", keys))
-                .withItem(Counted.count("keys-primary", primaryKeys))
-                .withItem(Counted.count("tombstones", tombstones))
-                .withItem(Counted.count("bytes-on-disk", rows.bytesOnDisk()))
-                .withItem(Counted.count("slots-held", heldInDatabase0))
-                .withItem(Counted.count("databases-held", held.size() - heldInDatabase0));
-        for (Counted part : statsSources) {
-            stats = part.counted(stats);
+                .withItem(StatsSource.count("epoch", views.epoch()))
+                .withItem(StatsSource.count("keys", keys))
+                .withItem(StatsSource.count("keys-primary", primaryKeys))
+                .withItem(StatsSource.count("tombstones", tombstones))
+                .withItem(StatsSource.count("bytes-on-disk", rows.bytesOnDisk()))
+                .withItem(StatsSource.count("slots-held", heldInDatabase0))
+                .withItem(StatsSource.count("databases-held", held.size() - heldInDatabase0));
+        for (StatsSource part : statsSources) {
+            stats = part.addStats(stats);
         }
         Percentiles fsync = disk.latency();
-        return stats.withItem(Counted.count("fsyncs", fsync.count()))
-                .withItem(Counted.count("fsync-p50-us", fsync.p50Micros()))
-                .withItem(Counted.count("fsync-p99-us", fsync.p99Micros()))
-                .withItem(Counted.count("fsync-max-us", fsync.maxMicros()));
+        return stats.withItem(StatsSource.count("fsyncs", fsync.count()))
+                .withItem(StatsSource.count("fsync-p50-us", fsync.p50Micros()))
+                .withItem(StatsSource.count("fsync-p99-us", fsync.p99Micros()))
+                .withItem(StatsSource.count("fsync-max-us", fsync.maxMicros()));
     }
 
     /**

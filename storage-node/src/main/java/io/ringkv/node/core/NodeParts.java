@@ -146,7 +146,7 @@ final class NodeParts {
         scriptKill = data.scriptKill(network);
         CopyWriter writer = new CopyWriter(rows, config.rules());
         stagedTransfers = new KeptCopies(slots, rows);
-        transferInstaller = new Replacements(slots, rows, writer, config.bounds().copyChunkBytes());
+        transferInstaller = new Replacements(slots, rows, writer, config.bounds().transferChunkBytes());
         moveThrottle = new MovePace(ports.random());
         catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
         roleKeeper = new RoleKeeper(

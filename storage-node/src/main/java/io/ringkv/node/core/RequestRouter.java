@@ -89,7 +89,7 @@ final class RequestRouter {
         return switch (request.verb()) {
             case PING -> Reply.pong();
             case LIST_USERS -> UserReplies.list(parts.users.users(), request);
-            case STATS, INFO -> parts.backups.counted(parts.info.stats());
+            case STATS, INFO -> parts.backups.addStats(parts.info.stats());
             case EXPLAIN -> parts.info.explain(request);
             case STATUS -> parts.status.status();
             case LIST_NODES -> ViewReplies.nodes(parts.views.view());

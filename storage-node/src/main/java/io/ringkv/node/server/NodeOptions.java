@@ -2,7 +2,7 @@ package io.ringkv.node.server;
 
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Eviction;
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
@@ -185,8 +185,8 @@ public final class NodeOptions {
         return new RedisPorts.Wanted(standalone, redisPortIfFree, cluster);
     }
 
-    private GossipPace gossipPace(Problems problems) {
-        return new GossipPace(
+    private GossipSettings gossipPace(Problems problems) {
+        return new GossipSettings(
                 atLeast(
                         problems,
                         "--gossip-interval",

@@ -217,7 +217,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 settings.durability(),
                 settings.leases(),
                 NodeTiming.of(
-                        Housekeeping.DEFAULT.withSweepInterval(settings.sweepIntervalNanos()),
+                        Housekeeping.DEFAULT.withScrubInterval(settings.sweepIntervalNanos()),
                         settings.gossip()),
                 settings.bounds(),
                 settings.storeLimit(),

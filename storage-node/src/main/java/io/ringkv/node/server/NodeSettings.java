@@ -2,7 +2,7 @@ package io.ringkv.node.server;
 
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Eviction;
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
@@ -38,7 +38,7 @@ public record NodeSettings(
         boolean leases,
         Limits limits,
         long sweepIntervalNanos,
-        GossipPace gossip) {
+        GossipSettings gossip) {
     private static final int RESERVED_PART = 8;
 
     /** Returns the space that puts leave free in a memory store. Eviction starts when twice this space is left. */
@@ -58,7 +58,7 @@ public record NodeSettings(
     }
 
     NodeBounds bounds() {
-        NodeBounds bounds = NodeBounds.DEFAULT.fitting(limits, heapBytes());
+        NodeBounds bounds = NodeBounds.DEFAULT.scaledTo(limits, heapBytes());
         return inMemory() ? bounds.withStoreInMemory(storeReserveBytes()) : bounds;
     }
 }

@@ -3,7 +3,7 @@ package io.ringkv.node.core.backup;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  * Handles {@code BACKUP}. A client sends BEGIN to any node. That node has all primaries snapshot their rows at one
  * consistent point in time, and the client then reads each primary's snapshot.
  */
-public final class Backups implements Counted {
+public final class Backups implements StatsSource {
     private static final int PENDING_MAX = 16;
 
     private record PendingBackup(long connection, long sequence, BackupSnapshotProtocol snapshot) {}
@@ -88,8 +88,8 @@ public final class Backups implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("backup-saved-at-ms", savedAtMs));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("backup-saved-at-ms", savedAtMs));
     }
 
     private void begin(long now, long connection, long sequence) {

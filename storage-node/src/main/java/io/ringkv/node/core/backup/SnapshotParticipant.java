@@ -105,7 +105,7 @@ final class SnapshotParticipant {
     private void pauseWrites(long now, String id) {
         pausedForBackup = id;
         pausedAt = now;
-        if (rules.keep(Rule.B3)) {
+        if (rules.isEnabled(Rule.B3)) {
             data.holdWrites();
         }
     }

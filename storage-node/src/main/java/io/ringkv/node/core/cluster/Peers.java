@@ -1,6 +1,6 @@
 package io.ringkv.node.core.cluster;
 
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Option;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * Keeps one connection open to every other node of the view. It connects, sends HELLO, checks the reply, and closes
  * connections that are silent or too slow. {@link Peer} handles the traffic of a connection.
  */
-public final class Peers implements ViewKeeper.Listener, Counted {
+public final class Peers implements ViewKeeper.Listener, StatsSource {
     /** Is notified when connections open and close. */
     public interface Listener {
         void opened(long now, Peer peer);
@@ -55,9 +55,9 @@ public final class Peers implements ViewKeeper.Listener, Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
+    public Reply addStats(Reply stats) {
         long bytes = peers.values().stream().mapToLong(Peer::inFlightBytes).sum();
-        return stats.withItem(Counted.count("unacknowledged-bytes", bytes));
+        return stats.withItem(StatsSource.count("unacknowledged-bytes", bytes));
     }
 
     public void listen(Listener listener) {

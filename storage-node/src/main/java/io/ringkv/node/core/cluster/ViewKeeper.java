@@ -59,7 +59,7 @@ public final class ViewKeeper {
      */
     public void setStartupView(View saved) {
         startupView = saved;
-        if (!rules.keep(Rule.E3)) {
+        if (!rules.isEnabled(Rule.E3)) {
             view = saved;
             registered = true;
         }

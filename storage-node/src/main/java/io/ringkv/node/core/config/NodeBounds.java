@@ -7,10 +7,10 @@ import io.ringkv.protocol.Limits;
  *
  * @param rowCacheBytes size of the row cache
  * @param peerBacklogBytes unacknowledged bytes of one peer; above the limit the peer is dropped and catches up later
- * @param copyChunkBytes size of one chunk of a slot transfer
- * @param wholeCopyBytes when a transfer must be applied atomically (rule G3), the largest one that is sent as a single
+ * @param transferChunkBytes size of one chunk of a slot transfer
+ * @param singleChunkBytes when a transfer must be applied atomically (rule G3), the largest one that is sent as a single
  *     chunk; the receiver stages the chunks of a larger one until it has them all
- * @param copiesInFlightBytes unacknowledged bytes of slot transfers to one peer
+ * @param transferInFlightBytes unacknowledged bytes of slot transfers to one peer
  * @param heldValuesBytes values in replies that wait for read confirmation
  * @param openOperationsMax requests in flight
  * @param slotRequestIdsMax request ids in one slot, limited because a transfer sends a key together with its ids. At
@@ -23,9 +23,9 @@ import io.ringkv.protocol.Limits;
 public record NodeBounds(
         long rowCacheBytes,
         long peerBacklogBytes,
-        int copyChunkBytes,
-        int wholeCopyBytes,
-        long copiesInFlightBytes,
+        int transferChunkBytes,
+        int singleChunkBytes,
+        long transferInFlightBytes,
         long heldValuesBytes,
         int openOperationsMax,
         int slotRequestIdsMax,
@@ -34,18 +34,18 @@ public record NodeBounds(
         Limits limits) {
 
     /** The defaults are made for a heap of this size. */
-    private static final long USUAL_HEAP_BYTES = 256L << 20;
+    private static final long DEFAULT_HEAP_BYTES = 256L << 20;
 
     /** The heap of a node without any rows. */
     private static final long BASE_BYTES = 40L << 20;
 
-    private static final int PIECES_IN_ONE = 64;
+    private static final int SINGLE_CHUNK_FACTOR = 64;
 
     /** The number of in-memory copies of one value that may exist at the same time. */
-    private static final int COPIES = 6;
+    private static final int COPIES_PER_VALUE = 6;
 
     /** The limit for requests of other nodes that refer to views that have not arrived yet. */
-    public static final long EARLY_QUESTION_BYTES = 16 << 20;
+    public static final long EARLY_REQUEST_BYTES = 16 << 20;
 
     public static final NodeBounds DEFAULT =
             new NodeBounds(48L << 20, 64L << 20, 256 << 10, 4L << 20, 32L << 20, 100_000, 250_000);
@@ -54,22 +54,22 @@ public record NodeBounds(
     public NodeBounds(
             long rowCacheBytes,
             long peerBacklogBytes,
-            int copyChunkBytes,
-            long copiesInFlightBytes,
+            int transferChunkBytes,
+            long transferInFlightBytes,
             long heldValuesBytes,
             int openOperationsMax,
             int slotRequestIdsMax) {
         this(
                 rowCacheBytes,
                 peerBacklogBytes,
-                copyChunkBytes,
-                PIECES_IN_ONE * copyChunkBytes,
-                copiesInFlightBytes,
+                transferChunkBytes,
+                SINGLE_CHUNK_FACTOR * transferChunkBytes,
+                transferInFlightBytes,
                 heldValuesBytes,
                 openOperationsMax,
                 slotRequestIdsMax,
                 0,
-                scriptBytesIn(USUAL_HEAP_BYTES),
+                scriptBytesIn(DEFAULT_HEAP_BYTES),
                 Limits.DEFAULT);
     }
 
@@ -78,8 +78,8 @@ public record NodeBounds(
      * lowers the limit, because each value is briefly in memory several times. The limit always allows one value.
      */
     public long openValuesBytes() {
-        int aboveUsual = limits.valueBytesMax() - Limits.DEFAULT.valueBytesMax();
-        return Math.max(2 * (heldValuesBytes - aboveUsual), limits.valueBytesMax());
+        int aboveDefault = limits.valueBytesMax() - Limits.DEFAULT.valueBytesMax();
+        return Math.max(2 * (heldValuesBytes - aboveDefault), limits.valueBytesMax());
     }
 
     private static long scriptBytesIn(long heapBytes) {
@@ -100,17 +100,17 @@ public record NodeBounds(
      * @param heapBytes the heap excluding a memory store; a heap below the default size lowers all limits on buffered
      *     data, and a larger one gives a quarter of its surplus to the row cache
      */
-    public NodeBounds fitting(Limits configured, long heapBytes) {
-        double share = Math.min(1, (double) heapBytes / USUAL_HEAP_BYTES);
-        long surplus = Math.max(0, heapBytes - USUAL_HEAP_BYTES);
+    public NodeBounds scaledTo(Limits configured, long heapBytes) {
+        double share = Math.min(1, (double) heapBytes / DEFAULT_HEAP_BYTES);
+        long surplus = Math.max(0, heapBytes - DEFAULT_HEAP_BYTES);
         return new NodeBounds(
                 Math.min(
                         (long) (rowCacheBytes * share) + surplus / 4,
                         heapForCache(configured, heapBytes)),
                 Math.max((long) (peerBacklogBytes * share), 2L * configured.valueBytesMax()),
-                copyChunkBytes,
-                wholeCopyBytes,
-                copiesInFlightBytes,
+                transferChunkBytes,
+                singleChunkBytes,
+                transferInFlightBytes,
                 (long) (heldValuesBytes * share),
                 openOperationsMax,
                 slotRequestIdsMax,
@@ -121,7 +121,7 @@ public record NodeBounds(
 
     /** Returns the heap that is left while the largest value is received, stored and copied to replicas. */
     private static long heapForCache(Limits configured, long heapBytes) {
-        return Math.max(0, heapBytes - BASE_BYTES - (long) COPIES * configured.valueBytesMax());
+        return Math.max(0, heapBytes - BASE_BYTES - (long) COPIES_PER_VALUE * configured.valueBytesMax());
     }
 
     /** Adapts the limits to a memory store, which makes a row cache useless. */
@@ -129,9 +129,9 @@ public record NodeBounds(
         return new NodeBounds(
                 0,
                 peerBacklogBytes,
-                copyChunkBytes,
-                wholeCopyBytes,
-                copiesInFlightBytes,
+                transferChunkBytes,
+                singleChunkBytes,
+                transferInFlightBytes,
                 heldValuesBytes,
                 openOperationsMax,
                 slotRequestIdsMax,
@@ -140,13 +140,13 @@ public record NodeBounds(
                 limits);
     }
 
-    public NodeBounds withWholeCopies(int bytesMax) {
+    public NodeBounds withSingleChunkBytes(int bytesMax) {
         return new NodeBounds(
                 rowCacheBytes,
                 peerBacklogBytes,
-                copyChunkBytes,
+                transferChunkBytes,
                 bytesMax,
-                copiesInFlightBytes,
+                transferInFlightBytes,
                 heldValuesBytes,
                 openOperationsMax,
                 slotRequestIdsMax,

@@ -46,7 +46,7 @@ public record NodeConfig(
     /** An address to connect to. */
     public record Endpoint(String host, int port) {
         /** Parses {@code host:port}, with an IPv6 host in brackets. Returns null for other text. */
-        public static @Nullable Endpoint orNull(@Nullable String text) {
+        public static @Nullable Endpoint parseOrNull(@Nullable String text) {
             int colon = text == null ? -1 : text.lastIndexOf(':');
             if (text == null || colon < 1 || !text.substring(colon + 1).matches("[0-9]{1,5}")) {
                 return null;
@@ -67,13 +67,13 @@ public record NodeConfig(
         coordinators = List.copyOf(coordinators);
     }
 
-    public NodeConfig withHealth(StoreHealth judged) {
+    public NodeConfig withHealth(StoreHealth newHealth) {
         return new NodeConfig(
                 id,
                 dataId,
                 incarnation,
                 previous,
-                judged,
+                newHealth,
                 host,
                 port,
                 clusterPort,

@@ -12,34 +12,34 @@ public record NodeTiming(
         long requestTimeoutNanos,
         long reconnectNanos,
         long peerSilenceNanos,
-        long levelOneNanos,
+        long levelOneConfirmationAgeNanos,
         long syncIntervalNanos,
-        long resendNanos,
+        long confirmResendNanos,
         long leaseNanos,
         Housekeeping housekeeping,
-        GossipPace gossip) {
+        GossipSettings gossip) {
 
     /**
      * Intervals of the background maintenance of stored data, in nanoseconds.
      *
      * @param sessionLifeNanos minimum time for which request ids are recognised after their session was issued
      * @param purgeIntervalNanos time in which all slots are searched for removable tombstones
-     * @param sweepIntervalNanos time in which an idle primary compares all its slots with their replicas
+     * @param scrubIntervalNanos time in which an idle primary compares all its slots with their replicas
      */
     public record Housekeeping(
-            long sessionLifeNanos, long purgeIntervalNanos, long sweepIntervalNanos) {
+            long sessionLifeNanos, long purgeIntervalNanos, long scrubIntervalNanos) {
         public static final Housekeeping DEFAULT =
                 new Housekeeping(600_000_000_000L, 60_000_000_000L, 86_400_000_000_000L);
 
-        public Housekeeping withSweepInterval(long nanos) {
+        public Housekeeping withScrubInterval(long nanos) {
             return new Housekeeping(sessionLifeNanos, purgeIntervalNanos, nanos);
         }
     }
 
-    public static final NodeTiming DEFAULT = of(Housekeeping.DEFAULT, GossipPace.DEFAULT);
+    public static final NodeTiming DEFAULT = of(Housekeeping.DEFAULT, GossipSettings.DEFAULT);
 
     /** Uses the defaults for the limits that have no option. */
-    public static NodeTiming of(Housekeeping housekeeping, GossipPace gossip) {
+    public static NodeTiming of(Housekeeping housekeeping, GossipSettings gossip) {
         return new NodeTiming(
                 500_000_000L,
                 5_000_000_000L,
@@ -60,9 +60,9 @@ public record NodeTiming(
                 requestTimeoutNanos,
                 reconnectNanos,
                 peerSilenceNanos,
-                levelOneNanos,
+                levelOneConfirmationAgeNanos,
                 syncIntervalNanos,
-                resendNanos,
+                confirmResendNanos,
                 nanos,
                 housekeeping,
                 gossip);

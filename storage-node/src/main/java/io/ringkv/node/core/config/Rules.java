@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 public final class Rules {
     public static final Rules ALL = new Rules(null);
 
-    private final @Nullable Rule leftOut;
+    private final @Nullable Rule disabled;
 
-    private Rules(@Nullable Rule leftOut) {
-        this.leftOut = leftOut;
+    private Rules(@Nullable Rule disabled) {
+        this.disabled = disabled;
     }
 
     /** Returns all rules except this one. */
@@ -17,21 +17,21 @@ public final class Rules {
         return new Rules(rule);
     }
 
-    public boolean areAll() {
-        return leftOut == null;
+    public boolean allEnabled() {
+        return disabled == null;
     }
 
     /** Returns the rule that is switched off; null for none. */
-    public @Nullable Rule leftOut() {
-        return leftOut;
+    public @Nullable Rule disabled() {
+        return disabled;
     }
 
-    public boolean keep(Rule rule) {
-        return leftOut != rule;
+    public boolean isEnabled(Rule rule) {
+        return disabled != rule;
     }
 
     @Override
     public String toString() {
-        return leftOut == null ? "all rules" : "without [" + leftOut + "]";
+        return disabled == null ? "all rules" : "without [" + disabled + "]";
     }
 }

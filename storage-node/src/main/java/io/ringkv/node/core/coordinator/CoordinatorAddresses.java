@@ -101,13 +101,13 @@ final class CoordinatorAddresses {
      */
     boolean followRedirection(Reply reply) {
         next++;
-        leader = NodeConfig.Endpoint.orNull(reply.field("addr"));
+        leader = NodeConfig.Endpoint.parseOrNull(reply.field("addr"));
         return leader != null && ++followed <= FOLLOWED_MAX;
     }
 
     /** Describes a NOT_LEADER reply, for logs. */
     String describeRedirection(Reply reply) {
-        NodeConfig.Endpoint named = NodeConfig.Endpoint.orNull(reply.field("addr"));
+        NodeConfig.Endpoint named = NodeConfig.Endpoint.parseOrNull(reply.field("addr"));
         if (named == null) {
             return "no coordinator leads, as far as " + asked
                     + " knows; start the coordinators that are down";

@@ -41,7 +41,7 @@ public final class CopyWriter {
 
     public CopyWriter(Rows rows, Rules rules) {
         this.rows = rows;
-        this.replaces = rules.keep(Rule.T8);
+        this.replaces = rules.isEnabled(Rule.T8);
     }
 
     /** Returns the number of dropped rows that the primary of a newer term did not have. */

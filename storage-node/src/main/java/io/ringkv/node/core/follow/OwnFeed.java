@@ -160,7 +160,7 @@ final class OwnFeed {
         int bytes = 0;
         for (Iterator<Changes> all = read.iterator(); bytes < BYTES_MAX && all.hasNext(); ) {
             Changes one = all.next();
-            if (one.isCommitted() || !rules.keep(Rule.F1)) {
+            if (one.isCommitted() || !rules.isEnabled(Rule.F1)) {
                 all.remove();
                 waiting.clear(one.slot());
                 bytes += one.bytes();

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.gossip;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.view.View;
 
@@ -45,7 +45,7 @@ public final class Gossip {
     private static final long VIEW_AGAIN_NANOS = 1_000_000_000L;
 
     private final String self;
-    private final GossipPace pace;
+    private final GossipSettings pace;
     private final RandomGenerator random;
     private final Wire wire;
     private final GossipTable table;
@@ -59,7 +59,7 @@ public final class Gossip {
     private long suspicions;
 
     /** @param own this node's own entry */
-    public Gossip(GossipEntry own, GossipPace pace, RandomGenerator random, Wire wire) {
+    public Gossip(GossipEntry own, GossipSettings pace, RandomGenerator random, Wire wire) {
         this.self = own.id();
         this.pace = pace;
         this.random = random;

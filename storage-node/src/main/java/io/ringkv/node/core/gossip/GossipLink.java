@@ -5,7 +5,7 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * Runs {@link Gossip} over the connections between nodes. {@code GOSSIP} with a block is a gossip message; without a
  * block it queries the table.
  */
-public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Counted {
+public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, StatsSource {
     /** The limit for one heartbeat. If more nodes are unreachable, this many suffice to show the problem. */
     private static final int SUSPECTS_MAX = 8;
 
@@ -96,10 +96,10 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Count
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("gossip-sent", gossip.sent()))
-                .withItem(Counted.count("gossip-suspects", gossip.suspected()))
-                .withItem(Counted.count("gossip-views", fetch.fetched()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("gossip-sent", gossip.sent()))
+                .withItem(StatsSource.count("gossip-suspects", gossip.suspected()))
+                .withItem(StatsSource.count("gossip-views", fetch.fetched()));
     }
 
     // Gossip.Transport

@@ -164,7 +164,7 @@ public final class GroupRows {
      * G6).
      */
     private void expire(Entry entry) {
-        if (place.rules().keep(Rule.G6)) {
+        if (place.rules().isEnabled(Rule.G6)) {
             delete(entry);
         } else {
             entry.now = null;
@@ -250,7 +250,7 @@ public final class GroupRows {
 
     /** Whether the key has not changed since the given position in the slot's log. */
     public boolean isUnchanged(byte[] key, Version since) {
-        return !place.rules().keep(Rule.G7)
+        return !place.rules().isEnabled(Rule.G7)
                 || WatchedPlace.isUnchanged(place.purged(), entry(key).now, since);
     }
 

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.copy.CopiedPart;
 import io.ringkv.node.core.copy.CopyReader;
@@ -30,7 +30,7 @@ import java.util.Map;
  * the tail. Any other follower gets the whole slot. The limit on a peer's unacknowledged bytes throttles slot
  * transfers.
  */
-public final class CatchUp implements Counted {
+public final class CatchUp implements StatsSource {
     private static final long RETRY_NANOS = 100_000_000L;
 
     private final SlotTable slots;
@@ -43,7 +43,7 @@ public final class CatchUp implements Counted {
 
     public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MovePace pace) {
         this.slots = slots;
-        this.reader = new CopyReader(rows, bounds.copyChunkBytes(), bounds.wholeCopyBytes());
+        this.reader = new CopyReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
         this.copies = new Copies(bounds, pace);
     }
 
@@ -56,10 +56,10 @@ public final class CatchUp implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("followers-out", followersOutOfSync.size()))
-                .withItem(Counted.count("copies-sent", copies.finished()))
-                .withItem(Counted.count("copy-bytes-sent", copies.bytes()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("followers-out", followersOutOfSync.size()))
+                .withItem(StatsSource.count("copies-sent", copies.finished()))
+                .withItem(StatsSource.count("copy-bytes-sent", copies.bytes()));
     }
 
     /** Decides from the follower's report how to bring it in sync. */

@@ -71,7 +71,7 @@ final class Copies {
 
     private boolean isFull(Peer peer) {
         return peer.transferChunks() >= PIECES_IN_FLIGHT
-                || peer.transferBytes() >= bounds.copiesInFlightBytes();
+                || peer.transferBytes() >= bounds.transferInFlightBytes();
     }
 
     /** Reads within this turn's budget. Returns whether the transfer's next chunk is ready to send. */

@@ -111,7 +111,7 @@ public final class Follower {
     }
 
     private boolean countsAsItIs() {
-        return !role.rules().keep(Rule.W0) && reachable();
+        return !role.rules().isEnabled(Rule.W0) && reachable();
     }
 
     void asked() {

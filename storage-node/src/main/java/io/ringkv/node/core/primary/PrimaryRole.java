@@ -352,7 +352,7 @@ public final class PrimaryRole {
 
     /** Records that a follower has everything up to this sequence. Learners never count (rules T4 and W2). */
     void held(Follower follower, long sequence) {
-        if (follower.isVoter() || !rules.keep(Rule.T4)) {
+        if (follower.isVoter() || !rules.isEnabled(Rule.T4)) {
             // Without rule T4, a learner counts instead of the last voter.
             tracker.raise(follower.isVoter() ? follower.index() : tracker.voters() - 1, sequence);
             progress();
@@ -360,7 +360,7 @@ public final class PrimaryRole {
     }
 
     private void progress() {
-        long majority = rules.keep(Rule.W2) ? tracker.majority() : tracker.held(selfIndex);
+        long majority = rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.held(selfIndex);
         committed = Math.max(committed, majority);
         for (PendingWrites queue = pending; queue != null; queue = queue.others()) {
             long through = held(queue.level());
@@ -421,7 +421,7 @@ public final class PrimaryRole {
         int need = write.operation().level() == Operation.Level.ALL ? tracker.voters() : majority();
         answers.answer(
                 write.operation(),
-                Reply.error(rules.keep(Rule.W3) ? code : ErrorCode.UNAVAILABLE, text)
+                Reply.error(rules.isEnabled(Rule.W3) ? code : ErrorCode.UNAVAILABLE, text)
                         .with("v", write.version())
                         .with("acks", tracker.count(write.sequence()))
                         .with("need", need));

@@ -133,7 +133,7 @@ final class SlotCopy {
      */
     private boolean mayBeHalf() {
         PrimaryRole role = follower.role();
-        if (!follower.isVoter() || !role.rules().keep(Rule.G3)) {
+        if (!follower.isVoter() || !role.rules().isEnabled(Rule.G3)) {
             return true;
         }
         int onDisk = role.isOnDisk() ? 1 : 0;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.slot.Slot;
@@ -25,7 +25,7 @@ import java.util.Arrays;
  * counts again when its primary has brought it in sync, or when a forced term accepts it as it is. Views from before
  * this incarnation are ignored, because they may have accepted an earlier loss.
  */
-public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
+public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
     private final NodeConfig config;
     private final Disk self;
     private final SlotTable slots;
@@ -61,7 +61,7 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
             admitted = true;
             boolean isNews = doubtful
                     && config.health() == StoreHealth.WHOLE
-                    && config.rules().keep(Rule.DOUBT);
+                    && config.rules().isEnabled(Rule.DOUBT);
             if (isNews) {
                 journal.event(
                         "this disk has no record of its last start, so it is an older copy: it is excluded from quorums until it is brought in sync");
@@ -102,8 +102,8 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("slots-doubtful", slots()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("slots-doubtful", slots()));
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.Map;
  * newest request waits, because it supersedes the earlier ones. The total size is bounded.
  */
 final class EarlyRequests {
-    static final long BYTES_MAX = NodeBounds.EARLY_QUESTION_BYTES;
+    static final long BYTES_MAX = NodeBounds.EARLY_REQUEST_BYTES;
 
     /** The estimated size of a request besides its block. */
     private static final long QUESTION_BYTES = 256;

@@ -31,7 +31,7 @@ public final class Fence {
         }
         boolean isOfPrimary = assignment.primary().equals(from.node())
                 && assignment.primaryIncarnation() == from.incarnation();
-        return assignment.term() == term && isOfPrimary || !rules.keep(Rule.E4);
+        return assignment.term() == term && isOfPrimary || !rules.isEnabled(Rule.E4);
     }
 
     /**
@@ -45,6 +45,6 @@ public final class Fence {
         Member asker = views.view().member(from.node());
         return asker != null
                 && asker.incarnation() == from.incarnation()
-                && (asker.lostEpoch() <= epoch || !rules.keep(Rule.Q1_LEFT));
+                && (asker.lostEpoch() <= epoch || !rules.isEnabled(Rule.Q1_LEFT));
     }
 }

@@ -35,7 +35,7 @@ public final class GrantedLeases implements ViewKeeper.Listener {
 
     public GrantedLeases(NodeConfig config) {
         nanos = config.timing().leaseNanos() / 100 * (100 + MARGIN_PERCENT);
-        enforced = config.rules().keep(Rule.E6);
+        enforced = config.rules().isEnabled(Rule.E6);
     }
 
     /** Sets the callback that runs on the event loop when promises are allowed again. */

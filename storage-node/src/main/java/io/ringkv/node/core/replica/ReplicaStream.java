@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.copy.CopyChunk;
@@ -33,7 +33,7 @@ import java.util.List;
  * acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's term is refused
  * individually. The refusal comes before the acknowledgement that covers its position (rule W0).
  */
-public final class ReplicaStream implements Counted {
+public final class ReplicaStream implements StatsSource {
     private static final Reply TYPED_COMES_LATER = Reply.error(
             ErrorCode.UNSUPPORTED,
             "this build does not support records in text form; a stream carries them in blocks: REPLICATE --pos= --count= --length=");
@@ -80,10 +80,10 @@ public final class ReplicaStream implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("records-applied", applied))
-                .withItem(Counted.count("records-refused", refused))
-                .withItem(Counted.count("leftovers-dropped", writer.leftovers()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("records-applied", applied))
+                .withItem(StatsSource.count("records-refused", refused))
+                .withItem(StatsSource.count("leftovers-dropped", writer.leftovers()));
     }
 
     /**
@@ -113,7 +113,7 @@ public final class ReplicaStream implements Counted {
         for (int i = 0; i < records.size(); ) {
             ReplicatedRecord record = records.get(i);
             long position = from.nextPosition() + i;
-            if (record.joined() && rules.keep(Rule.G1)) {
+            if (record.joined() && rules.isEnabled(Rule.G1)) {
                 i += applyGroup(from, group(records, i), position, refusals);
                 continue;
             }
@@ -202,7 +202,7 @@ public final class ReplicaStream implements Counted {
         if (slot.isReplaced()) {
             return false;
         }
-        if (!rules.keep(Rule.W0) || !rules.keep(Rule.E4) && record.term() < slot.syncedTerm()) {
+        if (!rules.isEnabled(Rule.W0) || !rules.isEnabled(Rule.E4) && record.term() < slot.syncedTerm()) {
             return true;
         }
         if (slot.copyTerm() == record.term()) {

@@ -8,7 +8,7 @@ import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.group.ReadReply;
 import io.ringkv.node.core.group.WatchedPlace;
@@ -48,7 +48,7 @@ import java.util.Locale;
  * Routes data requests. Requests for slots of which this node is the primary are executed, and others are forwarded. If
  * a slot has no serving primary yet, its requests wait in order, until their deadlines.
  */
-public final class DataRequests implements Counted {
+public final class DataRequests implements StatsSource {
     /**
      * The maximum request timeout. A handoff of a slot waits for its requests to finish, so their duration must be
      * bounded.
@@ -174,10 +174,10 @@ public final class DataRequests implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return held.counted(stats.withItem(Counted.count("writes", writes.count()))
-                .withItem(Counted.count("reads", readCount))
-                .withItem(Counted.count("forwarded", forwarding.count())));
+    public Reply addStats(Reply stats) {
+        return held.addStats(stats.withItem(StatsSource.count("writes", writes.count()))
+                .withItem(StatsSource.count("reads", readCount))
+                .withItem(StatsSource.count("forwarded", forwarding.count())));
     }
 
     public void admit(long now, long connection, long sequence, Request given) {

@@ -3,7 +3,7 @@ package io.ringkv.node.core.serving;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
@@ -22,7 +22,7 @@ import io.ringkv.protocol.record.Row;
  * the same fraction of the bytes that it leads, so that values live equally long on every node. Eviction runs at the
  * end of each event loop turn, so a burst of writes cannot get far ahead of it.
  */
-public final class Evictions implements Counted {
+public final class Evictions implements StatsSource {
     private static final int ROWS_OF_A_TURN = 4_000;
     private static final int ROWS_OF_A_SAMPLE = 128;
     /** One in this many sampled rows may be evicted. */
@@ -69,11 +69,11 @@ public final class Evictions implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
+    public Reply addStats(Reply stats) {
         boolean limited = limit.bytesMax() != Long.MAX_VALUE;
-        return stats.withItem(Counted.count("evicted", evicted))
-                .withItem(Counted.count("store-bytes", room.usedBytes()))
-                .withItem(Counted.count("store-bytes-max", limited ? limit.bytesMax() : 0))
+        return stats.withItem(StatsSource.count("evicted", evicted))
+                .withItem(StatsSource.count("store-bytes", room.usedBytes()))
+                .withItem(StatsSource.count("store-bytes-max", limited ? limit.bytesMax() : 0))
                 .withItem(Item.of("eviction", limit.eviction().optionName()));
     }
 

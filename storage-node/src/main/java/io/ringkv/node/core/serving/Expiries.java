@@ -1,7 +1,7 @@
 package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.AgreedClock;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
@@ -23,7 +23,7 @@ import java.util.Set;
  * the other, a few rows per event loop turn, so that requests are not delayed however many values expire at the same
  * time.
  */
-public final class Expiries implements Counted {
+public final class Expiries implements StatsSource {
     private static final int ROWS_IN_A_TURN = 100;
 
     /**
@@ -58,8 +58,8 @@ public final class Expiries implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("expired", writes.expirations()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("expired", writes.expirations()));
     }
 
     public void tick(long now) {

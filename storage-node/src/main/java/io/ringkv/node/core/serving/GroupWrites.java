@@ -145,11 +145,11 @@ final class GroupWrites {
     /** Writes the rows of the operation and the row of its request id atomically. */
     private void write(long now, Operation operation, PrimaryRole role, Groups.Decision decided) {
         decided.rows().keys().forEach(key -> uses.use(now, key));
-        RequestId id = role.rules().keep(Rule.G5) ? RequestIds.of(operation.request()) : null;
+        RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decided.reply();
         List<GroupRows.Written> written = List.of();
         long highest = decided.rows().highest();
-        if (decided.isRefused() && role.rules().keep(Rule.G2)) {
+        if (decided.isRefused() && role.rules().isEnabled(Rule.G2)) {
             highest = deleteExpired(role, decided.rows());
         } else {
             written = decided.rows().written();
@@ -172,7 +172,7 @@ final class GroupWrites {
             return;
         }
         if (written.isEmpty() && id == null) {
-            reads.add(operation, role, role.rules().keep(Rule.G4) ? highest : 0, reply);
+            reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? highest : 0, reply);
             return;
         }
         byte[] kept = id == null ? null : RememberedReply.encode(reply);

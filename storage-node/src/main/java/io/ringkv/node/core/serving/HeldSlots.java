@@ -1,6 +1,6 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.port.Percentiles;
 import io.ringkv.node.port.RecentTimes;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * The requests that wait until their slot is served, in order of arrival. The class also measures how long slots made
  * clients wait: during term recovery, during moves, while the primary was unreachable, or while a long script ran.
  */
-final class HeldSlots implements Counted {
+final class HeldSlots implements StatsSource {
     private static final class Queue {
         final Deque<Operation> waiting = new ArrayDeque<>();
         long since;
@@ -104,11 +104,11 @@ final class HeldSlots implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
+    public Reply addStats(Reply stats) {
         Percentiles recent = times.percentiles();
-        return stats.withItem(Counted.count("slot-holds", recent.count()))
-                .withItem(Counted.count("slot-hold-p50-us", recent.p50Micros()))
-                .withItem(Counted.count("slot-hold-p99-us", recent.p99Micros()))
-                .withItem(Counted.count("slot-hold-max-us", recent.maxMicros()));
+        return stats.withItem(StatsSource.count("slot-holds", recent.count()))
+                .withItem(StatsSource.count("slot-hold-p50-us", recent.p50Micros()))
+                .withItem(StatsSource.count("slot-hold-p99-us", recent.p99Micros()))
+                .withItem(StatsSource.count("slot-hold-max-us", recent.maxMicros()));
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -25,7 +25,7 @@ import java.util.Set;
  * and the rest follow in the next ticks, so that no request is delayed. A slot from which values were evicted waits
  * neither for the interval nor for unreachable replicas: during their absence the store would fill up with tombstones.
  */
-public final class Purges implements Counted {
+public final class Purges implements StatsSource {
     private static final int SMALL_KEYS = 64;
     /** A slot is purged when it has one tombstone for this many keys. A higher share would waste space. */
     private static final int KEYS_FOR_A_TOMBSTONE = 8;
@@ -58,8 +58,8 @@ public final class Purges implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("purges", purges));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("purges", purges));
     }
 
     /** Schedules an early purge of the slot if it has many tombstones, because a store needs the space. */
@@ -85,7 +85,7 @@ public final class Purges implements Counted {
         int left = TOMBSTONES_IN_A_TICK;
         for (Iterator<PrimaryRole> all = begun.iterator(); left > 0 && all.hasNext(); ) {
             PrimaryRole role = all.next();
-            long held = rules.keep(Rule.D1) ? role.heldByAll() : role.committed();
+            long held = rules.isEnabled(Rule.D1) ? role.heldByAll() : role.committed();
             int purged = purge(role, held);
             left -= Math.max(1, purged);
             if (purged < TOMBSTONES_IN_A_PURGE) {

@@ -106,8 +106,8 @@ public final class ReadConfirmation {
         this.timing = config.timing();
         this.leases = new Leases(config);
         this.rounds = new Rounds(peers, config, leases, epoch);
-        this.enforced = config.rules().keep(Rule.Q1);
-        this.ownTermCounts = config.rules().keep(Rule.Q1_OWN);
+        this.enforced = config.rules().isEnabled(Rule.Q1);
+        this.ownTermCounts = config.rules().isEnabled(Rule.Q1_OWN);
         this.epoch = epoch;
         this.again = again;
     }
@@ -137,7 +137,7 @@ public final class ReadConfirmation {
             // (rule E5).
             boolean heard = follower.reachable()
                     && (level == Operation.Level.ONE
-                            ? peer.hasConfirmedSince(now - timing.levelOneNanos())
+                            ? peer.hasConfirmedSince(now - timing.levelOneConfirmationAgeNanos())
                             : now - peer.lastReceivedAt() <= timing.peerSilenceNanos());
             boolean counts = follower.isVoter() && heard;
             up += counts

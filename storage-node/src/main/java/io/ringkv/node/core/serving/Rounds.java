@@ -92,7 +92,7 @@ final class Rounds {
     /** Records that reads still wait for this round, and schedules a broadcast if it is late. */
     void awaited(long now, long round) {
         allAreDue |= round > lastToAll && now - round > PATIENCE_NANOS
-                || now - allAskedAt > timing.resendNanos();
+                || now - allAskedAt > timing.confirmResendNanos();
     }
 
     void endTurn(long now) {

@@ -240,7 +240,7 @@ public final class Writes {
             @Nullable RequestId id,
             RequestResult result,
             Reply reply) {
-        if (id == null && !role.rules().keep(Rule.I4)) {
+        if (id == null && !role.rules().isEnabled(Rule.I4)) {
             answers.answer(operation, reply);
             return;
         }
@@ -292,7 +292,7 @@ public final class Writes {
     private boolean answerIfRepeated(
             Operation operation, PrimaryRole role, @Nullable Row previous, RequestId id) {
         RememberedId first = requestIds.find(role.slot(), operation.key(), previous, id);
-        if (first == null || !role.rules().keep(Rule.I1) && first.version().term() != role.term()) {
+        if (first == null || !role.rules().isEnabled(Rule.I1) && first.version().term() != role.term()) {
             return false;
         }
         long sequence = first.version().term() == role.term() ? first.version().sequence() : 0;
@@ -375,7 +375,7 @@ public final class Writes {
         int slot = role.slot().number();
         boolean isFloor = marks.floorMs() != role.slot().marks().floorMs();
         role.keptIds().dropBelow(marks.floorMs());
-        if (!isFloor && !role.rules().keep(Rule.D2)) {
+        if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
             MarkCleanup.raise(rows, role.slot(), marks);
             return;
         }

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.sweep;
 
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.protocol.Reply;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the slots of reads at level {@code all} earlier than the scrub would, and counts the results. The reads do not
  * wait for the check. However many such reads there are, it takes no more steps in a tick than a background scrub.
  */
-final class ReadRepair implements SlotChecks.Asker, Counted {
+final class ReadRepair implements SlotChecks.Asker, StatsSource {
     private static final String MATCH = "read-match";
     private static final String REPAIRED = "read-repaired";
     private static final String NOT_COMPARABLE = "read-not-comparable";
@@ -42,11 +42,11 @@ final class ReadRepair implements SlotChecks.Asker, Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
+    public Reply addStats(Reply stats) {
         CheckTally tally = checks.tally();
-        return stats.withItem(Counted.count(MATCH, tally.match()))
-                .withItem(Counted.count(REPAIRED, tally.repaired()))
-                .withItem(Counted.count(NOT_COMPARABLE, tally.notComparable()));
+        return stats.withItem(StatsSource.count(MATCH, tally.match()))
+                .withItem(StatsSource.count(REPAIRED, tally.repaired()))
+                .withItem(StatsSource.count(NOT_COMPARABLE, tally.notComparable()));
     }
 
     /** Returns the reply with the results since the process started. */

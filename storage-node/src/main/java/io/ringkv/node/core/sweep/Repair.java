@@ -1,6 +1,6 @@
 package io.ringkv.node.core.sweep;
 
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.primary.CatchUp;
@@ -16,7 +16,7 @@ import java.util.Locale;
  * Compares this primary's slots with their replicas, from the rows on the disks. The scrub and reads at level {@code
  * all} request the checks. This class handles {@code REPAIR} and makes no decisions itself.
  */
-public final class Repair implements Counted {
+public final class Repair implements StatsSource {
     private final RowVerdicts verdicts;
     private final Sweep sweep;
     private final ReadRepair reads;
@@ -66,7 +66,7 @@ public final class Repair implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return reads.counted(stats).withItem(Counted.count("copies-differing", differing()));
+    public Reply addStats(Reply stats) {
+        return reads.addStats(stats).withItem(StatsSource.count("copies-differing", differing()));
     }
 }

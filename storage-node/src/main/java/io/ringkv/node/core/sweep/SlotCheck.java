@@ -109,7 +109,7 @@ final class SlotCheck {
         if (!stands || read == null || report == null) {
             return false;
         }
-        boolean byPlace = follower.role().rules().keep(Rule.B2);
+        boolean byPlace = follower.role().rules().isEnabled(Rule.B2);
         SlotReport own = byPlace ? read.report() : follower.role().slot().report();
         if (byPlace && !isAtTheSamePlace(report, own)) {
             return false;

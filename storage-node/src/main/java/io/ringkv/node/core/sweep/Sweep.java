@@ -42,7 +42,7 @@ final class Sweep implements SlotChecks.Asker {
         this.roles = roles;
         this.verdicts = verdicts;
         this.journal = journal;
-        this.intervalNanos = timing.housekeeping().sweepIntervalNanos();
+        this.intervalNanos = timing.housekeeping().scrubIntervalNanos();
         this.checks = new SlotChecks(rows, verdicts, this);
         this.tally = new SweepTally(0, 0, 0, checks.tally());
     }

@@ -3,7 +3,7 @@ package io.ringkv.node.core.takeover;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.CatchUp;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * Keeps this node's primary roles. It starts and ends roles when views arrive, and updates followers when their
  * connections change.
  */
-public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Counted {
+public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, StatsSource {
     private static final long EXPIRE_NANOS = 50_000_000L;
 
     private final NodeConfig config;
@@ -83,8 +83,8 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, Co
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("slots-primary", roles.size()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("slots-primary", roles.size()));
     }
 
     @Override

@@ -49,7 +49,7 @@ final class SlotFetch {
             Consumer<PrimaryRole> done,
             Consumer<PrimaryRole> failed,
             Rules rules) {
-        this.whole = rules.keep(Rule.G3);
+        this.whole = rules.isEnabled(Rule.G3);
         this.peers = peers;
         this.writer = writer;
         this.kept = kept;

@@ -3,7 +3,7 @@ package io.ringkv.node.core.takeover;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.Counted;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.copy.CopyWriter;
@@ -42,7 +42,7 @@ import java.util.function.Consumer;
  * replicates it to a majority of its own replica set. All slots of a view are recovered together. With equal digests
  * this takes one round trip for the promises and one to advance the replicas' synced terms.
  */
-public final class TakeOver implements Counted {
+public final class TakeOver implements StatsSource {
     private static final long ASK_AGAIN_NANOS = 100_000_000L;
 
     private final NodeConfig config;
@@ -110,7 +110,7 @@ public final class TakeOver implements Counted {
         // interval.
         askedAt.clear();
         askedForAll.clear();
-        if (!config.rules().keep(Rule.T1)) {
+        if (!config.rules().isEnabled(Rule.T1)) {
             recovered(role);
             return;
         }
@@ -196,7 +196,7 @@ public final class TakeOver implements Counted {
 
     private void choose(PrimaryRole role) {
         RecoveredState recoveredState = RecoveredState.among(
-                role.promises(), self, role.slot().number(), config.rules().keep(Rule.T2));
+                role.promises(), self, role.slot().number(), config.rules().isEnabled(Rule.T2));
         role.recovered(recoveredState.report());
         boolean isHere = recoveredState.source().equals(self);
         Disk contradicts = recoveredState.contradicts();
@@ -299,7 +299,7 @@ public final class TakeOver implements Counted {
             return true;
         }
         boolean synced = role.phase() == PrimaryRole.Phase.SYNCING
-                && (role.committed() >= 0 || !config.rules().keep(Rule.T1));
+                && (role.committed() >= 0 || !config.rules().isEnabled(Rule.T1));
         if (synced) {
             role.phase(PrimaryRole.Phase.ACTIVE);
             recovered.add(role);
@@ -345,8 +345,8 @@ public final class TakeOver implements Counted {
     }
 
     @Override
-    public Reply counted(Reply stats) {
-        return stats.withItem(Counted.count("slots-taking-over", recovering.size()));
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("slots-taking-over", recovering.size()));
     }
 
     /** Returns the number of this primary's slots whose terms are not active yet. */

@@ -12,21 +12,21 @@ class NodeBoundsTest {
     @Test
     void a_peer_is_not_dropped_for_one_value_however_large_values_may_be() {
         Limits large = Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
-        assertThat(NodeBounds.DEFAULT.fitting(large, HEAP).peerBacklogBytes())
+        assertThat(NodeBounds.DEFAULT.scaledTo(large, HEAP).peerBacklogBytes())
                 .isEqualTo(2L * Limits.VALUE_BYTES_CEILING);
-        assertThat(NodeBounds.DEFAULT.fitting(Limits.DEFAULT, HEAP)).isEqualTo(NodeBounds.DEFAULT);
+        assertThat(NodeBounds.DEFAULT.scaledTo(Limits.DEFAULT, HEAP)).isEqualTo(NodeBounds.DEFAULT);
     }
 
     @Test
     void the_row_cache_gets_a_quarter_of_a_larger_heap() {
-        assertThat(NodeBounds.DEFAULT.fitting(Limits.DEFAULT, HEAP + (4L << 30)).rowCacheBytes())
+        assertThat(NodeBounds.DEFAULT.scaledTo(Limits.DEFAULT, HEAP + (4L << 30)).rowCacheBytes())
                 .isEqualTo(NodeBounds.DEFAULT.rowCacheBytes() + (1L << 30));
     }
 
     @Test
     void what_a_node_holds_at_most_fits_into_a_small_heap_beside_what_it_needs_anyway() {
         long heap = 70L << 20;
-        NodeBounds small = NodeBounds.DEFAULT.fitting(Limits.DEFAULT, heap);
+        NodeBounds small = NodeBounds.DEFAULT.scaledTo(Limits.DEFAULT, heap);
         assertThat(small.rowCacheBytes() + small.openValuesBytes() + small.heldValuesBytes())
                 .isBetween(heap / 3, heap * 2 / 3);
     }

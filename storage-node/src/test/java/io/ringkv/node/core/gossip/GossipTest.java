@@ -2,7 +2,7 @@ package io.ringkv.node.core.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.config.GossipPace;
+import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -24,7 +24,7 @@ class GossipTest implements Gossip.Wire {
     private final List<String> fetches = new ArrayList<>();
     private final List<String> unconnected = new ArrayList<>();
     private final Gossip gossip =
-            new Gossip(alive("n1", 0), GossipPace.DEFAULT, new SplittableRandom(1), this);
+            new Gossip(alive("n1", 0), GossipSettings.DEFAULT, new SplittableRandom(1), this);
     private long now;
 
     GossipTest() {

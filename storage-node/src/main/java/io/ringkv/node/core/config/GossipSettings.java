@@ -7,6 +7,6 @@ package io.ringkv.node.core.config;
  * @param intervalNanos time between two rounds
  * @param fanout peers contacted in each round
  */
-public record GossipPace(long intervalNanos, int fanout) {
-    public static final GossipPace DEFAULT = new GossipPace(1_000_000_000L, 3);
+public record GossipSettings(long intervalNanos, int fanout) {
+    public static final GossipSettings DEFAULT = new GossipSettings(1_000_000_000L, 3);
 }
