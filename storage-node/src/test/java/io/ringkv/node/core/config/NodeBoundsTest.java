@@ -24,7 +24,7 @@ class NodeBoundsTest {
     }
 
     @Test
-    void what_a_node_holds_at_most_fits_into_a_small_heap_beside_what_it_needs_anyway() {
+    void the_memory_limits_fit_into_a_small_heap_with_space_to_spare() {
         long heap = 70L << 20;
         NodeBounds small = NodeBounds.DEFAULT.scaledTo(Limits.DEFAULT, heap);
         assertThat(small.rowCacheBytes() + small.openValuesBytes() + small.heldValuesBytes())
