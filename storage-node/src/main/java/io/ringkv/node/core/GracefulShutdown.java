@@ -72,7 +72,7 @@ final class GracefulShutdown {
             }
             case FINISHING -> {
                 boolean registrationResolved =
-                        !coordinator.mayBeAdmitted() || waited > REGISTRATION_TIMEOUT_NANOS;
+                        !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
                 if (registrationResolved && (answers.open() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
                     unregister(now);
                 }
@@ -90,7 +90,7 @@ final class GracefulShutdown {
         subscriptions.leave();
         advance(now, Step.SIGNING_OFF);
         if (coordinator.registered()) {
-            coordinator.signOff((answeredAt, reply) -> finished(answeredAt));
+            coordinator.unregister((answeredAt, reply) -> finished(answeredAt));
         } else {
             finished(now);
         }

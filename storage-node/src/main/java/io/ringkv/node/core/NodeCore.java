@@ -133,7 +133,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** Restores the user list that was saved on disk. Call this before the start. */
     public void restore(Users saved) {
-        parts.users.remember(saved);
+        parts.users.restore(saved);
     }
 
     @Override

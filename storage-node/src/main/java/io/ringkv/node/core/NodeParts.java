@@ -253,12 +253,12 @@ final class NodeParts {
                 users::users);
         subscriptions = new Follows(
                 config, network, views, peers, roleKeeper, roleTable, rows, data, ports.random());
-        coordinator.aboutUsers(users::heard, () -> users.users().version());
+        coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);
         coordinator.whenRegistered(this::registered);
-        coordinator.tell(Option.SUSPECTS, gossip::suspects);
-        coordinator.tell(Option.UNCONNECTED, peers::unconnected);
+        coordinator.addHeartbeatOption(Option.SUSPECTS, gossip::suspects);
+        coordinator.addHeartbeatOption(Option.UNCONNECTED, peers::unconnected);
         handoff = new HandOver(
                 config,
                 roleKeeper,
@@ -291,7 +291,7 @@ final class NodeParts {
     }
 
     private NodeConfig.@Nullable Endpoint knownCoordinator() {
-        return coordinator.known();
+        return coordinator.knownCoordinator();
     }
 
     /**

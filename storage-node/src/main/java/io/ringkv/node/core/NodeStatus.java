@@ -74,12 +74,12 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
         if (view.isNone()) {
             return List.of(Item.of("REASON")
                     .withText("this node has not joined its cluster yet, and serves no requests"
-                            + " until then: " + coordinator.absence()));
+                            + " until then: " + coordinator.unregisteredReason()));
         }
         return coordinator.registered() || !view.formed()
                 ? List.of()
                 : List.of(Item.of("REASON")
                         .with("failover", "waits")
-                        .withText(coordinator.absence()));
+                        .withText(coordinator.unregisteredReason()));
     }
 }

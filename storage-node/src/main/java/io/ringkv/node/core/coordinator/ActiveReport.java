@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActiveReport {
     private @Nullable SlotTerms unreported;
-    private byte @Nullable [] reporting;
+    private byte @Nullable [] encodedReport;
     private boolean sent;
 
     void add(int slot, long term) {
@@ -23,21 +23,21 @@ final class ActiveReport {
 
     /** Returns the report to send now. Returns null if there is none, or while a report is in flight. */
     byte @Nullable [] takeDue() {
-        if (reporting == null && unreported != null) {
-            reporting = unreported.encode();
+        if (encodedReport == null && unreported != null) {
+            encodedReport = unreported.encode();
             unreported = null;
         }
-        if (reporting == null || sent) {
+        if (encodedReport == null || sent) {
             return null;
         }
         sent = true;
-        return reporting;
+        return encodedReport;
     }
 
     /** Completes the report, or schedules a retry if the coordinator did not accept it. */
-    void answered(Reply reply) {
+    void onReply(Reply reply) {
         sent = false;
-        reporting = reply.isOk() ? null : reporting;
+        encodedReport = reply.isOk() ? null : encodedReport;
     }
 
     void disconnected() {

@@ -19,17 +19,17 @@ import java.util.function.Supplier;
  * coordinators keep redirecting to each other, the normal reconnect delay applies.
  */
 final class CoordinatorAddresses {
-    private static final int FOLLOWED_MAX = 3;
+    private static final int REDIRECTS_MAX = 3;
 
     private final List<NodeConfig.Endpoint> configured;
     private final Supplier<View> view;
     private NodeConfig.@Nullable Endpoint leader;
-    private NodeConfig.@Nullable Endpoint asked;
+    private NodeConfig.@Nullable Endpoint current;
     private int next;
-    private int followed;
-    private int told;
-    private final Set<NodeConfig.Endpoint> silent = new LinkedHashSet<>();
-    private boolean answered;
+    private int redirects;
+    private int referrals;
+    private final Set<NodeConfig.Endpoint> unresponsive = new LinkedHashSet<>();
+    private boolean responded;
 
     /** @param view returns the newest known view; {@link View#none} names no coordinators */
     CoordinatorAddresses(List<NodeConfig.Endpoint> configured, Supplier<View> view) {
@@ -45,55 +45,55 @@ final class CoordinatorAddresses {
             List<NodeConfig.Endpoint> all = all();
             named = all.isEmpty() ? null : all.get(next % all.size());
         }
-        asked = named;
-        answered = false;
+        current = named;
+        responded = false;
         return named;
     }
 
     /**
      * Returns the coordinator to which another node should be redirected.
      *
-     * @param leads whether the current coordinator is the leader; otherwise the coordinators of the view are returned
+     * @param currentIsLeader whether the current coordinator is the leader; otherwise the coordinators of the view are returned
      *     round-robin
      */
-    NodeConfig.@Nullable Endpoint forOthers(boolean leads) {
-        if (leads) {
-            return asked;
+    NodeConfig.@Nullable Endpoint forRedirect(boolean currentIsLeader) {
+        if (currentIsLeader) {
+            return current;
         }
         List<NodeConfig.Endpoint> named = new ArrayList<>();
-        for (Coordinator one : view.get().coordinators()) {
-            named.add(new NodeConfig.Endpoint(one.host(), one.port()));
+        for (Coordinator coordinator : view.get().coordinators()) {
+            named.add(new NodeConfig.Endpoint(coordinator.host(), coordinator.port()));
         }
         List<NodeConfig.Endpoint> known = named.isEmpty() ? configured : named;
-        return known.isEmpty() ? null : known.get(told++ % known.size());
+        return known.isEmpty() ? null : known.get(referrals++ % known.size());
     }
 
     List<NodeConfig.Endpoint> all() {
         Set<NodeConfig.Endpoint> all = new LinkedHashSet<>(configured);
-        for (Coordinator one : view.get().coordinators()) {
-            all.add(new NodeConfig.Endpoint(one.host(), one.port()));
+        for (Coordinator coordinator : view.get().coordinators()) {
+            all.add(new NodeConfig.Endpoint(coordinator.host(), coordinator.port()));
         }
         return new ArrayList<>(all);
     }
 
     /** Records that the current coordinator is running, whatever its reply was. */
-    void answered() {
-        answered = true;
-        silent.remove(asked);
+    void responded() {
+        responded = true;
+        unresponsive.remove(current);
     }
 
     /** Records that the connection to the current coordinator has failed. */
     void failed() {
         next++;
-        if (!answered && asked != null) {
-            silent.retainAll(all());
-            silent.add(asked);
+        if (!responded && current != null) {
+            unresponsive.retainAll(all());
+            unresponsive.add(current);
         }
     }
 
     /** Whether no coordinator responded to its latest connection attempt, since a leader was last found. */
-    boolean allSilent() {
-        return silent.containsAll(all());
+    boolean allUnresponsive() {
+        return unresponsive.containsAll(all());
     }
 
     /**
@@ -102,27 +102,27 @@ final class CoordinatorAddresses {
     boolean followRedirection(Reply reply) {
         next++;
         leader = NodeConfig.Endpoint.parseOrNull(reply.field("addr"));
-        return leader != null && ++followed <= FOLLOWED_MAX;
+        return leader != null && ++redirects <= REDIRECTS_MAX;
     }
 
     /** Describes a NOT_LEADER reply, for logs. */
     String describeRedirection(Reply reply) {
         NodeConfig.Endpoint named = NodeConfig.Endpoint.parseOrNull(reply.field("addr"));
         if (named == null) {
-            return "no coordinator leads, as far as " + asked
+            return "no coordinator leads, as far as " + current
                     + " knows; start the coordinators that are down";
         }
         String id = reply.field("node");
         String known = id == null ? "" : ", which leads";
-        return asked + " redirects this node to "
+        return current + " redirects this node to "
                 + (id == null ? "a coordinator" : "coordinator " + id)
                 + " at " + named
-                + (silent.contains(named) ? ", which does not answer; start it" : known);
+                + (unresponsive.contains(named) ? ", which does not answer; start it" : known);
     }
 
     /** Records that the current coordinator is the leader. */
-    void settled() {
-        followed = 0;
-        silent.clear();
+    void leaderFound() {
+        redirects = 0;
+        unresponsive.clear();
     }
 }

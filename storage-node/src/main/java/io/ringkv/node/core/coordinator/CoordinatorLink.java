@@ -38,11 +38,11 @@ import java.util.function.Supplier;
  */
 public final class CoordinatorLink {
     /** The state of this node in a heartbeat. */
-    public record Health(long writes, StoreDoubt doubt, boolean diskFull, byte[] behind) {}
+    public record Health(long writes, StoreDoubt doubt, boolean diskFull, byte[] laggingSlots) {}
 
     /** Receives the reply to a request. It is not called if the connection breaks first. */
-    public interface Answered {
-        void answered(long now, Reply reply);
+    public interface ReplyCallback {
+        void onReply(long now, Reply reply);
     }
 
     private final NodeConfig config;
@@ -50,32 +50,32 @@ public final class CoordinatorLink {
     private final ViewKeeper views;
     private final Supplier<Health> health;
     private final AgreedClock clock;
-    private final MovePace pace;
+    private final MovePace throttle;
     private final Journal journal;
-    private final RepeatedLogFilter said = new RepeatedLogFilter();
-    private String lastComplaint = "";
+    private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
+    private String lastProblem = "";
     private long connection = -1;
     private boolean registered;
     private long retryAt;
-    private long lastHeard;
+    private long lastReceivedAt;
     private long lastHeartbeat;
     private final ViewFeed feed;
     private final CoordinatorAddresses addresses;
     private final ActiveReport active = new ActiveReport();
-    private final Map<String, Answered> asked = new LinkedHashMap<>();
+    private final Map<String, ReplyCallback> callbacks = new LinkedHashMap<>();
     private long nextTag;
-    private Consumer<Boolean> whenAdmitted = doubtful -> {};
+    private Consumer<Boolean> whenAdmitted = suspect -> {};
     private Runnable whenRegistered = () -> {};
-    private final Map<Option, Supplier<String>> unreached = new EnumMap<>(Option.class);
+    private final Map<Option, Supplier<String>> unreachableNodes = new EnumMap<>(Option.class);
     private boolean admitted;
-    private boolean mayBeAdmitted;
+    private boolean registrationInFlight;
     private boolean leaving;
-    private boolean signedOff;
-    private boolean readsFormats;
+    private boolean unregistered;
+    private boolean coordinatorSupportsFormats;
     private LongSupplier writes = () -> 0;
-    private LongConsumer whenUsersHeard = version -> {};
+    private LongConsumer onUsersVersion = version -> {};
     private LongSupplier users = () -> 0;
-    private long toldWrites;
+    private long reportedWrites;
 
     public CoordinatorLink(
             NodeConfig config,
@@ -83,24 +83,24 @@ public final class CoordinatorLink {
             ViewKeeper views,
             Supplier<Health> health,
             AgreedClock clock,
-            MovePace pace,
+            MovePace throttle,
             Journal journal) {
         this.config = config;
         this.network = network;
         this.views = views;
         this.health = health;
         this.clock = clock;
-        this.pace = pace;
+        this.throttle = throttle;
         this.journal = journal;
         this.feed = new ViewFeed(views);
         this.addresses = new CoordinatorAddresses(config.coordinators(), views::durableView);
     }
 
     /** Logs why this node is not in its cluster. A lasting reason is logged once, even if it alternates with others. */
-    private void complain(long now, String why) {
-        lastComplaint = why;
-        if (said.shouldLog(now, why)) {
-            journal.event(why);
+    private void logProblem(long now, String reason) {
+        lastProblem = reason;
+        if (logFilter.shouldLog(now, reason)) {
+            journal.event(reason);
         }
     }
 
@@ -116,8 +116,8 @@ public final class CoordinatorLink {
      * Whether this incarnation has sent its registration and does not know the outcome. The cluster may have recorded
      * it while the disk has not. After a shutdown at that point, the disk would look like an old copy of itself.
      */
-    public boolean mayBeAdmitted() {
-        return mayBeAdmitted;
+    public boolean registrationInFlight() {
+        return registrationInFlight;
     }
 
     /** Returns all known addresses: the configured ones, which may belong to storage nodes, and those in the view. */
@@ -126,13 +126,13 @@ public final class CoordinatorLink {
     }
 
     /** Returns a coordinator, the leader if it is known; null if none is known. */
-    public NodeConfig.@Nullable Endpoint known() {
-        return addresses.forOthers(registered);
+    public NodeConfig.@Nullable Endpoint knownCoordinator() {
+        return addresses.forRedirect(registered);
     }
 
     /** Returns the human-readable reason why this node is not registered. */
-    public String absence() {
-        return lastComplaint.isEmpty() ? "this node is about to register again" : lastComplaint;
+    public String unregisteredReason() {
+        return lastProblem.isEmpty() ? "this node is about to register again" : lastProblem;
     }
 
     /**
@@ -153,8 +153,8 @@ public final class CoordinatorLink {
      *
      * @param ids returns comma-separated ids; empty for none
      */
-    public void tell(Option option, Supplier<String> ids) {
-        unreached.put(option, ids);
+    public void addHeartbeatOption(Option option, Supplier<String> ids) {
+        unreachableNodes.put(option, ids);
     }
 
     /**
@@ -170,8 +170,8 @@ public final class CoordinatorLink {
      *
      * @param enforced returns the version that this node enforces
      */
-    public void aboutUsers(LongConsumer heard, LongSupplier enforced) {
-        whenUsersHeard = heard;
+    public void trackUsersVersion(LongConsumer onVersion, LongSupplier enforced) {
+        onUsersVersion = onVersion;
         users = enforced;
     }
 
@@ -189,22 +189,22 @@ public final class CoordinatorLink {
     }
 
     public void connected(long now) {
-        lastHeard = now;
-        feed.begin();
-        mayBeAdmitted = !admitted;
+        lastReceivedAt = now;
+        feed.reset();
+        registrationInFlight = !admitted;
         network.request(
                 connection,
                 Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR)
                         .tag(Peers.HELLO_TAG)
                         .build());
-        ask(register(), this::registrationAnswered);
-        ask(Request.builder(Verb.SUBSCRIBE_VIEW), this::viewAnswered);
+        send(register(), this::onRegistrationReply);
+        send(Request.builder(Verb.SUBSCRIBE_VIEW), this::onViewReply);
     }
 
     /** Sends a request over the current connection. */
-    public void ask(Request.Builder request, Answered answered) {
+    public void send(Request.Builder request, ReplyCallback onReply) {
         String tag = "q" + nextTag++;
-        asked.put(tag, answered);
+        callbacks.put(tag, onReply);
         network.request(connection, request.tag(tag).build());
     }
 
@@ -214,12 +214,12 @@ public final class CoordinatorLink {
     }
 
     /** Returns a request builder with this node's id and incarnation. */
-    public Request.Builder fromThisStart(Verb verb) {
+    public Request.Builder fromThisIncarnation(Verb verb) {
         return fromThisNode(verb).option(Option.INCARNATION, config.incarnation());
     }
 
     private Request.Builder register() {
-        Request.Builder register = fromThisStart(Verb.REGISTER_NODE)
+        Request.Builder register = fromThisIncarnation(Verb.REGISTER_NODE)
                 .option(Option.PREVIOUS, config.previous())
                 .option(Option.DATA_ID, config.dataId())
                 .option(Option.STORE, config.health().name().toLowerCase(java.util.Locale.ROOT))
@@ -235,61 +235,61 @@ public final class CoordinatorLink {
     }
 
     public void reply(long now, Reply reply) {
-        lastHeard = now;
-        addresses.answered();
+        lastReceivedAt = now;
+        addresses.responded();
         if (reply.isError(ErrorCode.NOT_LEADER)) {
-            mayBeAdmitted = false;
-            follow(now, reply);
+            registrationInFlight = false;
+            followRedirect(now, reply);
             return;
         }
-        Answered answered = reply.tag() == null ? null : asked.remove(reply.tag());
-        if (answered != null) {
-            answered.answered(now, reply);
-        } else if (isFinal(reply)) {
-            refuse(now, reply.text());
+        ReplyCallback onReply = reply.tag() == null ? null : callbacks.remove(reply.tag());
+        if (onReply != null) {
+            onReply.onReply(now, reply);
+        } else if (isFatal(reply)) {
+            handleRejection(now, reply.text());
         }
     }
 
-    private void registrationAnswered(long now, Reply reply) {
-        mayBeAdmitted = reply.errorClass() == ErrorClass.UNKNOWN;
-        if (isFinal(reply)) {
-            refuse(now, reply.text());
+    private void onRegistrationReply(long now, Reply reply) {
+        registrationInFlight = reply.errorClass() == ErrorClass.UNKNOWN;
+        if (isFatal(reply)) {
+            handleRejection(now, reply.text());
             return;
         }
         if (reply.isOk()) {
             clock.onCoordinatorClock(now, reply.longField("clock", 0));
             registered = true;
             admitted = true;
-            readsFormats = reply.field("format") != null;
-            addresses.settled();
-            lastComplaint = "";
-            said.forget();
+            coordinatorSupportsFormats = reply.field("format") != null;
+            addresses.leaderFound();
+            lastProblem = "";
+            logFilter.forget();
             journal.event("registered with a coordinator as " + config.id());
             whenAdmitted.accept("doubtful".equals(reply.field("store")));
             views.registered(reply.longField("epoch", 0));
             lastHeartbeat = 0;
             whenRegistered.run();
         } else {
-            complain(now, "not registered: " + reply.text());
+            logProblem(now, "not registered: " + reply.text());
             drop(now);
         }
     }
 
-    private void heartbeatAnswered(long now, Reply reply) {
+    private void onHeartbeatReply(long now, Reply reply) {
         clock.onCoordinatorClock(now, reply.longField("clock", 0));
-        readsFormats = reply.field("format") != null;
+        coordinatorSupportsFormats = reply.field("format") != null;
         if (!reply.isOk()) {
             drop(now);
             return;
         }
-        pace.heard(reply);
-        whenUsersHeard.accept(reply.longField("users", 0));
+        throttle.heard(reply);
+        onUsersVersion.accept(reply.longField("users", 0));
         if (views.needsEpoch(reply.longField("epoch", 0))) {
-            ask(Request.builder(Verb.GET_VIEW), this::viewAnswered);
+            send(Request.builder(Verb.GET_VIEW), this::onViewReply);
         }
     }
 
-    private static boolean isFinal(Reply reply) {
+    private static boolean isFatal(Reply reply) {
         ErrorClass errorClass = reply.errorClass();
         return errorClass == ErrorClass.FATAL || errorClass == ErrorClass.AUTH;
     }
@@ -298,37 +298,37 @@ public final class CoordinatorLink {
      * Exits the process with the reason if this incarnation has not taken part in the cluster yet. Later, the fault is
      * the coordinator's, which may have lost its disk, and that must not stop a serving cluster.
      */
-    private void refuse(long now, String why) {
+    private void handleRejection(long now, String reason) {
         if (!views.accepting()) {
-            throw new RefusedByCluster(why);
+            throw new RefusedByCluster(reason);
         }
-        complain(now, "reads and writes go on without this coordinator: " + why);
+        logProblem(now, "reads and writes go on without this coordinator: " + reason);
         drop(now);
     }
 
     public void push(long now, Push push) {
-        lastHeard = now;
-        if (feed.continues(push)) {
-            refuseIf(now, feed.takeChange(push));
+        lastReceivedAt = now;
+        if (feed.isNextDelta(push)) {
+            handleRejectionIfAny(now, feed.applyDelta(push));
         } else {
-            ask(Request.builder(Verb.GET_VIEW), this::viewAnswered);
+            send(Request.builder(Verb.GET_VIEW), this::onViewReply);
         }
     }
 
-    private void viewAnswered(long now, Reply reply) {
-        refuseIf(now, feed.takeWhole(reply.block()));
+    private void onViewReply(long now, Reply reply) {
+        handleRejectionIfAny(now, feed.applyFull(reply.block()));
     }
 
-    private void refuseIf(long now, @Nullable String why) {
-        if (why != null) {
-            refuse(now, why);
+    private void handleRejectionIfAny(long now, @Nullable String reason) {
+        if (reason != null) {
+            handleRejection(now, reason);
         }
     }
 
     public void disconnected(long now) {
         addresses.failed();
-        if (addresses.allSilent()) {
-            complain(
+        if (addresses.allUnresponsive()) {
+            logProblem(
                     now,
                     "no coordinator answers at " + addresses.all()
                             + (views.view().isNone()
@@ -342,21 +342,21 @@ public final class CoordinatorLink {
         connection = -1;
         registered = false;
         active.disconnected();
-        asked.clear();
+        callbacks.clear();
         retryAt = nextTryAt;
     }
 
     /**
      * Disconnects from a coordinator that is not the leader, and connects to the one that it names or to the next one.
      */
-    private void follow(long now, Reply reply) {
+    private void followRedirect(long now, Reply reply) {
         boolean atOnce = addresses.followRedirection(reply);
         if (!atOnce) {
-            complain(now, "not registered yet: " + addresses.describeRedirection(reply));
+            logProblem(now, "not registered yet: " + addresses.describeRedirection(reply));
         }
-        long left = connection;
+        long oldConnection = connection;
         forgetConnection(atOnce ? now : now + config.timing().reconnectNanos());
-        network.close(left);
+        network.close(oldConnection);
         connect(now);
     }
 
@@ -369,12 +369,12 @@ public final class CoordinatorLink {
     public void tick(long now) {
         if (connection < 0) {
             connect(now);
-        } else if (now - lastHeard > config.timing().peerSilenceNanos()) {
+        } else if (now - lastReceivedAt > config.timing().peerSilenceNanos()) {
             drop(now);
         } else if (registered
-                && !signedOff
+                && !unregistered
                 && (now - lastHeartbeat >= config.timing().heartbeatNanos()
-                        || toldWrites == 0 && writes.getAsLong() > 0)) {
+                        || reportedWrites == 0 && writes.getAsLong() > 0)) {
             heartbeat(now);
         }
         reportActive();
@@ -392,15 +392,15 @@ public final class CoordinatorLink {
      * Unregisters this node, so that the cluster does not wait for it. No heartbeat may follow, because it would mark
      * the node UP again.
      */
-    public void signOff(Answered answered) {
-        signedOff = true;
-        ask(fromThisStart(Verb.UNREGISTER_NODE), answered);
+    public void unregister(ReplyCallback onReply) {
+        unregistered = true;
+        send(fromThisIncarnation(Verb.UNREGISTER_NODE), onReply);
     }
 
     private void connect(long now) {
         NodeConfig.Endpoint to = now >= retryAt ? addresses.next() : null;
         if (to != null) {
-            lastHeard = now;
+            lastReceivedAt = now;
             connection = network.connect(to.host(), to.port());
         }
     }
@@ -408,14 +408,14 @@ public final class CoordinatorLink {
     private void heartbeat(long now) {
         lastHeartbeat = now;
         Health state = health.get();
-        toldWrites = state.writes;
+        reportedWrites = state.writes;
         Request.Builder heartbeat = Request.builder(Verb.HEARTBEAT)
                 .option(Option.NODE, config.id())
                 .option(Option.INCARNATION, config.incarnation())
                 .option(Option.EPOCH, views.epoch())
                 .option(Option.WRITES, state.writes)
                 .option(Option.STORE, state.doubt.word());
-        if (readsFormats) {
+        if (coordinatorSupportsFormats) {
             // A coordinator of version 0.1.0 would refuse the options.
             heartbeat.option(Option.FORMAT, Formats.NEWEST);
             heartbeat.option(Option.CLUSTER_PORT, config.clusterPort());
@@ -424,23 +424,23 @@ public final class CoordinatorLink {
         if (leaving || state.diskFull) {
             heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");
         }
-        unreached.forEach((option, ids) -> {
+        unreachableNodes.forEach((option, ids) -> {
             String all = ids.get();
             if (!all.isEmpty()) {
                 heartbeat.option(option, all);
             }
         });
-        if (state.behind.length > 0) {
-            heartbeat.value(state.behind);
+        if (state.laggingSlots.length > 0) {
+            heartbeat.value(state.laggingSlots);
         }
-        ask(heartbeat, this::heartbeatAnswered);
+        send(heartbeat, this::onHeartbeatReply);
     }
 
     /** Reports the terms that became active since the last report. */
     public void reportActive() {
         byte[] terms = registered ? active.takeDue() : null;
         if (terms != null) {
-            ask(Request.builder(Verb.ACTIVE).value(terms), (now, reply) -> active.answered(reply));
+            send(Request.builder(Verb.ACTIVE).value(terms), (now, reply) -> active.onReply(reply));
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 public final class Pulse implements ClientActor {
     /** After this many replies without a known leader, the pulse tries another coordinator. */
-    private static final int IN_VAIN_MAX = 3;
+    private static final int LEADERLESS_REPLIES_MAX = 3;
 
     private final NodeConfig config;
     private final Network network;
@@ -31,9 +31,9 @@ public final class Pulse implements ClientActor {
     private boolean open;
     private final CoordinatorAddresses addresses;
     private long retryAt;
-    private long lastHeard;
+    private long lastReceivedAt;
     private long lastBeat;
-    private int inVain;
+    private int leaderlessReplies;
 
     /**
      * @param turnAgeNanos returns the time since the node's loop last finished a turn
@@ -56,7 +56,7 @@ public final class Pulse implements ClientActor {
     public void tick(long now) {
         if (connection < 0) {
             connect(now);
-        } else if (now - lastHeard > config.timing().peerSilenceNanos()) {
+        } else if (now - lastReceivedAt > config.timing().peerSilenceNanos()) {
             drop(now);
         } else if (open && now - lastBeat >= config.timing().heartbeatNanos()) {
             beat(now);
@@ -66,7 +66,7 @@ public final class Pulse implements ClientActor {
     private void connect(long now) {
         NodeConfig.Endpoint to = now >= retryAt ? addresses.next() : null;
         if (to != null) {
-            lastHeard = now;
+            lastReceivedAt = now;
             connection = network.connect(to.host(), to.port());
         }
     }
@@ -74,7 +74,7 @@ public final class Pulse implements ClientActor {
     @Override
     public void connected(long now, long opened) {
         open = true;
-        lastHeard = now;
+        lastReceivedAt = now;
         network.request(
                 connection, Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).build());
     }
@@ -96,22 +96,22 @@ public final class Pulse implements ClientActor {
         if (from != connection) {
             return;
         }
-        lastHeard = now;
+        lastReceivedAt = now;
         if (reply.isError(ErrorCode.NOT_LEADER)) {
             if (addresses.followRedirection(reply)) {
-                leave(now, now);
-            } else if (++inVain >= IN_VAIN_MAX) {
-                leave(now, now + config.timing().reconnectNanos());
+                reconnect(now, now);
+            } else if (++leaderlessReplies >= LEADERLESS_REPLIES_MAX) {
+                reconnect(now, now + config.timing().reconnectNanos());
             }
         } else if (reply.isOk()) {
-            addresses.settled();
+            addresses.leaderFound();
         }
     }
 
-    private void leave(long now, long nextTryAt) {
-        long left = connection;
+    private void reconnect(long now, long nextTryAt) {
+        long oldConnection = connection;
         forgetConnection(nextTryAt);
-        network.close(left);
+        network.close(oldConnection);
         connect(now);
     }
 
@@ -123,7 +123,7 @@ public final class Pulse implements ClientActor {
 
     private void forgetConnection(long nextTryAt) {
         open = false;
-        inVain = 0;
+        leaderlessReplies = 0;
         connection = -1;
         retryAt = nextTryAt;
     }

@@ -17,18 +17,18 @@ import java.util.Map;
  * here are forwarded to the coordinator.
  */
 public final class UserKeeper {
-    private static final long PATIENCE_NANOS = 4_000_000_000L;
-    private static final int OPEN_MAX = 100;
+    private static final long TIMEOUT_NANOS = 4_000_000_000L;
+    private static final int PENDING_MAX = 100;
 
     private record Change(long connection, long sequence, long deadline) {}
 
     private final Network network;
     private final NodeDisk disk;
     private final CoordinatorLink coordinator;
-    private final Map<Long, Change> open = new LinkedHashMap<>();
+    private final Map<Long, Change> pending = new LinkedHashMap<>();
     private Users users = Users.NONE;
-    private long fetched;
-    private long changes;
+    private long fetchedVersion;
+    private long lastChangeId;
 
     public UserKeeper(Network network, NodeDisk disk, CoordinatorLink coordinator) {
         this.network = network;
@@ -41,8 +41,8 @@ public final class UserKeeper {
     }
 
     /** Enforces the users that were on disk at startup; {@link Users#UNKNOWN} for a new disk. */
-    public void remember(Users saved) {
-        fetched = saved.version();
+    public void restore(Users saved) {
+        fetchedVersion = saved.version();
         enforce(saved);
         if (!saved.areKnown()) {
             // Must be saved before any view: a saved view without a users file means that the
@@ -57,8 +57,8 @@ public final class UserKeeper {
     }
 
     /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
-    public void heard(long version) {
-        if (version <= fetched) {
+    public void onVersion(long version) {
+        if (version <= fetchedVersion) {
             return;
         }
         if (version == Users.NONE.version()) {
@@ -66,7 +66,7 @@ public final class UserKeeper {
             save(Users.NONE);
             return;
         }
-        coordinator.ask(Request.builder(Verb.GET_USERS), (now, reply) -> {
+        coordinator.send(Request.builder(Verb.GET_USERS), (now, reply) -> {
             byte[] block = reply.block();
             if (block != null) {
                 save(Users.decode(block));
@@ -75,8 +75,8 @@ public final class UserKeeper {
     }
 
     private void save(Users received) {
-        if (received.version() > fetched) {
-            fetched = received.version();
+        if (received.version() > fetchedVersion) {
+            fetchedVersion = received.version();
             disk.saveUsers(received);
         }
     }
@@ -92,7 +92,7 @@ public final class UserKeeper {
 
     /** Forwards a client's change to the leading coordinator. */
     public void change(long now, long connection, long sequence, Request request) {
-        if (!coordinator.registered() || open.size() >= OPEN_MAX) {
+        if (!coordinator.registered() || pending.size() >= PENDING_MAX) {
             network.sendReply(
                     connection,
                     sequence,
@@ -102,10 +102,10 @@ public final class UserKeeper {
                                     + " changed. Try again soon"));
             return;
         }
-        long number = ++changes;
-        open.put(number, new Change(connection, sequence, now + PATIENCE_NANOS));
-        coordinator.ask(request.toBuilder(), (at, reply) -> {
-            Change change = open.remove(number);
+        long number = ++lastChangeId;
+        pending.put(number, new Change(connection, sequence, now + TIMEOUT_NANOS));
+        coordinator.send(request.toBuilder(), (at, reply) -> {
+            Change change = pending.remove(number);
             if (change != null) {
                 network.sendReply(change.connection, change.sequence, reply.withTag(null));
             }
@@ -113,16 +113,16 @@ public final class UserKeeper {
     }
 
     public void tick(long now) {
-        open.values().removeIf(change -> {
+        pending.values().removeIf(change -> {
             boolean late = change.deadline <= now;
             if (late) {
-                network.sendReply(change.connection, change.sequence, unanswered());
+                network.sendReply(change.connection, change.sequence, timeoutError());
             }
             return late;
         });
     }
 
-    private static Reply unanswered() {
+    private static Reply timeoutError() {
         return Reply.error(
                 ErrorCode.TIMEOUT,
                 "the coordinator did not answer in time, so the users may have been changed. See"

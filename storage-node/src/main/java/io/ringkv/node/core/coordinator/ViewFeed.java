@@ -20,7 +20,7 @@ final class ViewFeed {
     }
 
     /** Resets the state for a new connection. */
-    void begin() {
+    void reset() {
         newest = View.none();
     }
 
@@ -29,27 +29,27 @@ final class ViewFeed {
      * coordinator must be rejected; otherwise null.
      */
     @Nullable
-    String takeWhole(byte @Nullable [] block) {
-        return block == null || block.length == 0 ? null : take(ViewCodec.decode(block));
+    String applyFull(byte @Nullable [] block) {
+        return block == null || block.length == 0 ? null : apply(ViewCodec.decode(block));
     }
 
     /** Whether the push is a delta against the last view of this connection. */
-    boolean continues(Push push) {
+    boolean isNextDelta(Push push) {
         return push.block() != null && push.longField("base", -1) == newest.epoch();
     }
 
     /**
-     * Applies a delta, for which {@link #continues} must be true. Returns the reason if this coordinator must be
+     * Applies a delta, for which {@link #isNextDelta} must be true. Returns the reason if this coordinator must be
      * rejected; otherwise null.
      */
     @Nullable
-    String takeChange(Push push) {
+    String applyDelta(Push push) {
         byte[] block = push.block();
-        return block == null ? null : take(ViewCodec.decodeChange(newest, block));
+        return block == null ? null : apply(ViewCodec.decodeChange(newest, block));
     }
 
     /** Returns the reason if this coordinator must be rejected; otherwise null. */
-    private @Nullable String take(View view) {
+    private @Nullable String apply(View view) {
         newest = view;
         if (views.isForeign(view)) {
             return "this data directory belongs to cluster " + views.clusterId()

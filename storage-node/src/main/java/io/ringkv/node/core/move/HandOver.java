@@ -148,9 +148,9 @@ public final class HandOver implements Yielding.Reason {
                 .append(heir)
                 .append(' ')
                 .append(SlotSet.of(slots)));
-        coordinator.ask(
+        coordinator.send(
                 coordinator
-                        .fromThisStart(Verb.HAND_OVER)
+                        .fromThisIncarnation(Verb.HAND_OVER)
                         .value(lines.toString().getBytes(StandardCharsets.UTF_8)),
                 yielding::answered);
     }

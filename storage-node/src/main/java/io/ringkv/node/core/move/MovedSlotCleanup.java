@@ -76,7 +76,7 @@ public final class MovedSlotCleanup {
             if (left.isEmpty()) {
                 noneAtEpoch = views.epoch();
             } else {
-                coordinator.ask(
+                coordinator.send(
                         coordinator
                                 .fromThisNode(Verb.RELEASE)
                                 .option(Option.DATA_ID, self.dataId())

@@ -148,7 +148,7 @@ public final class Promotion implements Yielding.Reason {
     public void ask(List<PrimaryRole> ready) {
         SlotTerms terms = new SlotTerms();
         ready.forEach(role -> terms.add(role.slot().number(), role.term()));
-        coordinator.ask(
-                coordinator.fromThisStart(Verb.PROMOTE).value(terms.encode()), yielding::answered);
+        coordinator.send(
+                coordinator.fromThisIncarnation(Verb.PROMOTE).value(terms.encode()), yielding::answered);
     }
 }

@@ -29,7 +29,7 @@ public final class SizeReport {
         } else if (now >= dueAt) {
             dueAt = now + EVERY_NANOS;
             byte[] sizes = SlotSizes.encode(sizes());
-            coordinator.ask(
+            coordinator.send(
                     coordinator.fromThisNode(Verb.SLOT_SIZES).value(sizes), (at, reply) -> {});
         }
     }

@@ -65,18 +65,18 @@ class CoordinatorAddressesTest {
             assertThat(addresses.next()).isEqualTo(new NodeConfig.Endpoint("::1", 77));
         }
         assertThat(addresses.followRedirection(named)).isFalse();
-        addresses.settled();
+        addresses.leaderFound();
         assertThat(addresses.followRedirection(named)).isTrue();
     }
 
     @Test
     void others_are_told_of_the_leader_or_of_one_after_the_other() {
-        assertThat(String.valueOf(addresses.forOthers(false))).isEqualTo("c1:5000");
+        assertThat(String.valueOf(addresses.forRedirect(false))).isEqualTo("c1:5000");
         viewNames("c3", "c4");
-        assertThat(String.valueOf(addresses.forOthers(false))).isEqualTo("c4:5000");
-        assertThat(String.valueOf(addresses.forOthers(false))).isEqualTo("c3:5000");
+        assertThat(String.valueOf(addresses.forRedirect(false))).isEqualTo("c4:5000");
+        assertThat(String.valueOf(addresses.forRedirect(false))).isEqualTo("c3:5000");
         assertThat(next()).isEqualTo("c1:5000");
-        assertThat(String.valueOf(addresses.forOthers(true))).isEqualTo("c1:5000");
+        assertThat(String.valueOf(addresses.forRedirect(true))).isEqualTo("c1:5000");
     }
 
     private void inVain() {
@@ -87,27 +87,27 @@ class CoordinatorAddressesTest {
     @Test
     void all_are_in_vain_once_each_was_asked_and_did_not_answer() {
         inVain();
-        assertThat(addresses.allSilent()).isFalse();
+        assertThat(addresses.allUnresponsive()).isFalse();
         inVain();
-        assertThat(addresses.allSilent()).isTrue();
+        assertThat(addresses.allUnresponsive()).isTrue();
         addresses.next();
-        addresses.answered();
-        assertThat(addresses.allSilent()).isFalse();
+        addresses.responded();
+        assertThat(addresses.allUnresponsive()).isFalse();
         addresses.failed();
-        assertThat(addresses.allSilent()).as("it has answered, and may again").isFalse();
+        assertThat(addresses.allUnresponsive()).as("it has answered, and may again").isFalse();
     }
 
     @Test
     void who_did_not_answer_before_one_led_is_asked_again_before_all_are_in_vain() {
         inVain();
         addresses.next();
-        addresses.answered();
-        addresses.settled();
+        addresses.responded();
+        addresses.leaderFound();
         addresses.failed();
         inVain();
-        assertThat(addresses.allSilent()).isFalse();
+        assertThat(addresses.allUnresponsive()).isFalse();
         inVain();
-        assertThat(addresses.allSilent()).isTrue();
+        assertThat(addresses.allUnresponsive()).isTrue();
     }
 
     @Test
