@@ -21,7 +21,7 @@ class CoordinatorAddressesTest {
             List.of(new NodeConfig.Endpoint("c1", 5000), new NodeConfig.Endpoint("c2", 5000)),
             () -> view);
 
-    private void viewNames(String... hosts) {
+    private void viewWithCoordinators(String... hosts) {
         List<Coordinator> coordinators = List.of(hosts).stream()
                 .map(host -> new Coordinator(host, host, 5000))
                 .toList();
@@ -33,7 +33,7 @@ class CoordinatorAddressesTest {
     }
 
     @Test
-    void one_after_the_other_is_asked() {
+    void addresses_are_tried_round_robin() {
         assertThat(next()).isEqualTo("c1:5000");
         addresses.failed();
         assertThat(next()).isEqualTo("c2:5000");
@@ -42,13 +42,13 @@ class CoordinatorAddressesTest {
     }
 
     @Test
-    void those_that_the_view_names_are_asked_behind_those_that_were_configured() {
-        viewNames("c2", "c3");
+    void addresses_from_the_view_are_tried_after_the_configured_ones() {
+        viewWithCoordinators("c2", "c3");
         assertThat(addresses.all().toString()).isEqualTo("[c1:5000, c2:5000, c3:5000]");
     }
 
     @Test
-    void the_leader_that_is_named_is_asked_at_once_and_only_then() {
+    void a_redirect_target_is_tried_at_once_and_only_once() {
         assertThat(addresses.followRedirection(NOBODY_LEADS.with("addr", "h9:77")))
                 .isTrue();
         assertThat(next()).isEqualTo("h9:77");
@@ -57,38 +57,38 @@ class CoordinatorAddressesTest {
     }
 
     @Test
-    void without_a_name_or_sent_to_and_fro_it_takes_its_time() {
+    void it_backs_off_without_a_redirect_target_or_in_a_redirect_loop() {
         assertThat(addresses.followRedirection(NOBODY_LEADS)).isFalse();
-        Reply named = NOBODY_LEADS.with("addr", "[::1]:77");
+        Reply redirect = NOBODY_LEADS.with("addr", "[::1]:77");
         for (int i = 0; i < 3; i++) {
-            assertThat(addresses.followRedirection(named)).isTrue();
+            assertThat(addresses.followRedirection(redirect)).isTrue();
             assertThat(addresses.next()).isEqualTo(new NodeConfig.Endpoint("::1", 77));
         }
-        assertThat(addresses.followRedirection(named)).isFalse();
+        assertThat(addresses.followRedirection(redirect)).isFalse();
         addresses.leaderFound();
-        assertThat(addresses.followRedirection(named)).isTrue();
+        assertThat(addresses.followRedirection(redirect)).isTrue();
     }
 
     @Test
-    void others_are_told_of_the_leader_or_of_one_after_the_other() {
+    void other_nodes_are_referred_to_the_leader_or_round_robin() {
         assertThat(String.valueOf(addresses.forRedirect(false))).isEqualTo("c1:5000");
-        viewNames("c3", "c4");
+        viewWithCoordinators("c3", "c4");
         assertThat(String.valueOf(addresses.forRedirect(false))).isEqualTo("c4:5000");
         assertThat(String.valueOf(addresses.forRedirect(false))).isEqualTo("c3:5000");
         assertThat(next()).isEqualTo("c1:5000");
         assertThat(String.valueOf(addresses.forRedirect(true))).isEqualTo("c1:5000");
     }
 
-    private void inVain() {
+    private void failAttempt() {
         addresses.next();
         addresses.failed();
     }
 
     @Test
-    void all_are_in_vain_once_each_was_asked_and_did_not_answer() {
-        inVain();
+    void all_are_silent_once_each_was_tried_without_a_reply() {
+        failAttempt();
         assertThat(addresses.allUnresponsive()).isFalse();
-        inVain();
+        failAttempt();
         assertThat(addresses.allUnresponsive()).isTrue();
         addresses.next();
         addresses.responded();
@@ -98,38 +98,38 @@ class CoordinatorAddressesTest {
     }
 
     @Test
-    void who_did_not_answer_before_one_led_is_asked_again_before_all_are_in_vain() {
-        inVain();
+    void earlier_failures_are_forgotten_once_a_leader_was_found() {
+        failAttempt();
         addresses.next();
         addresses.responded();
         addresses.leaderFound();
         addresses.failed();
-        inVain();
+        failAttempt();
         assertThat(addresses.allUnresponsive()).isFalse();
-        inVain();
+        failAttempt();
         assertThat(addresses.allUnresponsive()).isTrue();
     }
 
     @Test
-    void people_are_told_where_a_node_is_sent_and_that_nobody_answers_there() {
-        Reply named = NOBODY_LEADS.with("node", "c3").with("addr", "h3:5000");
+    void a_redirect_is_described_with_its_target_and_whether_that_responds() {
+        Reply redirect = NOBODY_LEADS.with("node", "c3").with("addr", "h3:5000");
         addresses.next();
         assertThat(addresses.describeRedirection(NOBODY_LEADS))
                 .isEqualTo("no coordinator leads, as far as c1:5000 knows;"
                         + " start the coordinators that are down");
         assertThat(addresses.describeRedirection(NOBODY_LEADS.with("addr", "h3:5000")))
                 .isEqualTo("c1:5000 redirects this node to a coordinator at h3:5000");
-        assertThat(addresses.describeRedirection(named))
+        assertThat(addresses.describeRedirection(redirect))
                 .isEqualTo("c1:5000 redirects this node to coordinator c3 at h3:5000, which leads");
-        addresses.followRedirection(named);
-        inVain();
+        addresses.followRedirection(redirect);
+        failAttempt();
         addresses.next();
-        assertThat(addresses.describeRedirection(named))
+        assertThat(addresses.describeRedirection(redirect))
                 .endsWith("c3 at h3:5000, which does not answer; start it");
     }
 
     @Test
-    void what_is_no_address_is_not_asked() {
+    void a_malformed_redirect_address_is_ignored() {
         assertThat(addresses.followRedirection(NOBODY_LEADS.with("addr", "nonsense")))
                 .isFalse();
         assertThat(addresses.followRedirection(NOBODY_LEADS.with("addr", ":5000")))

@@ -21,20 +21,20 @@ import java.util.List;
 
 /** A node that knows one coordinator, which may or may not be the leader. */
 class CoordinatorLinkTest {
-    private static final Reply SENT_ON = Reply.error(
+    private static final Reply REDIRECT = Reply.error(
                     ErrorCode.NOT_LEADER, "c2 leads; nothing was changed. Ask that one")
             .with("addr", "c2:5000");
 
     private final ScriptedNode node = new ScriptedNode();
 
-    private long connects(String address) {
+    private long connectCount(String address) {
         return node.network.connects().values().stream().filter(address::equals).count();
     }
 
     @Test
-    void a_node_that_is_sent_on_registers_with_the_leader_at_once() {
+    void a_redirected_node_registers_with_the_leader_at_once() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
-        node.coordinatorReplies(node.toCoordinator(Verb.REGISTER_NODE), SENT_ON);
+        node.coordinatorReplies(node.toCoordinator(Verb.REGISTER_NODE), REDIRECT);
         long leader = node.network.openedTo("c2:5000");
         assertThat(node.network.closed()).contains(node.coordinator());
         node.turn(() -> node.core.connected(node.now(), leader));
@@ -44,27 +44,27 @@ class CoordinatorLinkTest {
     }
 
     @Test
-    void a_leader_that_is_deposed_sends_its_nodes_on_with_their_next_heartbeat() {
+    void a_deposed_leader_redirects_its_nodes_at_their_next_heartbeat() {
         node.register(7);
         node.seconds(0.6);
-        node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), SENT_ON);
-        assertThat(connects("c2:5000")).isEqualTo(1);
+        node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), REDIRECT);
+        assertThat(connectCount("c2:5000")).isEqualTo(1);
     }
 
     @Test
-    void whatever_is_asked_of_who_does_not_lead_is_asked_again_of_the_leader() {
+    void a_not_leader_error_without_a_target_reconnects_after_a_delay() {
         node.register(7);
         node.seconds(0.6);
         node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT),
                 Reply.error(ErrorCode.NOT_LEADER, "nobody leads"));
-        assertThat(connects("coordinator:5000")).isEqualTo(1);
+        assertThat(connectCount("coordinator:5000")).isEqualTo(1);
         node.seconds(0.2);
-        assertThat(connects("coordinator:5000")).isEqualTo(2);
+        assertThat(connectCount("coordinator:5000")).isEqualTo(2);
     }
 
     @Test
-    void coordinators_that_send_a_node_to_and_fro_are_asked_at_a_bounded_pace() {
+    void a_redirect_loop_is_rate_limited() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
         for (int i = 0; i < 300; i++) {
             long newest = node.network.opened();
@@ -72,18 +72,18 @@ class CoordinatorLinkTest {
             node.network.requestsOn(newest).stream()
                     .filter(request -> request.verb() == Verb.REGISTER_NODE)
                     .forEach(request -> node.turn(() ->
-                            node.core.reply(node.now(), newest, SENT_ON.withTag(request.tag()))));
+                            node.core.reply(node.now(), newest, REDIRECT.withTag(request.tag()))));
             node.seconds(0.01);
         }
         assertThat(node.network.connects().size()).isBetween(10, 40);
     }
 
     /** The coordinator that the node tried last replies to its registration. */
-    private void refuses(ScriptedNode asking, Reply refusal) {
-        long newest = asking.network.opened();
-        asking.turn(() -> asking.core.connected(asking.now(), newest));
-        Request register = asking.network.requestsOn(newest).get(1);
-        asking.turn(() -> asking.core.reply(asking.now(), newest, refusal.withTag(register.tag())));
+    private void replyToRegistration(ScriptedNode subject, Reply refusal) {
+        long newest = subject.network.opened();
+        subject.turn(() -> subject.core.connected(subject.now(), newest));
+        Request register = subject.network.requestsOn(newest).get(1);
+        subject.turn(() -> subject.core.reply(subject.now(), newest, refusal.withTag(register.tag())));
     }
 
     private static ScriptedNode ofTwoCoordinators() {
@@ -91,34 +91,34 @@ class CoordinatorLinkTest {
     }
 
     @Test
-    void that_no_coordinator_answers_is_said_once_all_were_asked() {
-        ScriptedNode asking = ofTwoCoordinators();
-        asking.disconnect(asking.network.opened());
-        asking.seconds(1);
-        assertThat(asking.journal).isEmpty();
-        asking.disconnect(asking.network.opened());
-        assertThat(asking.journal).hasSize(1);
-        assertThat(asking.journal.get(0))
+    void unreachable_coordinators_are_logged_once_all_were_tried() {
+        ScriptedNode subject = ofTwoCoordinators();
+        subject.disconnect(subject.network.opened());
+        subject.seconds(1);
+        assertThat(subject.journal).isEmpty();
+        subject.disconnect(subject.network.opened());
+        assertThat(subject.journal).hasSize(1);
+        assertThat(subject.journal.get(0))
                 .startsWith("no coordinator answers at [c1:5000, c2:5000]");
     }
 
     @Test
-    void a_coordinator_that_goes_is_no_news_while_another_one_may_answer() {
-        ScriptedNode asking = ofTwoCoordinators();
-        refuses(asking, Reply.ok().with("epoch", 0));
-        asking.disconnect(asking.network.opened());
-        asking.seconds(1);
-        assertThat(asking.journal).containsExactly("registered with a coordinator as n1");
+    void a_lost_coordinator_is_not_logged_while_another_may_respond() {
+        ScriptedNode subject = ofTwoCoordinators();
+        replyToRegistration(subject, Reply.ok().with("epoch", 0));
+        subject.disconnect(subject.network.opened());
+        subject.seconds(1);
+        assertThat(subject.journal).containsExactly("registered with a coordinator as n1");
     }
 
     @Test
-    void refusals_that_take_turns_are_told_once_each() {
-        ScriptedNode asking = ofTwoCoordinators();
+    void alternating_refusals_are_logged_once_each() {
+        ScriptedNode subject = ofTwoCoordinators();
         for (int i = 0; i < 20; i++) {
-            refuses(asking, Reply.error(ErrorCode.STARTING, i % 2 == 0 ? "first" : "second"));
-            asking.seconds(0.5);
+            replyToRegistration(subject, Reply.error(ErrorCode.STARTING, i % 2 == 0 ? "first" : "second"));
+            subject.seconds(0.5);
         }
-        assertThat(asking.journal)
+        assertThat(subject.journal)
                 .containsExactly("not registered: first", "not registered: second");
     }
 
@@ -130,13 +130,13 @@ class CoordinatorLinkTest {
     }
 
     @Test
-    void where_a_node_is_sent_to_and_fro_its_status_says_so_in_words_for_people() {
+    void the_status_explains_a_redirect_loop() {
         node.register(7);
         node.push(formed());
         node.disconnect(node.coordinator());
         node.seconds(0.5);
         for (int i = 0; i < 4; i++) {
-            refuses(node, SENT_ON.with("node", "c2"));
+            replyToRegistration(node, REDIRECT.with("node", "c2"));
         }
         Reply status = node.send(1, Request.of(Verb.STATUS));
         assertThat(status.items().toString())
@@ -147,7 +147,7 @@ class CoordinatorLinkTest {
 
     @Test
     void before_it_has_joined_its_status_says_what_it_waits_for() {
-        refuses(node, Reply.error(ErrorCode.STARTING, "nobody leads"));
+        replyToRegistration(node, Reply.error(ErrorCode.STARTING, "nobody leads"));
         Reply status = node.send(1, Request.of(Verb.STATUS));
         assertThat(status.field("health")).isEqualTo("UNAVAILABLE");
         assertThat(status.items().toString())
@@ -156,7 +156,7 @@ class CoordinatorLinkTest {
     }
 
     /** The HELLO that a node sends to an address where it expects a coordinator. */
-    private static Request seeking() {
+    private static Request helloToCoordinator() {
         return Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
                 .option(Option.NODE, "n9")
@@ -168,13 +168,13 @@ class CoordinatorLinkTest {
     }
 
     @Test
-    void a_node_that_takes_this_one_for_a_coordinator_is_sent_on_to_one() {
+    void a_node_that_mistakes_this_node_for_a_coordinator_is_redirected() {
         node.turn(() -> node.core.accepted(node.now(), 909, true));
-        Reply first = node.send(909, seeking());
+        Reply first = node.send(909, helloToCoordinator());
         assertThat(first.errorCode()).isEqualTo("NOT_LEADER");
         assertThat(first.field("addr")).isEqualTo("coordinator:5000");
         node.register(7);
-        assertThat(node.send(909, seeking()).field("addr")).isEqualTo("coordinator:5000");
+        assertThat(node.send(909, helloToCoordinator()).field("addr")).isEqualTo("coordinator:5000");
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
                 .option(Option.NODE, "n9")

@@ -31,7 +31,7 @@ class PulseTest {
             () -> 3 * SECOND / 2,
             () -> view);
 
-    private List<Request> beats() {
+    private List<Request> heartbeats() {
         return network.requestsOn(network.opened()).stream()
                 .filter(request -> request.verb() == Verb.HEARTBEAT)
                 .toList();
@@ -52,15 +52,15 @@ class PulseTest {
     }
 
     @Test
-    void beats_twice_a_second_and_says_how_long_the_loop_stands_still() {
+    void beats_twice_a_second_and_reports_how_long_the_event_loop_is_stalled() {
         connected(SECOND);
         for (int tick = 0; tick < 200; tick++) {
             pulse.tick(SECOND + tick * SECOND / 100);
             pulse.reply(SECOND + tick * SECOND / 100, network.opened(), Reply.ok());
         }
-        assertThat(beats()).hasSize(4);
-        assertThat(beats().get(0).option(Option.TURN_AGE)).isEqualTo("1500ms");
-        assertThat(beats().get(0).longOption(Option.INCARNATION, 0)).isEqualTo(1);
+        assertThat(heartbeats()).hasSize(4);
+        assertThat(heartbeats().get(0).option(Option.TURN_AGE)).isEqualTo("1500ms");
+        assertThat(heartbeats().get(0).longOption(Option.INCARNATION, 0)).isEqualTo(1);
     }
 
     @Test
@@ -77,18 +77,18 @@ class PulseTest {
     }
 
     @Test
-    void goes_at_once_where_a_coordinator_says_that_the_leader_is() {
+    void follows_a_redirect_to_the_leader_at_once() {
         connected(0);
         Reply redirect = Reply.error(ErrorCode.NOT_LEADER, "c2 leads").with("addr", "c2:5000");
         pulse.reply(SECOND, network.opened(), redirect);
         assertThat(network.connects()).containsValue("c2:5000");
         pulse.connected(SECOND, network.opened());
         pulse.tick(2 * SECOND);
-        assertThat(beats()).hasSize(1);
+        assertThat(heartbeats()).hasSize(1);
     }
 
     @Test
-    void knows_the_coordinators_of_today_when_those_of_its_start_are_gone() {
+    void uses_the_coordinators_of_the_view_when_the_configured_ones_are_gone() {
         connected(0);
         View known = TestViews.view(5, 5, "n1", "n1");
         view = new View(

@@ -40,7 +40,7 @@ class ViewFeedTest {
     }
 
     @Test
-    void where_one_is_missing_the_whole_view_is_asked_for() {
+    void a_missing_change_triggers_a_fetch_of_the_full_view() {
         node.register(FIRST);
         pushed(change(SECOND, THIRD));
         assertThat(node.core.epoch()).isEqualTo(5);
@@ -53,7 +53,7 @@ class ViewFeedTest {
 
     /** It may arrive before the reply to the registration, so its log message must contain the advice itself. */
     @Test
-    void the_view_of_another_cluster_is_not_taken_and_the_node_says_what_to_do() {
+    void the_view_of_another_cluster_is_rejected_with_advice_in_the_log() {
         node.register(FIRST);
         View foreign =
                 new View("another", "", 9, 3, 100, FIRST.members(), FIRST.shares(), EpochGaps.NONE);
