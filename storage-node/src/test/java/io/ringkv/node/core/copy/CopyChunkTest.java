@@ -36,7 +36,7 @@ class CopyChunkTest {
                     new StoredKey(KEY, EMPTY, List.of())));
 
     @Test
-    void a_piece_comes_back_as_it_was() {
+    void a_chunk_survives_a_round_trip() {
         CopyChunk decoded = CopyChunk.decode(CHUNK.encode());
         assertThat(decoded).usingRecursiveComparison().isEqualTo(CHUNK);
         assertThat(decoded.first()).isFalse();
@@ -44,7 +44,7 @@ class CopyChunkTest {
     }
 
     @Test
-    void the_ends_of_a_slot_are_no_keys() {
+    void null_bounds_mark_the_first_and_the_last_chunk() {
         CopyChunk decoded = CopyChunk.decode(
                 new CopyChunk(false, 0, 0, SlotMarks.NONE, null, null, List.of()).encode());
         assertThat(decoded.first()).isTrue();
@@ -52,7 +52,7 @@ class CopyChunkTest {
     }
 
     @Test
-    void a_piece_that_is_cut_short_is_refused() {
+    void a_truncated_chunk_is_rejected() {
         byte[] whole = CHUNK.encode();
         int secondKeyAt = whole.length - CopyChunk.bytes(CHUNK.keys().get(1));
         int firstKeyAt = secondKeyAt - CopyChunk.bytes(CHUNK.keys().get(0));
@@ -67,7 +67,7 @@ class CopyChunkTest {
     }
 
     @Test
-    void reports_of_slots_come_back_as_they_were() {
+    void slot_reports_survive_a_round_trip() {
         List<SlotReport> reports = List.of(
                 new SlotReport(0, 1, 2, false, true, 3),
                 new SlotReport(16383, 9, 8, true, false, -7));
@@ -75,7 +75,7 @@ class CopyChunkTest {
     }
 
     @Test
-    void the_same_content_is_known_by_its_digest_but_never_in_the_middle_of_a_copy() {
+    void equal_digests_mean_equal_content_except_during_a_transfer() {
         SlotReport one = new SlotReport(1, 5, 10, false, false, 100);
         assertThat(one.sameContentAs(new SlotReport(1, 5, 10, false, false, 999)))
                 .isFalse();

@@ -13,42 +13,42 @@ class HeadroomTest {
     private long now;
 
     /** Ticks for ten seconds, with every tenth tick delayed by this much. */
-    private void late(long nanos, boolean used) {
+    private void tickWithDelay(long nanos, boolean movesActive) {
         for (int i = 1; i <= 250; i++) {
             now += Actor.TICK_PERIOD_NANOS + (i % 10 == 0 ? nanos : 0);
             headroom.tick(now);
-            if (used) {
+            if (movesActive) {
                 headroom.noteUse();
             }
         }
     }
 
     @Test
-    void while_ticks_come_in_time_it_grows_to_its_most() {
-        late(MS, true);
+    void the_rate_grows_to_its_maximum_while_ticks_are_on_time() {
+        tickWithDelay(MS, true);
         assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MAX);
     }
 
     @Test
-    void ticks_that_moves_make_late_leave_the_least() {
-        late(MS, false);
-        late(8 * MS, true);
+    void ticks_delayed_by_moves_reduce_the_rate_to_its_minimum() {
+        tickWithDelay(MS, false);
+        tickWithDelay(8 * MS, true);
         assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MIN);
     }
 
     @Test
-    void what_is_late_without_moves_is_usual_and_does_not_stop_them() {
-        late(12 * MS, false);
-        late(13 * MS, true);
+    void a_delay_without_moves_is_the_baseline_and_does_not_throttle_them() {
+        tickWithDelay(12 * MS, false);
+        tickWithDelay(13 * MS, true);
         assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MAX);
-        late(16 * MS, true);
+        tickWithDelay(16 * MS, true);
         assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MIN);
     }
 
     @Test
-    void what_clients_would_notice_is_never_usual() {
-        late(60 * MS, false);
-        late(40 * MS, true);
+    void a_delay_that_clients_would_notice_is_never_the_baseline() {
+        tickWithDelay(60 * MS, false);
+        tickWithDelay(40 * MS, true);
         assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MIN);
     }
 }

@@ -12,119 +12,119 @@ import java.util.stream.LongStream;
 class MovePaceTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final MovePace pace = new MovePace(new SplittableRandom(1));
+    private final MovePace limiter = new MovePace(new SplittableRandom(1));
 
-    private void told(String moves, long throttle) {
-        pace.heard(Reply.ok().with("moves", moves).with("throttle", throttle));
+    private void configure(String moves, long throttle) {
+        limiter.heard(Reply.ok().with("moves", moves).with("throttle", throttle));
     }
 
     /** Returns the bytes sent in this many seconds, in chunks of this size. */
-    private long sentIn(int seconds, int piece) {
+    private long sentIn(int seconds, int chunkBytes) {
         long sent = 0;
         for (int i = 0; i < seconds * 100; i++) {
-            while (pace.allows(i * SECOND / 100) && sent < 1_000_000) {
-                pace.sent(piece, true);
-                sent += piece;
+            while (limiter.allows(i * SECOND / 100) && sent < 1_000_000) {
+                limiter.sent(chunkBytes, true);
+                sent += chunkBytes;
             }
         }
         return sent;
     }
 
     @Test
-    void without_a_throttle_everything_goes_at_once() {
-        assertThat(pace.allows(0)).isTrue();
-        told("running", 0);
+    void without_a_throttle_everything_is_sent_at_once() {
+        assertThat(limiter.allows(0)).isTrue();
+        configure("running", 0);
         assertThat(sentIn(1, 1_000)).isEqualTo(1_000_000);
     }
 
     @Test
-    void as_many_bytes_go_in_a_second_as_it_is_told() {
-        told("running", 10_000);
+    void the_configured_bytes_per_second_are_sent() {
+        configure("running", 10_000);
         assertThat(sentIn(20, 700)).isBetween(190_000L, 210_000L);
     }
 
     @Test
-    void a_piece_that_is_larger_than_a_second_is_paid_for_afterwards() {
-        told("running", 1_000);
+    void a_chunk_larger_than_the_budget_of_a_second_is_paid_for_afterwards() {
+        configure("running", 1_000);
         assertThat(sentIn(60, 10_000)).isBetween(50_000L, 70_000L);
     }
 
     @Test
-    void what_went_at_another_pace_is_not_paid_for() {
-        told("running", 0);
+    void debt_from_another_rate_is_not_carried_over() {
+        configure("running", 0);
         sentIn(1, 1_000_000);
-        told("running", 1_000);
+        configure("running", 1_000);
         assertThat(sentIn(10, 100)).isBetween(9_000L, 11_000L);
-        pace.sent(1_000_000, true);
-        told("running", 10_000);
-        assertThat(pace.allows(60 * SECOND)).isTrue();
+        limiter.sent(1_000_000, true);
+        configure("running", 10_000);
+        assertThat(limiter.allows(60 * SECOND)).isTrue();
     }
 
-    private void serve(int aSecond) {
-        serve(aSecond, SECOND / 25);
+    private void serve(int opsPerSecond) {
+        serve(opsPerSecond, SECOND / 25);
     }
 
     /** Serves client requests at this rate for ten seconds. */
-    private void serve(int aSecond, long tick) {
+    private void serve(int opsPerSecond, long tick) {
         for (long now = 0; now < 10 * SECOND; now += tick) {
-            pace.tick(now, now * aSecond / SECOND);
+            limiter.tick(now, now * opsPerSecond / SECOND);
         }
     }
 
     @Test
-    void while_clients_are_served_small_slots_go_a_hundred_times_a_second() {
-        told("running", 0);
+    void while_clients_are_served_a_hundred_small_slots_move_per_second() {
+        configure("running", 0);
         serve(1_000);
-        assertThat(pace.part(1_000)).as("for three seconds").isEqualTo(384);
+        assertThat(limiter.part(1_000)).as("for three seconds").isEqualTo(384);
         assertThat(sentIn(10, 100) / 100).isBetween(1_000L, 1_700L);
     }
 
     @Test
-    void where_ticks_come_late_only_a_few_go() {
-        told("running", 0);
+    void when_ticks_are_late_only_a_few_slots_move() {
+        configure("running", 0);
         serve(1_000, SECOND / 10);
-        assertThat(pace.part(1_000)).isEqualTo(48);
+        assertThat(limiter.part(1_000)).isEqualTo(48);
         assertThat(sentIn(10, 100) / 100).isBetween(140L, 190L);
     }
 
     @Test
-    void a_tick_that_was_late_halves_the_pace() {
-        told("running", 0);
+    void a_late_tick_halves_the_rate() {
+        configure("running", 0);
         serve(1_000);
-        pace.tick(11 * SECOND, 11_000);
-        assertThat(pace.part(1_000)).isEqualTo(192);
+        limiter.tick(11 * SECOND, 11_000);
+        assertThat(limiter.part(1_000)).isEqualTo(192);
     }
 
     @Test
-    void nodes_that_began_together_do_not_change_slots_together() {
-        told("running", 0);
+    void pauses_are_jittered_so_that_nodes_do_not_switch_slots_together() {
+        configure("running", 0);
         serve(1_000);
-        assertThat(LongStream.range(0, 100).map(i -> pace.pauseNanos(1)).distinct())
+        assertThat(LongStream.range(0, 100).map(i -> limiter.pauseNanos(1)).distinct())
                 .hasSizeGreaterThan(90)
                 .allMatch(pause -> pause >= 3 * SECOND / 2 && pause < 9 * SECOND / 2);
     }
 
     @Test
-    void a_throttle_below_what_clients_can_bear_holds_all_the_same() {
-        told("running", 10_000_000);
+    void a_throttle_below_the_adaptive_rate_still_applies() {
+        configure("running", 10_000_000);
         serve(1_000);
         assertThat(sentIn(1, 100) / 100).isBetween(60L, 100L);
     }
 
     @Test
-    void a_few_requests_a_second_slow_nothing() {
-        told("running", 0);
+    void a_low_request_rate_does_not_throttle_moves() {
+        configure("running", 0);
         serve(50);
-        assertThat(pace.part(1_000)).isEqualTo(1_000);
-        assertThat(pace.pauseNanos(1)).isEqualTo(1);
+        assertThat(limiter.part(1_000)).isEqualTo(1_000);
+        assertThat(limiter.pauseNanos(1)).isEqualTo(1);
         assertThat(sentIn(1, 1_000)).isEqualTo(1_000_000);
     }
 
     @Test
-    void what_is_paused_waits() {
-        told("paused", 0);
-        assertThat(pace.allows(5 * SECOND)).isFalse();
-        told("running", 0);
-        assertThat(pace.allows(5 * SECOND)).isTrue();
+    void nothing_is_sent_while_moves_are_paused() {
+        configure("paused", 0);
+        assertThat(limiter.allows(5 * SECOND)).isFalse();
+        configure("running", 0);
+        assertThat(limiter.allows(5 * SECOND)).isTrue();
     }
 }
