@@ -260,7 +260,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.subscriptions.unfinished()
                 || parts.expiries.unfinished()
                 || parts.chunkRequests.unfinished()
-                || parts.transferInstaller.unfinished()
+                || parts.transferInstaller.hasPendingWork()
                 || parts.catchUp.unfinished();
     }
 

@@ -15,10 +15,10 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.coordinator.UserKeeper;
-import io.ringkv.node.core.copy.CopyWriter;
-import io.ringkv.node.core.copy.KeptCopies;
-import io.ringkv.node.core.copy.MovePace;
-import io.ringkv.node.core.copy.Replacements;
+import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.copy.StagedTransfers;
+import io.ringkv.node.core.copy.MoveThrottle;
+import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.follow.Follows;
 import io.ringkv.node.core.gossip.GossipLink;
 import io.ringkv.node.core.move.HandOver;
@@ -77,9 +77,9 @@ final class NodeParts {
     final DurableEffects durableEffects;
     final RoleKeeper roleKeeper;
     final CatchUp catchUp;
-    final KeptCopies stagedTransfers;
-    final Replacements transferInstaller;
-    final MovePace moveThrottle;
+    final StagedTransfers stagedTransfers;
+    final TransferInstaller transferInstaller;
+    final MoveThrottle moveThrottle;
     final TakeOver termRecovery;
     final ReplicaStream stream;
     final PeerRequests peerRequests;
@@ -144,10 +144,10 @@ final class NodeParts {
                 clock,
                 readRepairQueue);
         scriptKill = data.scriptKill(network);
-        CopyWriter writer = new CopyWriter(rows, config.rules());
-        stagedTransfers = new KeptCopies(slots, rows);
-        transferInstaller = new Replacements(slots, rows, writer, config.bounds().transferChunkBytes());
-        moveThrottle = new MovePace(ports.random());
+        TransferWriter writer = new TransferWriter(rows, config.rules());
+        stagedTransfers = new StagedTransfers(slots, rows);
+        transferInstaller = new TransferInstaller(slots, rows, writer, config.bounds().transferChunkBytes());
+        moveThrottle = new MoveThrottle(ports.random());
         catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
         roleKeeper = new RoleKeeper(
                 config, slots, roleTable, peers, replies, catchUp, readRepairQueue, ports.journal());

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.copy.CopiedPart;
-import io.ringkv.node.core.copy.CopyChunk;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.CopyWriter;
+import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.TransferWriter;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -55,8 +55,8 @@ class CopyTest {
 
     private final Replica source = new Replica();
     private final Replica target = new Replica();
-    private final CopyReader reader = new CopyReader(source.rows, 1 << 16, 1 << 16);
-    private final CopyWriter writer = new CopyWriter(target.rows, Rules.ALL);
+    private final TransferReader reader = new TransferReader(source.rows, 1 << 16, 1 << 16);
+    private final TransferWriter writer = new TransferWriter(target.rows, Rules.ALL);
 
     /** One node's replica of the slot. */
     private static final class Replica {
@@ -128,14 +128,14 @@ class CopyTest {
         }
     }
 
-    private boolean applyChunk(CopyChunk chunk) {
+    private boolean applyChunk(TransferChunk chunk) {
         return writer.apply(target.slot, 7, chunk);
     }
 
     /** @param held the version that the target has, so that only newer rows are sent; null for all rows */
-    private CopyChunk readChunk(@Nullable Version held) {
+    private TransferChunk readChunk(@Nullable Version held) {
         return TestChunks.read(
-                reader, source.slot, null, held == null ? null : new CopiedPart(null, held));
+                reader, source.slot, null, held == null ? null : new SyncedRange(null, held));
     }
 
     private void assertSameContent() {
@@ -205,15 +205,15 @@ class CopyTest {
         source.apply(first, Replica.row(first, 1, null), Version.NONE, null);
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 2, null), Version.NONE, null);
         source.put(3, null);
-        CopyReader small = new CopyReader(source.rows, 1, 1);
+        TransferReader small = new TransferReader(source.rows, 1, 1);
         applyChunk(TestChunks.read(small, source.slot, null, null));
         applyChunk(TestChunks.read(small, source.slot, first.bytes(), null));
-        CopiedPart synced = new CopiedPart(OTHER_KEY.bytes(), new Version(5, 3));
+        SyncedRange synced = new SyncedRange(OTHER_KEY.bytes(), new Version(5, 3));
         source.apply(first, Replica.row(first, 4, null), new Version(5, 1), null);
-        CopyChunk missed = TestChunks.read(reader, source.slot, null, synced);
+        TransferChunk missed = TestChunks.read(reader, source.slot, null, synced);
         assertThat(missed.keys()).extracting(StoredKey::key).containsExactly(first.bytes());
         assertThat(missed.last()).isFalse();
-        CopyChunk rest = TestChunks.read(reader, source.slot, missed.through(), synced);
+        TransferChunk rest = TestChunks.read(reader, source.slot, missed.through(), synced);
         assertThat(rest.keys()).extracting(StoredKey::key).containsExactly(KEY.bytes());
         assertThat(applyChunk(missed)).isTrue();
         assertThat(applyChunk(rest)).isTrue();
@@ -224,7 +224,7 @@ class CopyTest {
     void during_a_transfer_a_write_beyond_the_transferred_range_waits_for_its_chunk() {
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.put(2, FIRST);
-        applyChunk(TestChunks.read(new CopyReader(source.rows, 1, 1), source.slot, null, null));
+        applyChunk(TestChunks.read(new TransferReader(source.rows, 1, 1), source.slot, null, null));
         assertThat(target.slot.isToBeCopied(OTHER_KEY.bytes())).isFalse();
         assertThat(target.slot.isToBeCopied(KEY.bytes())).isTrue();
         applyChunk(TestChunks.read(reader, source.slot, OTHER_KEY.bytes(), null));
@@ -248,7 +248,7 @@ class CopyTest {
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.note(2, 3000);
         source.floor(7, 2000);
-        CopyChunk firstChunk = TestChunks.read(new CopyReader(source.rows, 1, 1), source.slot, null, null);
+        TransferChunk firstChunk = TestChunks.read(new TransferReader(source.rows, 1, 1), source.slot, null, null);
         assertThat(firstChunk.last()).isFalse();
         applyChunk(firstChunk);
         target.rows.flush();
@@ -268,8 +268,8 @@ class CopyTest {
         broken[broken.length - 1] ^= 1;
         StoredKey good = new StoredKey(KEY.bytes(), Replica.row(2, null).bytes(), List.of());
         StoredKey bad = new StoredKey(OTHER_KEY.bytes(), broken, List.of());
-        CopyChunk chunk =
-                new CopyChunk(false, 2, 0, SlotMarks.NONE, null, null, List.of(bad, good));
+        TransferChunk chunk =
+                new TransferChunk(false, 2, 0, SlotMarks.NONE, null, null, List.of(bad, good));
         assertThat(applyChunk(chunk)).isFalse();
         assertThat(target.slot.copying()).isFalse();
         assertThat(target.slot.digest()).isEqualTo(before);
@@ -300,7 +300,7 @@ class CopyTest {
         target.put(1, null);
         target.rows.flush();
         Row conflicting = Row.put(SLOT, KEY.bytes(), new Version(5, 1), null, new byte[] {9});
-        CopyChunk chunk = new CopyChunk(
+        TransferChunk chunk = new TransferChunk(
                 false,
                 1,
                 0,
@@ -316,7 +316,7 @@ class CopyTest {
     @Test
     void a_transfer_repairs_a_corrupt_row() {
         source.put(1, null);
-        CopyChunk whole = readChunk(null);
+        TransferChunk whole = readChunk(null);
         applyChunk(whole);
         target.rows.flush();
         byte[] row = target.rows.find(SLOT, KEY).bytes().clone();
@@ -370,7 +370,7 @@ class CopyTest {
 
         List<RowSpace> scanned = new ArrayList<>();
         Rows rows = new Rows(recordingScans(target.store, scanned), 1 << 20);
-        assertThat(new CopyWriter(rows, Rules.ALL).apply(target.slot, 7, readChunk(held)))
+        assertThat(new TransferWriter(rows, Rules.ALL).apply(target.slot, 7, readChunk(held)))
                 .isTrue();
         rows.flush();
         assertThat(scanned).containsOnly(RowSpace.REQUEST);

@@ -6,7 +6,7 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.copy.CopyChunk;
+import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -38,9 +38,9 @@ class InterruptedCopyTest {
                 Reply.ok().withBlock(SlotReport.encode(List.of(report))));
     }
 
-    private List<CopyChunk> chunks() {
+    private List<TransferChunk> chunks() {
         return node.sentTo("n3", Verb.SYNC_SLOT).stream()
-                .map(request -> CopyChunk.decode(request.requiredValue()))
+                .map(request -> TransferChunk.decode(request.requiredValue()))
                 .toList();
     }
 

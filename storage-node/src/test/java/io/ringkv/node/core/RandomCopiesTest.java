@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.copy.CopiedPart;
-import io.ringkv.node.core.copy.CopyChunk;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.CopyWriter;
-import io.ringkv.node.core.copy.PieceReading;
+import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -114,7 +114,7 @@ class RandomCopiesTest {
         private final String name;
         private final SplittableRandom random;
         private final Replica target = new Replica();
-        private final CopyWriter writer = new CopyWriter(target.rows, Rules.ALL);
+        private final TransferWriter writer = new TransferWriter(target.rows, Rules.ALL);
         private final Set<RequestId> requests = new HashSet<>();
         private final Set<RequestId> acknowledged = new HashSet<>();
         private final Map<Key, KeyState> before =
@@ -123,7 +123,7 @@ class RandomCopiesTest {
         private long term = 5;
         private long sequence;
         /** The range of the source that the target already has. */
-        private @Nullable CopiedPart syncedRange;
+        private @Nullable SyncedRange syncedRange;
 
         TransferScenario(long seed) {
             name = "case " + seed;
@@ -139,7 +139,7 @@ class RandomCopiesTest {
             }
             target.slot.label(term, sequence);
             syncedRange =
-                    random.nextBoolean() ? new CopiedPart(null, new Version(term, sequence)) : null;
+                    random.nextBoolean() ? new SyncedRange(null, new Version(term, sequence)) : null;
             if (syncedRange == null) {
                 addUncommittedWrites();
                 term++;
@@ -234,13 +234,13 @@ class RandomCopiesTest {
 
         /** Returns true if the transfer completed. Otherwise the next transfer may resume it. */
         private boolean transfer() {
-            CopiedPart synced = syncedRange;
-            CopyReader reader = new CopyReader(source.rows, 1 << random.nextInt(10), 1);
+            SyncedRange synced = syncedRange;
+            TransferReader reader = new TransferReader(source.rows, 1 << random.nextInt(10), 1);
             int chunksMax = random.nextInt(3) == 0 ? random.nextInt(1, 6) : Integer.MAX_VALUE;
             byte[] after = null;
             for (int chunks = 0; chunks < chunksMax; chunks++) {
-                CopyChunk chunk = read(reader, after, synced);
-                boolean same = writer.apply(target.slot, term, CopyChunk.decode(chunk.encode()));
+                TransferChunk chunk = read(reader, after, synced);
+                boolean same = writer.apply(target.slot, term, TransferChunk.decode(chunk.encode()));
                 assertThat(same).as(name + ", piece " + chunks).isTrue();
                 assertThatEachKeyIsOldOrNew();
                 if (chunk.last()) {
@@ -250,7 +250,7 @@ class RandomCopiesTest {
                 }
                 after = chunk.through();
                 if (synced == null || !synced.continuesAfter(after)) {
-                    syncedRange = new CopiedPart(after, new Version(term, sequence));
+                    syncedRange = new SyncedRange(after, new Version(term, sequence));
                 }
                 for (int i = random.nextInt(3); i > 0; i--) {
                     ReplicatedRecord between = writeAtSource();
@@ -264,9 +264,9 @@ class RandomCopiesTest {
         }
 
         /** Reads a chunk in steps, while the source continues to write. */
-        private CopyChunk read(
-                CopyReader reader, byte @Nullable [] after, @Nullable CopiedPart synced) {
-            try (PieceReading reading = reader.begin(source.slot, after, synced)) {
+        private TransferChunk read(
+                TransferReader reader, byte @Nullable [] after, @Nullable SyncedRange synced) {
+            try (ChunkReader reading = reader.begin(source.slot, after, synced)) {
                 while (!reading.done()) {
                     reading.read(random.nextInt(1, 4));
                     if (random.nextInt(4) == 0) {
@@ -276,7 +276,7 @@ class RandomCopiesTest {
                         }
                     }
                 }
-                return reading.piece();
+                return reading.chunk();
             }
         }
 

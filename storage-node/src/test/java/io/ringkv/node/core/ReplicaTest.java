@@ -9,7 +9,7 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.core.copy.CopyChunk;
+import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
@@ -76,9 +76,9 @@ class ReplicaTest {
                 .option(Option.SLOT, SLOT)
                 .option(Option.TERM, 5)
                 .build();
-        CopyChunk first = CopyChunk.decode(node.requestFrom("n2", everything).block());
+        TransferChunk first = TransferChunk.decode(node.requestFrom("n2", everything).block());
         assertThat(first.digest()).isNotEqualTo(emptyDigest);
-        CopyChunk copy = CopyChunk.decode(node.requestFrom("n2", everything).block());
+        TransferChunk copy = TransferChunk.decode(node.requestFrom("n2", everything).block());
         assertThat(copy.keys()).isEmpty();
         assertThat(copy.digest()).isEqualTo(emptyDigest);
     }

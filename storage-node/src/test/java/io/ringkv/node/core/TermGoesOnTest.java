@@ -7,7 +7,7 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.copy.CopyChunk;
+import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.slot.SlotDigest;
 import io.ringkv.node.core.slot.SlotMarks;
 import io.ringkv.node.core.slot.SlotReport;
@@ -132,7 +132,7 @@ class TermGoesOnTest {
         node.confirms("n2");
         long emptyDigest = SlotDigest.of(SlotMarks.NONE);
         node.promiseFrom("n2", report(6, 2, emptyDigest));
-        CopyChunk all = new CopyChunk(false, 2, emptyDigest, SlotMarks.NONE, null, null, List.of());
+        TransferChunk all = new TransferChunk(false, 2, emptyDigest, SlotMarks.NONE, null, null, List.of());
         node.replies(
                 "n2", node.newestTo("n2", Verb.FETCH_SLOT), Reply.ok().withBlock(all.encode()));
         node.push(view(8, 8, "n1", "n1"));

@@ -1,9 +1,9 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.copy.CopiedPart;
-import io.ringkv.node.core.copy.CopyChunk;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.PieceReading;
+import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.slot.Slot;
 
 import org.jspecify.annotations.Nullable;
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 final class TestChunks {
     private TestChunks() {}
 
-    static CopyChunk read(
-            CopyReader reader, Slot slot, byte @Nullable [] after, @Nullable CopiedPart synced) {
-        try (PieceReading reading = reader.begin(slot, after, synced)) {
+    static TransferChunk read(
+            TransferReader reader, Slot slot, byte @Nullable [] after, @Nullable SyncedRange synced) {
+        try (ChunkReader reading = reader.begin(slot, after, synced)) {
             while (!reading.done()) {
                 reading.read(Integer.MAX_VALUE);
             }
-            return reading.piece();
+            return reading.chunk();
         }
     }
 }

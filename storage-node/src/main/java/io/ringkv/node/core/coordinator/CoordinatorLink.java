@@ -6,7 +6,7 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.RefusedByCluster;
-import io.ringkv.node.core.copy.MovePace;
+import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
@@ -50,7 +50,7 @@ public final class CoordinatorLink {
     private final ViewKeeper views;
     private final Supplier<Health> health;
     private final AgreedClock clock;
-    private final MovePace throttle;
+    private final MoveThrottle throttle;
     private final Journal journal;
     private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
     private String lastProblem = "";
@@ -83,7 +83,7 @@ public final class CoordinatorLink {
             ViewKeeper views,
             Supplier<Health> health,
             AgreedClock clock,
-            MovePace throttle,
+            MoveThrottle throttle,
             Journal journal) {
         this.config = config;
         this.network = network;
@@ -282,7 +282,7 @@ public final class CoordinatorLink {
             drop(now);
             return;
         }
-        throttle.heard(reply);
+        throttle.onHeartbeatReply(reply);
         onUsersVersion.accept(reply.longField("users", 0));
         if (views.needsEpoch(reply.longField("epoch", 0))) {
             send(Request.builder(Verb.GET_VIEW), this::onViewReply);

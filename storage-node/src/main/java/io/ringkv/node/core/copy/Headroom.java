@@ -15,41 +15,41 @@ final class Headroom {
     static final long BYTES_PER_SECOND_MAX = 16L << 20;
 
     private static final long STEP = 1L << 20;
-    private static final long LOOK_NANOS = 500_000_000L;
+    private static final long SAMPLE_INTERVAL_NANOS = 500_000_000L;
 
     /**
      * Clients do not notice lag below the minimum. They notice any lag above the maximum, even if the baseline is that
      * high.
      */
-    private static final long LATE_NANOS_MIN = 5_000_000L;
+    private static final long LAG_THRESHOLD_MIN_NANOS = 5_000_000L;
 
-    private static final long LATE_NANOS_MAX = 30_000_000L;
+    private static final long LAG_THRESHOLD_MAX_NANOS = 30_000_000L;
 
     /** The weight of one sample in the baseline's moving average is 1 / this. */
-    private static final int USUAL_OF_LOOKS = 8;
+    private static final int BASELINE_SAMPLES = 8;
 
     private long bytesPerSecond = BYTES_PER_SECOND_MIN;
     private long tickedAt = Long.MIN_VALUE;
-    private long lookAt;
-    private long latest;
-    private long usual;
-    private boolean used;
+    private long nextSampleAt;
+    private long maxLag;
+    private long baselineLag;
+    private boolean transferred;
 
     void tick(long now) {
         if (tickedAt != Long.MIN_VALUE) {
-            latest = Math.max(latest, now - tickedAt - Actor.TICK_PERIOD_NANOS);
+            maxLag = Math.max(maxLag, now - tickedAt - Actor.TICK_PERIOD_NANOS);
         }
         tickedAt = now;
-        if (now >= lookAt) {
-            bytesPerSecond = latest > lateFrom()
+        if (now >= nextSampleAt) {
+            bytesPerSecond = maxLag > lagThreshold()
                     ? Math.max(bytesPerSecond / 2, BYTES_PER_SECOND_MIN)
                     : Math.min(bytesPerSecond + STEP, BYTES_PER_SECOND_MAX);
-            if (!used) {
-                usual += (latest - usual) / USUAL_OF_LOOKS;
+            if (!transferred) {
+                baselineLag += (maxLag - baselineLag) / BASELINE_SAMPLES;
             }
-            used = false;
-            latest = 0;
-            lookAt = now + LOOK_NANOS;
+            transferred = false;
+            maxLag = 0;
+            nextSampleAt = now + SAMPLE_INTERVAL_NANOS;
         }
     }
 
@@ -57,13 +57,13 @@ final class Headroom {
      * Returns the lag above which the rate is halved. Twice the baseline lag made clients wait four times as long,
      * because a request passes through several threads, and all of them are delayed.
      */
-    private long lateFrom() {
-        return Math.max(LATE_NANOS_MIN, Math.min(usual + usual / 4, LATE_NANOS_MAX));
+    private long lagThreshold() {
+        return Math.max(LAG_THRESHOLD_MIN_NANOS, Math.min(baselineLag + baselineLag / 4, LAG_THRESHOLD_MAX_NANOS));
     }
 
     /** Records that chunks were sent, so the current lag is not due to clients alone. */
-    void noteUse() {
-        used = true;
+    void recordTransfer() {
+        transferred = true;
     }
 
     long bytesPerSecond() {

@@ -3,7 +3,7 @@ package io.ringkv.node.core.move;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.copy.MovePace;
+import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -35,7 +35,7 @@ public final class HandOver implements Yielding.Reason {
     private final NodeConfig config;
     private final RoleKeeper roleKeeper;
     private final ViewKeeper views;
-    private final MovePace pace;
+    private final MoveThrottle pace;
     private final BooleanSupplier diskFull;
     private final CoordinatorLink coordinator;
     private final Yielding yielding;
@@ -45,7 +45,7 @@ public final class HandOver implements Yielding.Reason {
             NodeConfig config,
             RoleKeeper roleKeeper,
             ViewKeeper views,
-            MovePace pace,
+            MoveThrottle pace,
             BooleanSupplier diskFull,
             CoordinatorLink coordinator) {
         this.config = config;
@@ -104,7 +104,7 @@ public final class HandOver implements Yielding.Reason {
         if (leaving) {
             return SlotSet.SLOTS;
         }
-        return diskFull.getAsBoolean() ? PART_OF_SLOTS : pace.part(PART_OF_SLOTS);
+        return diskFull.getAsBoolean() ? PART_OF_SLOTS : pace.batchSize(PART_OF_SLOTS);
     }
 
     private long pauseNanos() {

@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.copy.MovePace;
+import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
@@ -44,7 +44,7 @@ public final class MovedSlotCleanup {
     private final RoleTable roles;
     private final Rows rows;
     private final ViewKeeper views;
-    private final MovePace pace;
+    private final MoveThrottle pace;
     private final CoordinatorLink coordinator;
     private final Deque<Free> free = new ArrayDeque<>();
     private long lookAt;
@@ -56,7 +56,7 @@ public final class MovedSlotCleanup {
             RoleTable roles,
             Rows rows,
             ViewKeeper views,
-            MovePace pace,
+            MoveThrottle pace,
             CoordinatorLink coordinator) {
         this.self = config.disk();
         this.slots = slots;

@@ -3,7 +3,7 @@ package io.ringkv.node.core.move;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.copy.MovePace;
+import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -36,7 +36,7 @@ public final class Promotion implements Yielding.Reason {
 
     private final NodeConfig config;
     private final RoleKeeper roleKeeper;
-    private final MovePace pace;
+    private final MoveThrottle pace;
     private final ViewKeeper views;
     private final CoordinatorLink coordinator;
     private final Yielding yielding;
@@ -46,7 +46,7 @@ public final class Promotion implements Yielding.Reason {
             NodeConfig config,
             RoleKeeper roleKeeper,
             ViewKeeper views,
-            MovePace pace,
+            MoveThrottle pace,
             CoordinatorLink coordinator) {
         this.config = config;
         this.views = views;
@@ -67,7 +67,7 @@ public final class Promotion implements Yielding.Reason {
             partMax = FIRST_PART;
             return candidates;
         }
-        int most = Math.min(partMax, pace.part(PART_OF_SLOTS));
+        int most = Math.min(partMax, pace.batchSize(PART_OF_SLOTS));
         for (PrimaryRole role : roleKeeper.all()) {
             if (candidates.size() >= most) {
                 break;

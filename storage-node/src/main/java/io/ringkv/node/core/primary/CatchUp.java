@@ -3,9 +3,9 @@ package io.ringkv.node.core.primary;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.copy.CopiedPart;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.MovePace;
+import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
@@ -34,20 +34,20 @@ public final class CatchUp implements StatsSource {
     private static final long RETRY_NANOS = 100_000_000L;
 
     private final SlotTable slots;
-    private final CopyReader reader;
+    private final TransferReader reader;
     private final Copies copies;
     private final Map<Peer, List<Follower>> raises = new LinkedHashMap<>();
     private final FollowersOutOfSync followersOutOfSync = new FollowersOutOfSync();
     private final List<Peer> asking = new ArrayList<>();
     private long lookAt;
 
-    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MovePace pace) {
+    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle pace) {
         this.slots = slots;
-        this.reader = new CopyReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
+        this.reader = new TransferReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
         this.copies = new Copies(bounds, pace);
     }
 
-    public CopyReader reader() {
+    public TransferReader reader() {
         return reader;
     }
 
@@ -84,16 +84,16 @@ public final class CatchUp implements StatsSource {
         }
     }
 
-    private void copy(Follower follower, SlotReport report, @Nullable CopiedPart has) {
+    private void copy(Follower follower, SlotReport report, @Nullable SyncedRange has) {
         follower.copied(has);
         follower.asked();
         copies.add(new SlotCopy(follower, report.syncedTerm(), reader, has));
     }
 
-    private static @Nullable CopiedPart copiedPart(Follower follower, SlotReport report) {
+    private static @Nullable SyncedRange copiedPart(Follower follower, SlotReport report) {
         Version shared = sharedThrough(follower.role(), report);
         if (shared != null) {
-            return new CopiedPart(null, shared);
+            return new SyncedRange(null, shared);
         }
         return report.copying() && !report.doubtful() ? follower.copied() : null;
     }

@@ -2,7 +2,7 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.copy.MovePace;
+import io.ringkv.node.core.copy.MoveThrottle;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * The slot transfers that wait to be sent, queued by peer. Each peer's acknowledgements provide flow control. Transfers
- * to voters come first; {@link MovePace} throttles those to learners.
+ * to voters come first; {@link MoveThrottle} throttles those to learners.
  */
 final class Copies {
     private static final class Queue {
@@ -26,13 +26,13 @@ final class Copies {
     private static final int KEYS_IN_A_TURN = 4_000;
 
     private final NodeBounds bounds;
-    private final MovePace pace;
+    private final MoveThrottle pace;
     private final Map<Peer, Queue> queues = new LinkedHashMap<>();
     private int keysLeft = KEYS_IN_A_TURN;
     private long finished;
     private long bytes;
 
-    Copies(NodeBounds bounds, MovePace pace) {
+    Copies(NodeBounds bounds, MoveThrottle pace) {
         this.bounds = bounds;
         this.pace = pace;
     }

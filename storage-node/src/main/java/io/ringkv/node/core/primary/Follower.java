@@ -2,7 +2,7 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.copy.CopiedPart;
+import io.ringkv.node.core.copy.SyncedRange;
 import io.ringkv.protocol.view.Disk;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public final class Follower {
     private long syncsBefore;
     private boolean differs;
     private @Nullable SlotCopy copy;
-    private @Nullable CopiedPart copied;
+    private @Nullable SyncedRange copied;
 
     /** @param index the position in the replica set; -1 for a learner, which counts for no majority */
     public Follower(
@@ -132,12 +132,12 @@ public final class Follower {
     }
 
     /** Remembers the key range that the replica already has, so that an interrupted transfer can resume after it. */
-    void copied(@Nullable CopiedPart part) {
+    void copied(@Nullable SyncedRange part) {
         copied = part;
     }
 
     @Nullable
-    CopiedPart copied() {
+    SyncedRange copied() {
         return copied;
     }
 

@@ -2,11 +2,11 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.copy.CopiedPart;
-import io.ringkv.node.core.copy.CopyChunk;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.KeptCopies;
-import io.ringkv.node.core.copy.PieceReading;
+import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.StagedTransfers;
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -23,11 +23,11 @@ import java.util.Objects;
  */
 final class SlotCopy {
     private final Follower follower;
-    private final CopyReader reader;
+    private final TransferReader reader;
     private final long syncedTerm;
-    private final @Nullable CopiedPart has;
+    private final @Nullable SyncedRange has;
     private byte @Nullable [] after;
-    private @Nullable PieceReading reading;
+    private @Nullable ChunkReader reading;
     private boolean isKept;
     private boolean begun;
     private boolean sent;
@@ -36,7 +36,7 @@ final class SlotCopy {
      * @param syncedTerm the last term in which the follower was in sync
      * @param has the range that the follower already has; null to send everything
      */
-    SlotCopy(Follower follower, long syncedTerm, CopyReader reader, @Nullable CopiedPart has) {
+    SlotCopy(Follower follower, long syncedTerm, TransferReader reader, @Nullable SyncedRange has) {
         this.syncedTerm = syncedTerm;
         this.follower = follower;
         this.reader = reader;
@@ -65,7 +65,7 @@ final class SlotCopy {
 
     /** Reads up to {@code keysMax} keys of the next chunk. Returns the number read. */
     int read(int keysMax) {
-        PieceReading open = reading;
+        ChunkReader open = reading;
         if (open == null) {
             open = begin();
             reading = open;
@@ -73,7 +73,7 @@ final class SlotCopy {
         return open.read(keysMax);
     }
 
-    private PieceReading begin() {
+    private ChunkReader begin() {
         Slot slot = follower.role().slot();
         if (after == null) {
             isKept = !mayBeHalf();
@@ -81,7 +81,7 @@ final class SlotCopy {
         if (!isKept) {
             return reader.begin(slot, after, has);
         }
-        CopiedPart tail = has == null || has.through() == null ? has : null;
+        SyncedRange tail = has == null || has.through() == null ? has : null;
         return after == null ? reader.beginWhole(slot, tail) : reader.begin(slot, after, tail);
     }
 
@@ -101,7 +101,7 @@ final class SlotCopy {
     int sendNext() {
         PrimaryRole role = follower.role();
         Peer peer = follower.peer();
-        CopyChunk chunk = Objects.requireNonNull(reading).piece();
+        TransferChunk chunk = Objects.requireNonNull(reading).chunk();
         end();
         if (chunk.first()) {
             peer.flush();
@@ -114,7 +114,7 @@ final class SlotCopy {
                 .option(Option.TERM, role.term())
                 .value(block);
         if (isKept && !(chunk.first() && chunk.last())) {
-            request.option(Option.MODE, KeptCopies.MODE);
+            request.option(Option.MODE, StagedTransfers.MODE);
         }
         peer.streamMessage(
                 request, block.length, new Piece(this, role.lastSequence(), chunk.through()));
@@ -149,7 +149,7 @@ final class SlotCopy {
      */
     private void acknowledged(byte[] through, long sequence) {
         if (!isOver() && (has == null || !has.continuesAfter(through))) {
-            follower.copied(new CopiedPart(through, new Version(follower.role().term(), sequence)));
+            follower.copied(new SyncedRange(through, new Version(follower.role().term(), sequence)));
         }
     }
 

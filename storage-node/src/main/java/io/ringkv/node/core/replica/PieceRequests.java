@@ -1,10 +1,10 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.copy.CopiedPart;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.CopyWriter;
-import io.ringkv.node.core.copy.PieceReading;
+import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
@@ -27,11 +27,11 @@ public final class PieceRequests {
     private static final int KEYS_IN_A_TURN = 4_000;
 
     private record Question(
-            InboundPeer from, long sequence, Slot slot, long term, PieceReading reading) {}
+            InboundPeer from, long sequence, Slot slot, long term, ChunkReader reading) {}
 
     private final SlotTable slots;
-    private final CopyWriter writer;
-    private final CopyReader reader;
+    private final TransferWriter writer;
+    private final TransferReader reader;
     private final Fence fence;
     private final Network network;
     private final Deque<Question> open = new ArrayDeque<>();
@@ -39,7 +39,7 @@ public final class PieceRequests {
     private final Map<Integer, Long> begun = new LinkedHashMap<>();
 
     public PieceRequests(
-            SlotTable slots, CopyWriter writer, CopyReader reader, Fence fence, Network network) {
+            SlotTable slots, TransferWriter writer, TransferReader reader, Fence fence, Network network) {
         this.slots = slots;
         this.writer = writer;
         this.reader = reader;
@@ -60,9 +60,9 @@ public final class PieceRequests {
             countIfRepeated(slot, term);
         }
         Version held = newerThan == null ? null : Version.parse(newerThan);
-        CopiedPart has = held == null ? null : new CopiedPart(null, held);
-        boolean isWhole = after == null && CopyReader.WHOLE.equals(request.option(Option.MODE));
-        PieceReading reading =
+        SyncedRange has = held == null ? null : new SyncedRange(null, held);
+        boolean isWhole = after == null && TransferReader.WHOLE.equals(request.option(Option.MODE));
+        ChunkReader reading =
                 isWhole ? reader.beginWhole(slot, has) : reader.begin(slot, after, has);
         open.add(new Question(from, sequence, slot, term, reading));
     }
@@ -105,12 +105,12 @@ public final class PieceRequests {
     }
 
     private void answer(Question question) {
-        try (PieceReading reading = question.reading) {
+        try (ChunkReader reading = question.reading) {
             if (isValid(question.from, question.slot, question.term)) {
                 network.sendReply(
                         question.from.connection(),
                         question.sequence,
-                        Reply.ok().withBlock(reading.piece().encode()));
+                        Reply.ok().withBlock(reading.chunk().encode()));
             } else {
                 refuse(question.from, question.sequence, question.slot);
             }

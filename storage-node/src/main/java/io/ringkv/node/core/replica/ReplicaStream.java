@@ -4,10 +4,10 @@ import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.copy.CopyChunk;
-import io.ringkv.node.core.copy.CopyWriter;
-import io.ringkv.node.core.copy.KeptCopies;
-import io.ringkv.node.core.copy.Replacements;
+import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.copy.StagedTransfers;
+import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -40,9 +40,9 @@ public final class ReplicaStream implements StatsSource {
 
     private final SlotTable slots;
     private final Rows rows;
-    private final CopyWriter writer;
-    private final KeptCopies kept;
-    private final Replacements replacements;
+    private final TransferWriter writer;
+    private final StagedTransfers kept;
+    private final TransferInstaller replacements;
     private final Fence fence;
     private final DurableEffects durableEffects;
     private final StoreRoom room;
@@ -59,9 +59,9 @@ public final class ReplicaStream implements StatsSource {
     public ReplicaStream(
             SlotTable slots,
             Rows rows,
-            CopyWriter writer,
-            KeptCopies kept,
-            Replacements replacements,
+            TransferWriter writer,
+            StagedTransfers kept,
+            TransferInstaller replacements,
             Fence fence,
             DurableEffects durableEffects,
             StoreRoom room,
@@ -83,7 +83,7 @@ public final class ReplicaStream implements StatsSource {
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("records-applied", applied))
                 .withItem(StatsSource.count("records-refused", refused))
-                .withItem(StatsSource.count("leftovers-dropped", writer.leftovers()));
+                .withItem(StatsSource.count("leftovers-dropped", writer.orphanRowsDropped()));
     }
 
     /**
@@ -235,8 +235,8 @@ public final class ReplicaStream implements StatsSource {
                             from,
                             slots.get(slot),
                             term,
-                            CopyChunk.decode(block),
-                            KeptCopies.MODE.equals(request.option(Option.MODE)))) {
+                            TransferChunk.decode(block),
+                            StagedTransfers.MODE.equals(request.option(Option.MODE)))) {
                 refusals.add(refuse(slot, term, position));
             }
         }
@@ -256,7 +256,7 @@ public final class ReplicaStream implements StatsSource {
         return true;
     }
 
-    private boolean copy(InboundPeer from, Slot slot, long term, CopyChunk chunk, boolean isKept) {
+    private boolean copy(InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isKept) {
         if (!fence.isCurrent(from, slot.number(), term)
                 || slot.syncedTerm() > term
                 || slot.isReplaced()) {
@@ -281,7 +281,7 @@ public final class ReplicaStream implements StatsSource {
      * Returns false for the last chunk. The primary then queries the slot again, and gets no report until the transfer
      * has replaced the slot's content.
      */
-    private boolean keep(Slot slot, long term, CopyChunk chunk) {
+    private boolean keep(Slot slot, long term, TransferChunk chunk) {
         boolean hasAll = kept.add(slot, term, chunk);
         if (hasAll && chunk.last()) {
             replacements.begin(slot, asPromised -> {});

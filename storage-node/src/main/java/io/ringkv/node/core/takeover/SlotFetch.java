@@ -4,11 +4,11 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.copy.CopyChunk;
-import io.ringkv.node.core.copy.CopyReader;
-import io.ringkv.node.core.copy.CopyWriter;
-import io.ringkv.node.core.copy.KeptCopies;
-import io.ringkv.node.core.copy.Replacements;
+import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferReader;
+import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.copy.StagedTransfers;
+import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.protocol.Option;
@@ -32,9 +32,9 @@ final class SlotFetch {
     private final boolean whole;
 
     private final Peers peers;
-    private final CopyWriter writer;
-    private final KeptCopies kept;
-    private final Replacements replacements;
+    private final TransferWriter writer;
+    private final StagedTransfers kept;
+    private final TransferInstaller replacements;
     private final Consumer<PrimaryRole> done;
     private final Consumer<PrimaryRole> failed;
     private final Deque<Fetch> queued = new ArrayDeque<>();
@@ -43,9 +43,9 @@ final class SlotFetch {
 
     SlotFetch(
             Peers peers,
-            CopyWriter writer,
-            KeptCopies kept,
-            Replacements replacements,
+            TransferWriter writer,
+            StagedTransfers kept,
+            TransferInstaller replacements,
             Consumer<PrimaryRole> done,
             Consumer<PrimaryRole> failed,
             Rules rules) {
@@ -124,7 +124,7 @@ final class SlotFetch {
                     .option(Option.TERM, role.term())
                     .value(after);
             if (whole) {
-                piece.option(Option.MODE, CopyReader.WHOLE);
+                piece.option(Option.MODE, TransferReader.WHOLE);
             }
             if (newerThan != null) {
                 piece.option(Option.VERSION, newerThan.toString());
@@ -140,7 +140,7 @@ final class SlotFetch {
                 finish(!over, otherwise);
                 return;
             }
-            CopyChunk chunk = CopyChunk.decode(block);
+            TransferChunk chunk = TransferChunk.decode(block);
             if (whole && !completes() && !(chunk.first() && chunk.last())) {
                 keep(chunk);
                 return;
@@ -148,7 +148,7 @@ final class SlotFetch {
             boolean asPromised = writer.apply(
                     role.slot(),
                     role.term(),
-                    completes() ? writer.newest(role.slot(), chunk) : chunk);
+                    completes() ? writer.withNewestRows(role.slot(), chunk) : chunk);
             if (!asPromised || chunk.last()) {
                 finish(true, asPromised ? done : otherwise);
                 return;
@@ -161,7 +161,7 @@ final class SlotFetch {
          * Stages the chunk, because a partly applied transfer could become the initial state of the next term (rule
          * G3).
          */
-        private void keep(CopyChunk chunk) {
+        private void keep(TransferChunk chunk) {
             Slot slot = role.slot();
             long term = Objects.requireNonNull(role.recovered()).syncedTerm();
             if (!kept.add(slot, term, chunk)) {

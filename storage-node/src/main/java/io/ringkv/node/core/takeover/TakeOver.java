@@ -6,9 +6,9 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.copy.CopyWriter;
-import io.ringkv.node.core.copy.KeptCopies;
-import io.ringkv.node.core.copy.Replacements;
+import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.copy.StagedTransfers;
+import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -76,9 +76,9 @@ public final class TakeOver implements StatsSource {
             Peers peers,
             GrantedLeases leases,
             Rows rows,
-            CopyWriter writer,
-            KeptCopies kept,
-            Replacements replacements,
+            TransferWriter writer,
+            StagedTransfers kept,
+            TransferInstaller replacements,
             DurableEffects durableEffects,
             CatchUp catchUp,
             Consumer<PrimaryRole> activated) {
@@ -100,7 +100,7 @@ public final class TakeOver implements StatsSource {
                 this::recovered,
                 this::startOver,
                 config.rules());
-        replacements.whenEnded(this::lookAgain);
+        replacements.whenFinished(this::lookAgain);
     }
 
     /** Starts a term. No reply that needs a majority is sent before the term is active. */

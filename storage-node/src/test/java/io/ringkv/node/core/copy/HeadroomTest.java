@@ -18,7 +18,7 @@ class HeadroomTest {
             now += Actor.TICK_PERIOD_NANOS + (i % 10 == 0 ? nanos : 0);
             headroom.tick(now);
             if (movesActive) {
-                headroom.noteUse();
+                headroom.recordTransfer();
             }
         }
     }

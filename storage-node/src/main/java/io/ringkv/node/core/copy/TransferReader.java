@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a slot in chunks, for a slot transfer. Each chunk has a few complete keys, or a single key whatever its size.
  */
-public final class CopyReader {
+public final class TransferReader {
     /**
      * The mode of {@code FETCH_SLOT} in which the reply has the whole slot in one chunk, unless the slot is very large.
      */
@@ -18,7 +18,7 @@ public final class CopyReader {
     private final int chunkBytes;
     private final int wholeBytes;
 
-    public CopyReader(Rows rows, int chunkBytes, int wholeBytes) {
+    public TransferReader(Rows rows, int chunkBytes, int wholeBytes) {
         this.rows = rows;
         this.chunkBytes = chunkBytes;
         this.wholeBytes = wholeBytes;
@@ -28,20 +28,20 @@ public final class CopyReader {
      * Starts reading the chunk after the given key. A chunk that starts in the replica's synced range also ends there.
      *
      * @param after null for the first chunk
-     * @param has the range for which only newer keys are sent; null to send all keys
+     * @param synced the range for which only newer keys are sent; null to send all keys
      */
-    public PieceReading begin(Slot slot, byte @Nullable [] after, @Nullable CopiedPart has) {
-        return begin(slot, after, has, chunkBytes);
+    public ChunkReader begin(Slot slot, byte @Nullable [] after, @Nullable SyncedRange synced) {
+        return begin(slot, after, synced, chunkBytes);
     }
 
     /** Starts reading a chunk with the whole slot, unless the slot is very large (rule G3). */
-    public PieceReading beginWhole(Slot slot, @Nullable CopiedPart has) {
-        return begin(slot, null, has, wholeBytes);
+    public ChunkReader beginWhole(Slot slot, @Nullable SyncedRange synced) {
+        return begin(slot, null, synced, wholeBytes);
     }
 
-    private PieceReading begin(
-            Slot slot, byte @Nullable [] after, @Nullable CopiedPart has, int bytesMax) {
-        CopiedPart within = has != null && has.continuesAfter(after) ? has : null;
-        return new PieceReading(rows, slot, after, within, bytesMax);
+    private ChunkReader begin(
+            Slot slot, byte @Nullable [] after, @Nullable SyncedRange synced, int bytesMax) {
+        SyncedRange within = synced != null && synced.continuesAfter(after) ? synced : null;
+        return new ChunkReader(rows, slot, after, within, bytesMax);
     }
 }

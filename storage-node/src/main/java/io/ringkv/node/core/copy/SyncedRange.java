@@ -13,7 +13,7 @@ import java.util.Arrays;
  * @param through the last key of the range; null for the end of the slot
  * @param version the replica has all writes to the range's keys up to this version
  */
-public record CopiedPart(byte @Nullable [] through, Version version) {
+public record SyncedRange(byte @Nullable [] through, Version version) {
     /** Whether the next chunk, which starts after this key, starts inside the range. */
     public boolean continuesAfter(byte @Nullable [] key) {
         return through == null || key == null || Arrays.compareUnsigned(key, through) < 0;

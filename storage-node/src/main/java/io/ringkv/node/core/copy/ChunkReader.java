@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * requests. Keys that are written meanwhile are read again at the end, so the chunk is a point-in-time image of its key
  * range.
  */
-public final class PieceReading implements AutoCloseable {
+public final class ChunkReader implements AutoCloseable {
     private final Rows rows;
     private final Slot slot;
     private final byte @Nullable [] after;
@@ -45,11 +45,11 @@ public final class PieceReading implements AutoCloseable {
      * @param within the range that the receiver already has, if the chunk starts inside it; the chunk then also ends
      *     inside it
      */
-    PieceReading(
+    ChunkReader(
             Rows rows,
             Slot slot,
             byte @Nullable [] after,
-            @Nullable CopiedPart within,
+            @Nullable SyncedRange within,
             int bytesMax) {
         this.rows = rows;
         this.slot = slot;
@@ -67,19 +67,19 @@ public final class PieceReading implements AutoCloseable {
     public int read(int keysMax) {
         int count = 0;
         while (!done && count < keysMax) {
-            StoredKey one = next;
-            if (one == null || isBehind(last, one.key())) {
+            StoredKey stored = next;
+            if (stored == null || isAfter(last, stored.key())) {
                 through = last;
                 end();
             } else if (bytes >= bytesMax) {
                 end();
             } else {
                 count++;
-                if (newerThan == null || isNewer(one, newerThan)) {
-                    read.add(one);
-                    bytes += CopyChunk.bytes(one);
+                if (newerThan == null || isNewer(stored, newerThan)) {
+                    read.add(stored);
+                    bytes += TransferChunk.bytes(stored);
                 }
-                through = one.key();
+                through = stored.key();
                 next = keys.next();
             }
         }
@@ -96,60 +96,60 @@ public final class PieceReading implements AutoCloseable {
     }
 
     /** Returns the chunk with the current state of its keys. Call only once {@link #done} is true. */
-    public CopyChunk piece() {
-        List<StoredKey> present =
-                changed.isEmpty() && marks.equals(slot.marks()) ? read : readAgain();
+    public TransferChunk chunk() {
+        List<StoredKey> current =
+                changed.isEmpty() && marks.equals(slot.marks()) ? read : rereadChanged();
         // Fail here, because the receiver would reject a corrupt row on every retry.
-        present.forEach(one -> Rows.requireIntact(slot.number(), one));
-        return new CopyChunk(
+        current.forEach(stored -> Rows.requireIntact(slot.number(), stored));
+        return new TransferChunk(
                 newerThan != null,
                 slot.position(),
                 slot.digest(),
                 slot.marks(),
                 after,
                 through,
-                present);
+                current);
     }
 
-    private List<StoredKey> readAgain() {
-        TreeMap<byte[], StoredKey> present = new TreeMap<>(Arrays::compareUnsigned);
-        TreeSet<byte[]> again = new TreeSet<>(Arrays::compareUnsigned);
+    private List<StoredKey> rereadChanged() {
+        TreeMap<byte[], StoredKey> current = new TreeMap<>(Arrays::compareUnsigned);
+        TreeSet<byte[]> keysToReread = new TreeSet<>(Arrays::compareUnsigned);
         boolean areMarksRaised = !marks.equals(slot.marks());
-        for (StoredKey one : read) {
-            present.put(one.key(), one);
-            if (areMarksRaised && mayBeForgotten(one)) {
-                again.add(one.key());
+        for (StoredKey stored : read) {
+            current.put(stored.key(), stored);
+            if (areMarksRaised && mayBePurged(stored)) {
+                keysToReread.add(stored.key());
             }
         }
         for (Key key : changed) {
-            boolean isBefore = after != null && !isBehind(after, key.bytes());
-            if (!isBefore && !isBehind(through, key.bytes())) {
-                again.add(key.bytes());
+            boolean isBefore = after != null && !isAfter(after, key.bytes());
+            if (!isBefore && !isAfter(through, key.bytes())) {
+                keysToReread.add(key.bytes());
             }
         }
-        for (StoredKey one : StoredKeys.of(rows, slot.number(), after, again)) {
-            if (one.row() == null && one.ids().isEmpty()) {
-                present.remove(one.key());
+        for (StoredKey stored : StoredKeys.of(rows, slot.number(), after, keysToReread)) {
+            if (stored.row() == null && stored.ids().isEmpty()) {
+                current.remove(stored.key());
             } else {
-                present.put(one.key(), one);
+                current.put(stored.key(), stored);
             }
         }
-        return List.copyOf(present.values());
+        return List.copyOf(current.values());
     }
 
     /** Whether raising a watermark may have removed the key's tombstone or request ids. */
-    private static boolean mayBeForgotten(StoredKey one) {
-        return one.row() == null || !one.ids().isEmpty() || Row.of(one.row()).isTombstone();
+    private static boolean mayBePurged(StoredKey stored) {
+        return stored.row() == null || !stored.ids().isEmpty() || Row.of(stored.row()).isTombstone();
     }
 
     /** @param end null for the end of the slot */
-    private static boolean isBehind(byte @Nullable [] end, byte[] key) {
+    private static boolean isAfter(byte @Nullable [] end, byte[] key) {
         return end != null && Arrays.compareUnsigned(key, end) > 0;
     }
 
-    private static boolean isNewer(StoredKey one, Version than) {
-        boolean isNewer = one.row() != null && Row.of(one.row()).version().compareTo(than) > 0;
-        for (byte[] id : one.ids()) {
+    private static boolean isNewer(StoredKey stored, Version than) {
+        boolean isNewer = stored.row() != null && Row.of(stored.row()).version().compareTo(than) > 0;
+        for (byte[] id : stored.ids()) {
             isNewer = isNewer || RememberedId.decode(id).version().compareTo(than) > 0;
         }
         return isNewer;

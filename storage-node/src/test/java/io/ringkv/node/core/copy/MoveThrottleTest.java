@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
-class MovePaceTest {
+class MoveThrottleTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final MovePace limiter = new MovePace(new SplittableRandom(1));
+    private final MoveThrottle limiter = new MoveThrottle(new SplittableRandom(1));
 
     private void configure(String moves, long throttle) {
-        limiter.heard(Reply.ok().with("moves", moves).with("throttle", throttle));
+        limiter.onHeartbeatReply(Reply.ok().with("moves", moves).with("throttle", throttle));
     }
 
     /** Returns the bytes sent in this many seconds, in chunks of this size. */
@@ -75,7 +75,7 @@ class MovePaceTest {
     void while_clients_are_served_a_hundred_small_slots_move_per_second() {
         configure("running", 0);
         serve(1_000);
-        assertThat(limiter.part(1_000)).as("for three seconds").isEqualTo(384);
+        assertThat(limiter.batchSize(1_000)).as("for three seconds").isEqualTo(384);
         assertThat(sentIn(10, 100) / 100).isBetween(1_000L, 1_700L);
     }
 
@@ -83,7 +83,7 @@ class MovePaceTest {
     void when_ticks_are_late_only_a_few_slots_move() {
         configure("running", 0);
         serve(1_000, SECOND / 10);
-        assertThat(limiter.part(1_000)).isEqualTo(48);
+        assertThat(limiter.batchSize(1_000)).isEqualTo(48);
         assertThat(sentIn(10, 100) / 100).isBetween(140L, 190L);
     }
 
@@ -92,7 +92,7 @@ class MovePaceTest {
         configure("running", 0);
         serve(1_000);
         limiter.tick(11 * SECOND, 11_000);
-        assertThat(limiter.part(1_000)).isEqualTo(192);
+        assertThat(limiter.batchSize(1_000)).isEqualTo(192);
     }
 
     @Test
@@ -115,7 +115,7 @@ class MovePaceTest {
     void a_low_request_rate_does_not_throttle_moves() {
         configure("running", 0);
         serve(50);
-        assertThat(limiter.part(1_000)).isEqualTo(1_000);
+        assertThat(limiter.batchSize(1_000)).isEqualTo(1_000);
         assertThat(limiter.pauseNanos(1)).isEqualTo(1);
         assertThat(sentIn(1, 1_000)).isEqualTo(1_000_000);
     }

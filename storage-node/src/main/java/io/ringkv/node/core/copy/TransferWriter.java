@@ -31,29 +31,29 @@ import java.util.List;
  * the label promises. Each key has either its old state or the sender's, with the ids of all requests that led to that
  * state (rule I1).
  */
-public final class CopyWriter {
+public final class TransferWriter {
     /** A point lookup takes about as long as scanning this many keys. */
-    private static final long FEW = 4;
+    private static final long LOOKUP_COST_IN_ROWS = 4;
 
     private final Rows rows;
     private final boolean replaces;
-    private long leftovers;
+    private long orphanRowsDropped;
 
-    public CopyWriter(Rows rows, Rules rules) {
+    public TransferWriter(Rows rows, Rules rules) {
         this.rows = rows;
         this.replaces = rules.isEnabled(Rule.T8);
     }
 
     /** Returns the number of dropped rows that the primary of a newer term did not have. */
-    public long leftovers() {
-        return leftovers;
+    public long orphanRowsDropped() {
+        return orphanRowsDropped;
     }
 
     /**
      * Applies a chunk. Returns false if the transfer has failed: either the chunk has a corrupt row, and nothing of it
      * is applied, or the slot did not reach the digest of the last chunk.
      */
-    public boolean apply(Slot slot, long term, CopyChunk chunk) {
+    public boolean apply(Slot slot, long term, TransferChunk chunk) {
         if (!isIntact(slot, chunk)) {
             return false;
         }
@@ -65,7 +65,7 @@ public final class CopyWriter {
         if (replaces) {
             dropOldContent(slot, chunk);
         }
-        chunk.keys().forEach(one -> put(slot, one));
+        chunk.keys().forEach(incomingKey -> put(slot, incomingKey));
         slot.copiedThrough(chunk.through());
         if (!chunk.last()) {
             return true;
@@ -82,27 +82,27 @@ public final class CopyWriter {
      * Returns the chunk with the local row wherever that is newer. Of two replicas at the same position, each may have
      * lost rows that the other one has. A key keeps the request ids of both replicas.
      */
-    public CopyChunk newest(Slot slot, CopyChunk chunk) {
-        List<StoredKey> newest = new ArrayList<>(chunk.keys().size());
+    public TransferChunk withNewestRows(Slot slot, TransferChunk chunk) {
+        List<StoredKey> withNewestRows = new ArrayList<>(chunk.keys().size());
         try (StoredKeys stored = new StoredKeys(rows, slot.number(), chunk.after())) {
-            StoredKey here = stored.next();
-            for (StoredKey there : chunk.keys()) {
-                while (here != null && Arrays.compareUnsigned(here.key(), there.key()) < 0) {
-                    here = stored.next();
+            StoredKey local = stored.next();
+            for (StoredKey remote : chunk.keys()) {
+                while (local != null && Arrays.compareUnsigned(local.key(), remote.key()) < 0) {
+                    local = stored.next();
                 }
-                newest.add(
-                        here != null && Arrays.equals(here.key(), there.key())
-                                ? there.newestWith(slot.number(), here)
-                                : there);
+                withNewestRows.add(
+                        local != null && Arrays.equals(local.key(), remote.key())
+                                ? remote.newestWith(slot.number(), local)
+                                : remote);
             }
         }
-        return chunk.with(newest);
+        return chunk.with(withNewestRows);
     }
 
-    static boolean isIntact(Slot slot, CopyChunk chunk) {
+    static boolean isIntact(Slot slot, TransferChunk chunk) {
         return chunk.keys().stream()
-                .allMatch(one ->
-                        one.row() == null || Row.of(one.row()).intactFor(slot.number(), one.key()));
+                .allMatch(incomingKey ->
+                        incomingKey.row() == null || Row.of(incomingKey.row()).intactFor(slot.number(), incomingKey.key()));
     }
 
     /**
@@ -136,8 +136,8 @@ public final class CopyWriter {
      * Deletes the old content of the chunk's key range. The deletes stay in the batch, so reads still see all old rows.
      * They are written atomically with the new rows.
      */
-    private void dropOldContent(Slot slot, CopyChunk chunk) {
-        if (chunk.tailOnly() && chunk.keys().size() * FEW < slot.counts().keys()) {
+    private void dropOldContent(Slot slot, TransferChunk chunk) {
+        if (chunk.incremental() && chunk.keys().size() * LOOKUP_COST_IN_ROWS < slot.counts().keys()) {
             List<byte[]> keys = chunk.keys().stream().map(StoredKey::key).toList();
             List<StoredKey> stored = StoredKeys.of(rows, slot.number(), chunk.after(), keys);
             for (int i = 0; i < stored.size(); i++) {
@@ -148,76 +148,76 @@ public final class CopyWriter {
         }
     }
 
-    private void dropRange(Slot slot, CopyChunk chunk) {
+    private void dropRange(Slot slot, TransferChunk chunk) {
         Iterator<StoredKey> copied = chunk.keys().iterator();
         StoredKey copy = copied.hasNext() ? copied.next() : null;
         try (StoredKeys stored = new StoredKeys(rows, slot.number(), chunk.after())) {
-            StoredKey here = stored.next();
-            while (here != null && isWithin(chunk, here.key())) {
-                while (copy != null && Arrays.compareUnsigned(copy.key(), here.key()) < 0) {
+            StoredKey local = stored.next();
+            while (local != null && isWithin(chunk, local.key())) {
+                while (copy != null && Arrays.compareUnsigned(copy.key(), local.key()) < 0) {
                     copy = copied.hasNext() ? copied.next() : null;
                 }
-                boolean isCopied = copy != null && Arrays.equals(copy.key(), here.key());
-                if (isCopied || !chunk.tailOnly()) {
-                    drop(slot, here, isCopied ? copy : null);
+                boolean isCopied = copy != null && Arrays.equals(copy.key(), local.key());
+                if (isCopied || !chunk.incremental()) {
+                    drop(slot, local, isCopied ? copy : null);
                 }
-                here = stored.next();
+                local = stored.next();
             }
         }
     }
 
-    private static boolean isWithin(CopyChunk chunk, byte[] key) {
+    private static boolean isWithin(TransferChunk chunk, byte[] key) {
         return chunk.through() == null || Arrays.compareUnsigned(key, chunk.through()) <= 0;
     }
 
-    private void drop(Slot slot, StoredKey here, @Nullable StoredKey copy) {
+    private void drop(Slot slot, StoredKey local, @Nullable StoredKey copy) {
         byte[] copiedRow = copy == null ? null : copy.row();
-        Key key = new Key(slot.number(), here.key());
-        CopiedRows.removed(slot, key, here);
-        if (here.row() != null && Row.of(here.row()).isTombstone()) {
-            rows.note(slot.number(), key, Row.of(here.row()).version(), false);
+        Key key = new Key(slot.number(), local.key());
+        CopiedRows.removed(slot, key, local);
+        if (local.row() != null && Row.of(local.row()).isTombstone()) {
+            rows.note(slot.number(), key, Row.of(local.row()).version(), false);
         }
-        if (here.row() != null && copiedRow != null) {
-            requireSameContent(slot, here.key(), here.row(), copiedRow);
-        } else if (here.row() != null) {
-            rows.batch().delete(RowSpace.DATA, slot.number(), here.key());
+        if (local.row() != null && copiedRow != null) {
+            requireSameContent(slot, local.key(), local.row(), copiedRow);
+        } else if (local.row() != null) {
+            rows.batch().delete(RowSpace.DATA, slot.number(), local.key());
             rows.list(slot.number(), key, false);
             rows.forget(key);
-            leftovers++;
+            orphanRowsDropped++;
         }
-        for (byte[] id : here.ids()) {
+        for (byte[] id : local.ids()) {
             byte[] rowKey =
-                    RememberedId.rowKey(here.key(), RememberedId.decode(id).id());
+                    RememberedId.rowKey(local.key(), RememberedId.decode(id).id());
             rows.batch().delete(RowSpace.REQUEST, slot.number(), rowKey);
         }
     }
 
     /** Checks rule W1. A corrupt row has no version, and the transfer repairs it. */
-    private static void requireSameContent(Slot slot, byte[] key, byte[] here, byte[] copied) {
-        Row row = Row.of(here);
+    private static void requireSameContent(Slot slot, byte[] key, byte[] local, byte[] copied) {
+        Row row = Row.of(local);
         if (row.intactFor(slot.number(), key)
                 && row.version().equals(Row.of(copied).version())) {
             InvariantViolation.require(
-                    Arrays.equals(here, copied),
+                    Arrays.equals(local, copied),
                     "slot " + slot.number() + " has two contents of version " + row.version());
         }
     }
 
-    private void put(Slot slot, StoredKey one) {
-        Key key = new Key(slot.number(), one.key());
-        if (one.row() != null) {
+    private void put(Slot slot, StoredKey incomingKey) {
+        Key key = new Key(slot.number(), incomingKey.key());
+        if (incomingKey.row() != null) {
             rows.forget(key);
-            rows.batch().put(RowSpace.DATA, slot.number(), one.key(), one.row());
-            Row row = Row.of(one.row());
+            rows.batch().put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
+            Row row = Row.of(incomingKey.row());
             rows.list(slot.number(), key, row.isPut());
             if (row.isTombstone()) {
                 rows.note(slot.number(), key, row.version(), true);
             }
         }
-        for (byte[] row : one.ids()) {
+        for (byte[] row : incomingKey.ids()) {
             rows.putRemembered(slot.number(), key, RememberedId.decode(row));
         }
-        CopiedRows.added(slot, key, one);
+        CopiedRows.added(slot, key, incomingKey);
     }
 
     /** Drops everything below the watermarks, and then recomputes digest and counts from the rows. */

@@ -14,13 +14,13 @@ import java.util.List;
  * A chunk of a slot transfer: everything stored for one key range. The last chunk carries the log position of the whole
  * transfer and the digest that the receiver must reach.
  *
- * @param tailOnly the chunk has only keys that changed after the receiver's position
+ * @param incremental the chunk has only keys that changed after the receiver's position
  * @param marks the primary's watermarks, below which it has dropped request ids and tombstones
  * @param after exclusive; null for the start of the slot, where the receiver starts a new transfer
  * @param through inclusive; null for the end of the slot, which completes the transfer
  */
-public record CopyChunk(
-        boolean tailOnly,
+public record TransferChunk(
+        boolean incremental,
         long position,
         long digest,
         SlotMarks marks,
@@ -33,8 +33,8 @@ public record CopyChunk(
     private static final int BOUNDS_AT = MARKS_AT + SlotMarks.BYTES;
     private static final int LENGTHS_BYTES = 10;
 
-    CopyChunk with(List<StoredKey> others) {
-        return new CopyChunk(tailOnly, position, digest, marks, after, through, others);
+    TransferChunk with(List<StoredKey> newKeys) {
+        return new TransferChunk(incremental, position, digest, marks, after, through, newKeys);
     }
 
     public boolean first() {
@@ -46,40 +46,40 @@ public record CopyChunk(
     }
 
     /** Returns the encoded size of one key. */
-    static int bytes(StoredKey one) {
+    static int bytes(StoredKey stored) {
         int ids = 0;
-        for (byte[] id : one.ids()) {
+        for (byte[] id : stored.ids()) {
             ids += id.length;
         }
-        return LENGTHS_BYTES + one.key().length + length(one.row()) + ids;
+        return LENGTHS_BYTES + stored.key().length + length(stored.row()) + ids;
     }
 
     public byte[] encode() {
         int size = BOUNDS_AT + 4 + length(after) + length(through);
-        for (StoredKey one : keys) {
-            size += bytes(one);
+        for (StoredKey stored : keys) {
+            size += bytes(stored);
         }
         byte[] to = new byte[size];
-        to[0] = (byte) (tailOnly ? 1 : 0);
+        to[0] = (byte) (incremental ? 1 : 0);
         Bytes.putLong(to, 1, position);
         Bytes.putLong(to, 9, digest);
         marks.encode(to, MARKS_AT);
-        int at = putBounded(to, putBounded(to, BOUNDS_AT, after), through);
-        for (StoredKey one : keys) {
-            at = put(to, at, one);
+        int at = putLengthPrefixed(to, putLengthPrefixed(to, BOUNDS_AT, after), through);
+        for (StoredKey stored : keys) {
+            at = put(to, at, stored);
         }
         return to;
     }
 
-    private static int put(byte[] to, int from, StoredKey one) {
-        int at = putBounded(to, from, one.key());
-        Bytes.putInt(to, at, one.row() == null ? -1 : one.row().length);
-        Bytes.putInt(to, at + 4, one.ids().size());
+    private static int put(byte[] to, int from, StoredKey stored) {
+        int at = putLengthPrefixed(to, from, stored.key());
+        Bytes.putInt(to, at, stored.row() == null ? -1 : stored.row().length);
+        Bytes.putInt(to, at + 4, stored.ids().size());
         at += 8;
-        if (one.row() != null) {
-            at = copy(to, at, one.row());
+        if (stored.row() != null) {
+            at = copy(to, at, stored.row());
         }
-        for (byte[] id : one.ids()) {
+        for (byte[] id : stored.ids()) {
             at = copy(to, at, id);
         }
         return at;
@@ -94,7 +94,7 @@ public record CopyChunk(
         return part == null ? 0 : part.length;
     }
 
-    private static int putBounded(byte[] to, int at, byte @Nullable [] key) {
+    private static int putLengthPrefixed(byte[] to, int at, byte @Nullable [] key) {
         int length = key == null ? NONE : key.length;
         to[at] = (byte) (length >>> 8);
         to[at + 1] = (byte) length;
@@ -106,19 +106,19 @@ public record CopyChunk(
      *
      * @throws IllegalArgumentException if the block is not a valid chunk
      */
-    public static CopyChunk decode(byte[] block) {
+    public static TransferChunk decode(byte[] block) {
         Reader reader = new Reader(block);
-        boolean tailOnly = reader.number(1) != 0;
+        boolean incremental = reader.number(1) != 0;
         long position = Bytes.getLong(reader.take(8), 0);
         long digest = Bytes.getLong(reader.take(8), 0);
         SlotMarks marks = SlotMarks.decode(reader.take(SlotMarks.BYTES), 0);
-        byte[] after = reader.bounded();
-        byte[] through = reader.bounded();
+        byte[] after = reader.lengthPrefixed();
+        byte[] through = reader.lengthPrefixed();
         List<StoredKey> keys = new ArrayList<>();
         while (reader.at < block.length) {
             keys.add(reader.key());
         }
-        return new CopyChunk(tailOnly, position, digest, marks, after, through, keys);
+        return new TransferChunk(incremental, position, digest, marks, after, through, keys);
     }
 
     private static final class Reader {
@@ -149,7 +149,7 @@ public record CopyChunk(
             return number;
         }
 
-        byte @Nullable [] bounded() {
+        byte @Nullable [] lengthPrefixed() {
             int length = number(2);
             return length == NONE ? null : take(length);
         }

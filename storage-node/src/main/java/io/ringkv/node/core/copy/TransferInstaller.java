@@ -18,68 +18,68 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Replaces the content of slots with complete {@linkplain KeptCopies staged transfers}, a part in each event loop turn.
+ * Replaces the content of slots with complete {@linkplain StagedTransfers staged transfers}, a part in each event loop turn.
  * Until the installation is finished, even across a restart, the slot is excluded from quorums (rule G3).
  */
-public final class Replacements {
-    private static final class Replacement {
+public final class TransferInstaller {
+    private static final class Installation {
         final Slot slot;
         final Consumer<Boolean> done;
         byte @Nullable [] applied;
 
-        Replacement(Slot slot, Consumer<Boolean> done) {
+        Installation(Slot slot, Consumer<Boolean> done) {
             this.slot = slot;
             this.done = done;
         }
     }
 
-    private record Entry(byte[] key, KeptEntry content) {}
+    private record Entry(byte[] key, StagedEntry content) {}
 
     private final Rows rows;
-    private final CopyWriter writer;
-    private final int bytesInATurn;
-    private final Deque<Replacement> waiting = new ArrayDeque<>();
-    private Runnable ended = () -> {};
+    private final TransferWriter writer;
+    private final int bytesPerTurn;
+    private final Deque<Installation> waiting = new ArrayDeque<>();
+    private Runnable onFinished = () -> {};
 
     /**
      * Resumes the installations of an earlier process, unless the store may have lost a part of them.
      *
-     * @param bytesInATurn limits the work that blocks other requests
+     * @param bytesPerTurn limits the work that blocks other requests
      */
-    public Replacements(SlotTable slots, Rows rows, CopyWriter writer, int bytesInATurn) {
+    public TransferInstaller(SlotTable slots, Rows rows, TransferWriter writer, int bytesPerTurn) {
         this.rows = rows;
         this.writer = writer;
-        this.bytesInATurn = bytesInATurn;
+        this.bytesPerTurn = bytesPerTurn;
         for (Slot slot : slots.all()) {
             if (slot.isReplaced() && slot.doubtful()) {
                 slot.endReplacing();
                 rows.putLabel(slot.number(), slot.encodeLabel());
             } else if (slot.isReplaced()) {
-                waiting.add(new Replacement(slot, asPromised -> {}));
+                waiting.add(new Installation(slot, digestMatches -> {}));
             }
         }
     }
 
     /** @param action runs whenever an installation has finished, so that its slot can be reported again */
-    public void whenEnded(Runnable action) {
-        ended = action;
+    public void whenFinished(Runnable action) {
+        onFinished = action;
     }
 
     /** @param done receives whether the slot has reached the digest of the transfer */
     public void begin(Slot slot, Consumer<Boolean> done) {
         slot.startReplacing();
         rows.putLabel(slot.number(), slot.encodeLabel());
-        waiting.add(new Replacement(slot, done));
+        waiting.add(new Installation(slot, done));
     }
 
     /** Whether the next turn should start at once. */
-    public boolean unfinished() {
+    public boolean hasPendingWork() {
         return !waiting.isEmpty();
     }
 
     public void endTurn() {
         if (!waiting.isEmpty()) {
-            Replacement next = waiting.element();
+            Installation next = waiting.element();
             if (!next.slot.isReplaced() || apply(next)) {
                 waiting.remove();
             }
@@ -90,16 +90,16 @@ public final class Replacements {
      * Applies some entries and deletes each in the same batch, so that a restart resumes after it. Returns whether the
      * installation has finished.
      */
-    private boolean apply(Replacement replacement) {
-        Slot slot = replacement.slot;
-        List<Entry> entries = next(replacement);
-        boolean asPromised = !entries.isEmpty();
+    private boolean apply(Installation installation) {
+        Slot slot = installation.slot;
+        List<Entry> entries = next(installation);
+        boolean digestMatches = !entries.isEmpty();
         for (Entry entry : entries) {
-            asPromised = asPromised && apply(slot, entry.content);
+            digestMatches = digestMatches && apply(slot, entry.content);
             rows.batch().delete(RowSpace.COPY, slot.number(), entry.key);
-            replacement.applied = entry.key;
+            installation.applied = entry.key;
         }
-        if (!asPromised) {
+        if (!digestMatches) {
             slot.endReplacing();
             dropRest(slot.number());
         }
@@ -107,43 +107,43 @@ public final class Replacements {
             return false;
         }
         rows.putLabel(slot.number(), slot.encodeLabel());
-        replacement.done.accept(asPromised);
-        ended.run();
+        installation.done.accept(digestMatches);
+        onFinished.run();
         return true;
     }
 
-    private List<Entry> next(Replacement replacement) {
+    private List<Entry> next(Installation installation) {
         List<Entry> entries = new ArrayList<>();
-        int number = replacement.slot.number();
-        try (RowCursor kept = rows.scan(RowSpace.COPY, number, replacement.applied)) {
+        int number = installation.slot.number();
+        try (RowCursor staged = rows.scan(RowSpace.COPY, number, installation.applied)) {
             int bytes = 0;
-            while (bytes < bytesInATurn && kept.next()) {
-                entries.add(new Entry(kept.key(), KeptEntry.decode(kept.row())));
-                bytes += kept.row().length;
+            while (bytes < bytesPerTurn && staged.next()) {
+                entries.add(new Entry(staged.key(), StagedEntry.decode(staged.row())));
+                bytes += staged.row().length;
             }
         }
         return entries;
     }
 
-    private boolean apply(Slot slot, KeptEntry entry) {
+    private boolean apply(Slot slot, StagedEntry entry) {
         ReplicatedRecord record = entry.record();
         if (record != null) {
             AppliedRecord.apply(rows, slot, new Key(slot.number(), record.key()), record, false);
         }
-        CopyChunk piece = entry.piece();
-        if (piece != null && !writer.apply(slot, entry.term(), piece)) {
+        TransferChunk chunk = entry.chunk();
+        if (chunk != null && !writer.apply(slot, entry.term(), chunk)) {
             return false;
         }
-        if (piece != null && piece.last()) {
-            slot.label(entry.term(), piece.position());
+        if (chunk != null && chunk.last()) {
+            slot.label(entry.term(), chunk.position());
         }
         return true;
     }
 
     private void dropRest(int slot) {
-        try (RowCursor kept = rows.scan(RowSpace.COPY, slot, null)) {
-            while (kept.next()) {
-                rows.batch().delete(RowSpace.COPY, slot, kept.key());
+        try (RowCursor staged = rows.scan(RowSpace.COPY, slot, null)) {
+            while (staged.next()) {
+                rows.batch().delete(RowSpace.COPY, slot, staged.key());
             }
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Arrays;
 import java.util.List;
 
-class CopyChunkTest {
+class TransferChunkTest {
     private static final byte[] KEY = {1, 2};
     private static final byte[] EMPTY = {};
     private static final SlotMarks MARKS = new SlotMarks(1_700_000_000_000L, new Version(7, 9));
@@ -24,7 +24,7 @@ class CopyChunkTest {
                     new RequestId(1, 2, 3), new Version(4, 5), RequestResult.WRITTEN)
             .encode();
 
-    private static final CopyChunk CHUNK = new CopyChunk(
+    private static final TransferChunk CHUNK = new TransferChunk(
             true,
             7,
             -9,
@@ -37,7 +37,7 @@ class CopyChunkTest {
 
     @Test
     void a_chunk_survives_a_round_trip() {
-        CopyChunk decoded = CopyChunk.decode(CHUNK.encode());
+        TransferChunk decoded = TransferChunk.decode(CHUNK.encode());
         assertThat(decoded).usingRecursiveComparison().isEqualTo(CHUNK);
         assertThat(decoded.first()).isFalse();
         assertThat(decoded.last()).isFalse();
@@ -45,8 +45,8 @@ class CopyChunkTest {
 
     @Test
     void null_bounds_mark_the_first_and_the_last_chunk() {
-        CopyChunk decoded = CopyChunk.decode(
-                new CopyChunk(false, 0, 0, SlotMarks.NONE, null, null, List.of()).encode());
+        TransferChunk decoded = TransferChunk.decode(
+                new TransferChunk(false, 0, 0, SlotMarks.NONE, null, null, List.of()).encode());
         assertThat(decoded.first()).isTrue();
         assertThat(decoded.last()).isTrue();
     }
@@ -54,12 +54,12 @@ class CopyChunkTest {
     @Test
     void a_truncated_chunk_is_rejected() {
         byte[] whole = CHUNK.encode();
-        int secondKeyAt = whole.length - CopyChunk.bytes(CHUNK.keys().get(1));
-        int firstKeyAt = secondKeyAt - CopyChunk.bytes(CHUNK.keys().get(0));
+        int secondKeyAt = whole.length - TransferChunk.bytes(CHUNK.keys().get(1));
+        int firstKeyAt = secondKeyAt - TransferChunk.bytes(CHUNK.keys().get(0));
         for (int length = 0; length < whole.length; length++) {
             if (length != firstKeyAt && length != secondKeyAt) {
                 byte[] cut = Arrays.copyOf(whole, length);
-                assertThatThrownBy(() -> CopyChunk.decode(cut))
+                assertThatThrownBy(() -> TransferChunk.decode(cut))
                         .as("%d bytes", length)
                         .isInstanceOf(IllegalArgumentException.class);
             }

@@ -9,14 +9,14 @@ import java.util.random.RandomGenerator;
  * rate, and client load lowers it. Transfers to voters are not throttled, because their slot is under-replicated until
  * they finish.
  */
-public final class MovePace {
+public final class MoveThrottle {
     /** The bucket holds a tenth of a second's worth, which may be sent at once after a pause. */
     private static final long BURST_PER_SECOND = 10;
 
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     /** From this many ops/s on, the node counts as busy: clients would notice a delay. */
-    private static final long BUSY_PER_SECOND = 100;
+    private static final long BUSY_OPS_PER_SECOND = 100;
 
     /**
      * The minimum charge for a slot. Even an empty slot causes as much work on both sides as sending this many bytes.
@@ -32,25 +32,25 @@ public final class MovePace {
     private final RandomGenerator random;
     private final Headroom headroom = new Headroom();
     private boolean paused;
-    private long throttle;
+    private long configuredRate;
     private boolean busy;
-    private double allowance;
+    private double tokens;
     private long filledAt;
     private long countedAt;
     private long served;
 
-    public MovePace(RandomGenerator random) {
+    public MoveThrottle(RandomGenerator random) {
         this.random = random;
     }
 
     /** Reads the pause flag and the rate limit. */
-    public void heard(Reply reply) {
+    public void onHeartbeatReply(Reply reply) {
         paused = "paused".equals(reply.field("moves"));
         long rate = reply.longField("throttle", 0);
-        if (rate != throttle) {
+        if (rate != configuredRate) {
             // Bytes sent at the old rate are not charged at the new one.
-            throttle = rate;
-            allowance = 0;
+            configuredRate = rate;
+            tokens = 0;
         }
     }
 
@@ -58,10 +58,10 @@ public final class MovePace {
     public void tick(long now, long servedSoFar) {
         headroom.tick(now);
         if (now - countedAt >= SECOND_NANOS) {
-            boolean nowBusy = servedSoFar - served >= BUSY_PER_SECOND;
+            boolean nowBusy = servedSoFar - served >= BUSY_OPS_PER_SECOND;
             if (nowBusy != busy) {
                 busy = nowBusy;
-                allowance = 0;
+                tokens = 0;
             }
             served = servedSoFar;
             countedAt = now;
@@ -81,34 +81,34 @@ public final class MovePace {
     /**
      * Returns how many slots may be reassigned in one batch, with {@link #pauseNanos} between two batches.
      *
-     * @param unhindered the batch size without client load, which is also the maximum
+     * @param idleValue the batch size without client load, which is also the maximum
      */
-    public int part(int unhindered) {
+    public int batchSize(int idleValue) {
         if (!busy) {
-            return unhindered;
+            return idleValue;
         }
-        long bearable = BUSY_PAUSE_SECONDS * headroom.bytesPerSecond() / SLOT_BYTES_MIN;
-        return (int) Math.min(bearable, unhindered);
+        long sustainable = BUSY_PAUSE_SECONDS * headroom.bytesPerSecond() / SLOT_BYTES_MIN;
+        return (int) Math.min(sustainable, idleValue);
     }
 
     /**
      * Returns the pause between two batches of slots. Jitter around {@link #BUSY_PAUSE_SECONDS} separates nodes that
      * started together, so that their changes do not wait for each other.
      *
-     * @param unhindered the pause without client load
+     * @param idleValue the pause without client load
      */
-    public long pauseNanos(long unhindered) {
+    public long pauseNanos(long idleValue) {
         long pause = BUSY_PAUSE_SECONDS * SECOND_NANOS;
-        return busy ? pause / 2 + random.nextLong(pause) : unhindered;
+        return busy ? pause / 2 + random.nextLong(pause) : idleValue;
     }
 
     /** Returns 0 for no limit. */
     private long bytesPerSecond() {
         if (!busy) {
-            return throttle;
+            return configuredRate;
         }
         long spare = headroom.bytesPerSecond();
-        return throttle == 0 ? spare : Math.min(throttle, spare);
+        return configuredRate == 0 ? spare : Math.min(configuredRate, spare);
     }
 
     public boolean allows(long now) {
@@ -116,21 +116,21 @@ public final class MovePace {
         if (paused || rate == 0) {
             return !paused;
         }
-        double filled = allowance + (double) (now - filledAt) / SECOND_NANOS * rate;
-        allowance = Math.min(filled, (double) rate / BURST_PER_SECOND);
+        double filled = tokens + (double) (now - filledAt) / SECOND_NANOS * rate;
+        tokens = Math.min(filled, (double) rate / BURST_PER_SECOND);
         filledAt = now;
-        return allowance > 0;
+        return tokens > 0;
     }
 
     /**
      * Charges a sent chunk. The balance may fall below zero, so a large chunk delays the next one.
      *
-     * @param whole whether this was the last chunk of its slot
+     * @param lastChunk whether this was the last chunk of its slot
      */
-    public void sent(int bytes, boolean whole) {
-        headroom.noteUse();
+    public void sent(int bytes, boolean lastChunk) {
+        headroom.recordTransfer();
         if (bytesPerSecond() > 0) {
-            allowance -= busy && whole ? Math.max(bytes, SLOT_BYTES_MIN) : bytes;
+            tokens -= busy && lastChunk ? Math.max(bytes, SLOT_BYTES_MIN) : bytes;
         }
     }
 }

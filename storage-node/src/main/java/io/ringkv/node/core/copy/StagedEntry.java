@@ -12,42 +12,42 @@ import java.util.Arrays;
  * chunks.
  *
  * @param term the term with which the slot is in sync once the transfer is applied
- * @param piece null for a record
+ * @param chunk null for a record
  * @param record null for a chunk
  */
-record KeptEntry(
-        long term, @Nullable CopyChunk piece, @Nullable ReplicatedRecord record) {
+record StagedEntry(
+        long term, @Nullable TransferChunk chunk, @Nullable ReplicatedRecord record) {
     private static final int KIND_AT = 8;
     private static final int CONTENT_AT = 9;
-    private static final byte PIECE = 0;
+    private static final byte CHUNK = 0;
     private static final byte RECORD = 1;
 
-    static byte[] encode(long term, CopyChunk piece) {
-        byte[] content = piece.encode();
-        byte[] row = begin(term, PIECE, content.length);
+    static byte[] encode(long term, TransferChunk chunk) {
+        byte[] content = chunk.encode();
+        byte[] row = newRow(term, CHUNK, content.length);
         System.arraycopy(content, 0, row, CONTENT_AT, content.length);
         return row;
     }
 
     static byte[] encode(long term, ReplicatedRecord record) {
-        byte[] row = begin(term, RECORD, record.wireBytes());
+        byte[] row = newRow(term, RECORD, record.wireBytes());
         record.encode(row, CONTENT_AT);
         return row;
     }
 
-    private static byte[] begin(long term, byte kind, int length) {
+    private static byte[] newRow(long term, byte kind, int length) {
         byte[] row = new byte[CONTENT_AT + length];
         Bytes.putLong(row, 0, term);
         row[KIND_AT] = kind;
         return row;
     }
 
-    static KeptEntry decode(byte[] row) {
+    static StagedEntry decode(byte[] row) {
         long term = Bytes.getLong(row, 0);
         byte[] content = Arrays.copyOfRange(row, CONTENT_AT, row.length);
-        return row[KIND_AT] == PIECE
-                ? new KeptEntry(term, CopyChunk.decode(content), null)
-                : new KeptEntry(term, null, new ReplicatedRecord.Reader(content).next());
+        return row[KIND_AT] == CHUNK
+                ? new StagedEntry(term, TransferChunk.decode(content), null)
+                : new StagedEntry(term, null, new ReplicatedRecord.Reader(content).next());
     }
 
     /** Returns the key of an entry; entries are applied in the order of their numbers. */
