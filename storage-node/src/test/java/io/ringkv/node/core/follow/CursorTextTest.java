@@ -43,7 +43,7 @@ class CursorTextTest {
     }
 
     @Test
-    void a_cursor_fits_its_own_cluster_database_and_prefix() {
+    void a_cursor_is_valid_only_for_its_own_cluster_database_and_prefix() {
         byte[] cursor = CursorText.encode("c", ALL, positions(10));
         byte[] nothing = new Positions().encode(SlotSet.ALL);
         assertThat(CursorText.decode("d", ALL, cursor).encode(SlotSet.ALL)).isEqualTo(nothing);

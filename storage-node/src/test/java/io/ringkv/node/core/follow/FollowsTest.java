@@ -78,7 +78,7 @@ class FollowsTest {
     }
 
     @Test
-    void a_follower_sees_what_is_written_once_it_is_committed() {
+    void a_subscriber_sees_a_write_once_it_is_committed() {
         put("before", "1");
         follow();
         primary.send("PUT" + KEY + "a 1");
@@ -93,7 +93,7 @@ class FollowsTest {
     }
 
     @Test
-    void a_value_that_waits_for_its_replicas_hides_no_older_one() {
+    void an_uncommitted_value_does_not_hide_an_older_one() {
         follow();
         put("a", "1");
         byte[] cursor = cursor();
@@ -112,7 +112,7 @@ class FollowsTest {
     }
 
     @Test
-    void a_follower_goes_on_behind_its_cursor() {
+    void a_subscriber_resumes_after_its_cursor() {
         put("old", "1");
         put("gone", "1");
         follow();
@@ -142,7 +142,7 @@ class FollowsTest {
     }
 
     @Test
-    void a_follower_goes_on_in_the_next_term() {
+    void a_subscription_continues_in_the_next_term() {
         follow();
         put("a", "1");
         primary.node.push(TestViews.view(6, 6, "n1", "n1").withFormat(Formats.NEWEST));
@@ -178,7 +178,7 @@ class FollowsTest {
     }
 
     @Test
-    void everything_of_another_cluster_is_a_gap() {
+    void a_cursor_of_another_cluster_gives_a_gap() {
         put("a", "1");
         Positions positions = new Positions();
         positions.set(ScriptedNode.SLOT, version(1));
@@ -187,7 +187,7 @@ class FollowsTest {
     }
 
     @Test
-    void what_is_no_cursor_is_refused() {
+    void a_malformed_cursor_is_refused() {
         for (String text : List.of("", "?", "AAAA", "AAAAAAAAAAAA")) {
             primary.node.client(
                     Request.builder(Verb.FOLLOW).value(text.getBytes(StandardCharsets.UTF_8)));
@@ -203,7 +203,7 @@ class FollowsTest {
     }
 
     @Test
-    void a_client_that_does_not_read_gets_nothing_more_and_is_cut_off_after_a_minute() {
+    void a_client_that_does_not_read_gets_nothing_more_and_is_disconnected_after_a_minute() {
         follow();
         put("a", "1");
         primary.node.network.setUnsentBytes(1 << 20);
