@@ -1,7 +1,7 @@
 package io.ringkv.node.core;
 
 import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.follow.Follows;
+import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.move.HandOver;
 import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.serving.DataRequests;
@@ -29,7 +29,7 @@ final class GracefulShutdown {
     private final HandOver handoff;
     private final DataRequests data;
     private final Answers answers;
-    private final Follows subscriptions;
+    private final Subscriptions subscriptions;
     private final CoordinatorLink coordinator;
     private @Nullable Runnable onFinished;
     private Step step = Step.HANDING_OVER;
@@ -39,7 +39,7 @@ final class GracefulShutdown {
             HandOver handoff,
             DataRequests data,
             Answers answers,
-            Follows subscriptions,
+            Subscriptions subscriptions,
             CoordinatorLink coordinator) {
         this.handoff = handoff;
         this.data = data;
@@ -87,7 +87,7 @@ final class GracefulShutdown {
     }
 
     private void unregister(long now) {
-        subscriptions.leave();
+        subscriptions.shutDown();
         advance(now, Step.SIGNING_OFF);
         if (coordinator.registered()) {
             coordinator.unregister((answeredAt, reply) -> finished(answeredAt));

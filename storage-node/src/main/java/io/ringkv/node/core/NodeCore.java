@@ -257,7 +257,7 @@ public final class NodeCore implements Actor, DiskEvents {
     public boolean hasPendingWork() {
         return parts.scans.unfinished()
                 || parts.backups.hasPendingWork()
-                || parts.subscriptions.unfinished()
+                || parts.subscriptions.hasPendingWork()
                 || parts.expiries.unfinished()
                 || parts.chunkRequests.unfinished()
                 || parts.transferInstaller.hasPendingWork()

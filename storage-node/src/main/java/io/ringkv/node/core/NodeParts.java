@@ -19,7 +19,7 @@ import io.ringkv.node.core.copy.TransferWriter;
 import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.copy.TransferInstaller;
-import io.ringkv.node.core.follow.Follows;
+import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.gossip.GossipLink;
 import io.ringkv.node.core.move.HandOver;
 import io.ringkv.node.core.move.MovedSlotCleanup;
@@ -108,7 +108,7 @@ final class NodeParts {
     final FrameReceiver frameReceiver;
     final Scans scans;
     final Backups backups;
-    final Follows subscriptions;
+    final Subscriptions subscriptions;
 
     NodeParts(NodeConfig nodeConfig, NodePorts ports, SlotTable table) {
         slots = table;
@@ -251,7 +251,7 @@ final class NodeParts {
                 clock,
                 ports.random(),
                 users::users);
-        subscriptions = new Follows(
+        subscriptions = new Subscriptions(
                 config, network, views, peers, roleKeeper, roleTable, rows, data, ports.random());
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());
         status = new NodeStatus(config, views, peers, coordinator);

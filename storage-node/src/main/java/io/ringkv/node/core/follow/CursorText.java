@@ -17,7 +17,7 @@ import java.util.zip.Inflater;
  * Base64. The checksum also covers the cluster and the scope, so a cursor is valid only for those.
  */
 final class CursorText {
-    private static final String NO_CURSOR =
+    private static final String INVALID_CURSOR =
             "the cursor is invalid or truncated; see HELP FOLLOW";
     private static final int CHECKSUM = 4;
     private static final int VARINT_BYTES_MAX = 10;
@@ -54,7 +54,7 @@ final class CursorText {
     static Positions decode(String cluster, Scope scope, byte[] text) {
         byte[] packed = unpack(text);
         if (packed.length <= CHECKSUM) {
-            throw new IllegalArgumentException(NO_CURSOR);
+            throw new IllegalArgumentException(INVALID_CURSOR);
         }
         byte[] plain = new byte[BYTES_MAX];
         Inflater inflater = new Inflater(true);
@@ -62,17 +62,17 @@ final class CursorText {
             inflater.setInput(packed, CHECKSUM, packed.length - CHECKSUM);
             int length = inflater.inflate(plain);
             if (!inflater.finished()) {
-                throw new IllegalArgumentException(NO_CURSOR);
+                throw new IllegalArgumentException(INVALID_CURSOR);
             }
             plain = Arrays.copyOf(plain, length);
         } catch (DataFormatException e) {
-            throw new IllegalArgumentException(NO_CURSOR, e);
+            throw new IllegalArgumentException(INVALID_CURSOR, e);
         } finally {
             inflater.end();
         }
         Positions positions = new Positions();
         if (Bytes.getInt(packed, 0) == checksum(cluster, scope, plain)) {
-            SlotSet unused = positions.take(plain);
+            SlotSet unused = positions.update(plain);
         }
         return positions;
     }
@@ -83,7 +83,7 @@ final class CursorText {
             String line = new String(text, StandardCharsets.ISO_8859_1).trim();
             return Base64.getUrlDecoder().decode(line);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(NO_CURSOR, e);
+            throw new IllegalArgumentException(INVALID_CURSOR, e);
         }
     }
 

@@ -30,7 +30,7 @@ final class Positions {
     }
 
     /** Sets the positions in the block, and returns their slots. */
-    SlotSet take(byte[] block) {
+    SlotSet update(byte[] block) {
         BitSet slots = new BitSet(SlotSet.SLOTS);
         SlotVersions.decode(block, (slot, version) -> {
             set(slot, version);

@@ -15,7 +15,7 @@ record Scope(int database, byte[] prefix) {
         return SlotSet.parse(Integer.toString(Slots.of(database, prefix)));
     }
 
-    boolean has(byte[] key) {
+    boolean contains(byte[] key) {
         return key.length >= prefix.length
                 && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }

@@ -19,55 +19,55 @@ import java.util.Map;
  */
 final class WrittenKeys {
     private static final long BYTES_MAX = 4 << 20;
-    private static final int BYTES_BESIDE_KEY = 100;
+    private static final int ENTRY_OVERHEAD_BYTES = 100;
 
-    private record Note(long sequence, Key key) {
+    private record KeyWrite(long sequence, Key key) {
         int bytes() {
-            return BYTES_BESIDE_KEY + key.bytes().length;
+            return ENTRY_OVERHEAD_BYTES + key.bytes().length;
         }
     }
 
     /** The writes of one slot in one term. They include every key that was written after {@code since}. */
-    private static final class OfSlot {
+    private static final class SlotWrites {
         final long term;
         long since;
-        final Deque<Note> notes = new ArrayDeque<>(1);
+        final Deque<KeyWrite> writes = new ArrayDeque<>(1);
 
-        OfSlot(long term, long since) {
+        SlotWrites(long term, long since) {
             this.term = term;
             this.since = since;
         }
     }
 
-    private final @Nullable OfSlot[] bySlot = new @Nullable OfSlot[SlotSet.SLOTS];
+    private final @Nullable SlotWrites[] bySlot = new @Nullable SlotWrites[SlotSet.SLOTS];
     /** The slot of each write, oldest first. */
-    private final Deque<OfSlot> order = new ArrayDeque<>();
+    private final Deque<SlotWrites> order = new ArrayDeque<>();
 
     private long bytes;
 
     /** Starts tracking. Earlier writes of these roles are unknown. */
     WrittenKeys(List<PrimaryRole> roles) {
         for (PrimaryRole role : roles) {
-            bySlot[role.slot().number()] = new OfSlot(role.term(), role.lastSequence());
+            bySlot[role.slot().number()] = new SlotWrites(role.term(), role.lastSequence());
         }
     }
 
     void add(PrimaryRole role, Key key, long sequence) {
         int slot = role.slot().number();
-        OfSlot of = bySlot[slot];
-        if (of == null || of.term != role.term()) {
-            of = new OfSlot(role.term(), 0);
-            bySlot[slot] = of;
+        SlotWrites slotWrites = bySlot[slot];
+        if (slotWrites == null || slotWrites.term != role.term()) {
+            slotWrites = new SlotWrites(role.term(), 0);
+            bySlot[slot] = slotWrites;
         }
-        Note note = new Note(sequence, key);
-        of.notes.add(note);
-        order.add(of);
-        bytes += note.bytes();
+        KeyWrite write = new KeyWrite(sequence, key);
+        slotWrites.writes.add(write);
+        order.add(slotWrites);
+        bytes += write.bytes();
         while (bytes > BYTES_MAX) {
-            OfSlot oldest = order.remove();
-            Note forgotten = oldest.notes.remove();
-            oldest.since = forgotten.sequence;
-            bytes -= forgotten.bytes();
+            SlotWrites oldest = order.remove();
+            KeyWrite evicted = oldest.writes.remove();
+            oldest.since = evicted.sequence;
+            bytes -= evicted.bytes();
         }
     }
 
@@ -77,21 +77,21 @@ final class WrittenKeys {
      */
     @Nullable
     Map<Key, Long> since(PrimaryRole role, long sequence) {
-        OfSlot of = bySlot[role.slot().number()];
-        boolean isKnown = of != null && of.term == role.term();
-        if (isKnown && sequence < of.since) {
+        SlotWrites slotWrites = bySlot[role.slot().number()];
+        boolean isKnown = slotWrites != null && slotWrites.term == role.term();
+        if (isKnown && sequence < slotWrites.since) {
             return null;
         }
         Map<Key, Long> keys = new LinkedHashMap<>();
         if (!isKnown) {
             return keys;
         }
-        for (Iterator<Note> notes = of.notes.descendingIterator(); notes.hasNext(); ) {
-            Note note = notes.next();
-            if (note.sequence <= sequence) {
+        for (Iterator<KeyWrite> writes = slotWrites.writes.descendingIterator(); writes.hasNext(); ) {
+            KeyWrite write = writes.next();
+            if (write.sequence <= sequence) {
                 break;
             }
-            keys.putIfAbsent(note.key, note.sequence);
+            keys.putIfAbsent(write.key, write.sequence);
         }
         return keys;
     }

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a subscriber sees of a node that is the primary of the only slot. */
-class FollowsTest {
+class SubscriptionsTest {
     private static final String KEY = " {user:alice}";
     private static final Scope EVERYTHING = new Scope(0, new byte[0]);
 

@@ -21,31 +21,31 @@ import java.util.function.Consumer;
  * The change feed of one subscriber, on the node to which it is connected. It long-polls each primary for the changes
  * after the subscriber's positions. If a primary is lost or the view changes, polling restarts from those positions.
  */
-final class Feed {
+final class ChangeFeed {
     private static final long RETRY_NANOS = 50_000_000L;
     private static final long UNREACHABLE_NANOS_MAX = 15_000_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
-    private static final long CURSOR_NANOS = 1_000_000_000L;
+    private static final long CURSOR_INTERVAL_NANOS = 1_000_000_000L;
 
     /** Rate limit for cursor pushes. */
-    private static final int CURSOR_BYTES = 16 << 10;
+    private static final int CURSOR_BYTES_PER_SECOND = 16 << 10;
 
     /** One primary and its slots. */
-    private static final class Part {
+    private static final class Upstream {
         final String node;
         final SlotSet slots;
-        boolean begun;
-        boolean asked;
-        long askAt;
+        boolean started;
+        boolean polling;
+        long nextPollAt;
         /** When the first request was sent since the last successful reply. */
-        long unansweredSince = NEVER;
+        long failingSince = NEVER;
 
-        long behind;
+        long laggingSlots;
 
-        Part(String node, SlotSet slots) {
+        Upstream(String node, SlotSet slots) {
             this.node = node;
             this.slots = slots;
-            this.behind = slots.size();
+            this.laggingSlots = slots.size();
         }
     }
 
@@ -54,14 +54,14 @@ final class Feed {
     private final String id;
     private final Consumer<Push> client;
     private final Positions positions;
-    private List<Part> parts = new ArrayList<>();
+    private List<Upstream> upstreams = new ArrayList<>();
     private long epoch = -1;
-    private boolean hasMoved = true;
-    private boolean wasBehind = true;
-    private long cursorAt;
+    private boolean cursorChanged = true;
+    private boolean wasLagging = true;
+    private long nextCursorAt;
 
     /** @param id unique among the feeds of the cluster */
-    Feed(Primaries primaries, Scope scope, String id, Positions positions, Consumer<Push> client) {
+    ChangeFeed(Primaries primaries, Scope scope, String id, Positions positions, Consumer<Push> client) {
         this.primaries = primaries;
         this.scope = scope;
         this.id = id;
@@ -70,95 +70,95 @@ final class Feed {
     }
 
     /** Records that all primaries have started this feed in this view, so that NEXT is the next request. */
-    void hasBegunIn(View view) {
-        divide(view);
-        for (Part part : parts) {
-            part.begun = true;
-            part.behind = 0;
+    void markStartedIn(View view) {
+        groupByPrimary(view);
+        for (Upstream upstream : upstreams) {
+            upstream.started = true;
+            upstream.laggingSlots = 0;
         }
     }
 
-    private void divide(View view) {
-        parts = new ArrayList<>();
+    private void groupByPrimary(View view) {
+        upstreams = new ArrayList<>();
         if (primaries.of(scope.slots()).isEmpty()) {
             return;
         }
         epoch = view.epoch();
-        Map<String, BitSet> led = new TreeMap<>();
+        Map<String, BitSet> slotsByPrimary = new TreeMap<>();
         for (View.Share share : view.shares()) {
             SlotSet slots = share.slots().intersection(scope.slots());
             if (!slots.isEmpty()) {
-                slots.addTo(led.computeIfAbsent(
+                slots.addTo(slotsByPrimary.computeIfAbsent(
                         share.assignment().primary(), node -> new BitSet(SlotSet.SLOTS)));
             }
         }
-        led.forEach((node, slots) -> parts.add(new Part(node, SlotSet.of(slots))));
+        slotsByPrimary.forEach((node, slots) -> upstreams.add(new Upstream(node, SlotSet.of(slots))));
     }
 
     /** Polls the primaries that have no request in flight. */
-    void ask(long now, View view) {
+    void poll(long now, View view) {
         if (epoch != primaries.epoch()) {
-            divide(view);
+            groupByPrimary(view);
         }
-        for (Part part : parts) {
-            if (!part.asked && now >= part.askAt) {
-                part.asked = true;
-                part.unansweredSince = Math.min(part.unansweredSince, now);
-                Request question = question(part);
-                primaries.ask(now, part.node, question, reply -> answered(now, part, reply));
+        for (Upstream upstream : upstreams) {
+            if (!upstream.polling && now >= upstream.nextPollAt) {
+                upstream.polling = true;
+                upstream.failingSince = Math.min(upstream.failingSince, now);
+                Request pollRequest = pollRequest(upstream);
+                primaries.ask(now, upstream.node, pollRequest, reply -> onReply(now, upstream, reply));
             }
         }
     }
 
     /** Whether a primary has been unreachable for so long that the client should try another node. */
     boolean isCutOff(long now) {
-        return parts.stream().anyMatch(part -> part.unansweredSince < now - UNREACHABLE_NANOS_MAX);
+        return upstreams.stream().anyMatch(upstream -> upstream.failingSince < now - UNREACHABLE_NANOS_MAX);
     }
 
-    private Request question(Part part) {
-        Request.Builder question = Request.builder(Verb.FOLLOW)
+    private Request pollRequest(Upstream upstream) {
+        Request.Builder pollRequest = Request.builder(Verb.FOLLOW)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, epoch)
-                .argument(part.begun ? OwnFeeds.NEXT : OwnFeeds.FROM)
+                .argument(upstream.started ? PrimaryFeeds.NEXT : PrimaryFeeds.FROM)
                 .argument(id);
-        if (!part.begun) {
-            question.argument(scope.prefix()).value(positions.encode(part.slots));
+        if (!upstream.started) {
+            pollRequest.argument(scope.prefix()).value(positions.encode(upstream.slots));
         }
-        return question.build().in(scope.database());
+        return pollRequest.build().in(scope.database());
     }
 
     /** A reply to a request from an earlier view is ignored; its changes will be sent again. */
-    private void answered(long sentAt, Part part, Reply reply) {
-        if (!parts.contains(part)) {
+    private void onReply(long sentAt, Upstream upstream, Reply reply) {
+        if (!upstreams.contains(upstream)) {
             return;
         }
-        part.asked = false;
+        upstream.polling = false;
         byte[] reached = reply.block();
         if (reply.isError() || reached == null) {
-            part.begun = false;
-            part.askAt = sentAt + RETRY_NANOS;
+            upstream.started = false;
+            upstream.nextPollAt = sentAt + RETRY_NANOS;
             return;
         }
-        part.begun = true;
-        part.unansweredSince = NEVER;
-        part.behind = reply.longField("behind", 0);
+        upstream.started = true;
+        upstream.failingSince = NEVER;
+        upstream.laggingSlots = reply.longField("behind", 0);
         for (Item item : reply.items()) {
             client.accept(new Push(item.line()));
         }
-        hasMoved |= !positions.take(reached).isEmpty();
+        cursorChanged |= !positions.update(reached).isEmpty();
     }
 
     /** Pushes the cursor to the client about once a second, and when it has caught up. */
     void endTurn(long now, String cluster) {
-        long behind = parts.stream().mapToLong(part -> part.behind).sum();
-        boolean hasCaughtUp = wasBehind && behind == 0 && !parts.isEmpty();
-        if (hasMoved && now >= cursorAt || hasCaughtUp) {
+        long laggingSlots = upstreams.stream().mapToLong(upstream -> upstream.laggingSlots).sum();
+        boolean hasCaughtUp = wasLagging && laggingSlots == 0 && !upstreams.isEmpty();
+        if (cursorChanged && now >= nextCursorAt || hasCaughtUp) {
             byte[] cursor = CursorText.encode(cluster, scope, positions);
             Push push = Push.of("CURSOR");
-            client.accept((behind == 0 ? push : push.with("behind", behind)).withBlock(cursor));
-            hasMoved = false;
-            wasBehind = behind > 0;
-            cursorAt = now + Math.max(1, cursor.length / CURSOR_BYTES) * CURSOR_NANOS;
+            client.accept((laggingSlots == 0 ? push : push.with("behind", laggingSlots)).withBlock(cursor));
+            cursorChanged = false;
+            wasLagging = laggingSlots > 0;
+            nextCursorAt = now + Math.max(1, cursor.length / CURSOR_BYTES_PER_SECOND) * CURSOR_INTERVAL_NANOS;
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * Starts the change feed of a new subscriber on all primaries. The client gets its OK only when all of them have
  * started it in the same view, and then receives everything that is written from that point on.
  */
-final class NewFeed {
+final class FeedStarter {
     private static final long RETRY_NANOS = 50_000_000L;
 
     private final Primaries primaries;
@@ -22,13 +22,13 @@ final class NewFeed {
     private final Positions positions = new Positions();
     private long epoch = -1;
     private int round;
-    private int missing;
-    private boolean asks;
-    private long askAt;
-    private String why = "this node has no view of the cluster yet";
+    private int pendingReplies;
+    private boolean requestsSent;
+    private long retryAt;
+    private String failureReason = "this node has no view of the cluster yet";
 
     /** @param id unique among the feeds of the cluster */
-    NewFeed(Primaries primaries, Scope scope, String id) {
+    FeedStarter(Primaries primaries, Scope scope, String id) {
         this.primaries = primaries;
         this.scope = scope;
         this.id = id;
@@ -39,52 +39,52 @@ final class NewFeed {
     }
 
     /** Returns the human-readable reason why the feed has not started. */
-    String why() {
-        return why;
+    String failureReason() {
+        return failureReason;
     }
 
     /** Whether all primaries have started the feed in this epoch. */
-    boolean hasBegunIn(long present) {
-        return asks && missing == 0 && epoch == present;
+    boolean hasStartedIn(long currentEpoch) {
+        return requestsSent && pendingReplies == 0 && epoch == currentEpoch;
     }
 
-    void ask(long now) {
-        if (asks && epoch == primaries.epoch() || now < askAt) {
+    void sendStart(long now) {
+        if (requestsSent && epoch == primaries.epoch() || now < retryAt) {
             return;
         }
         List<String> nodes = primaries.of(scope.slots());
         if (nodes.isEmpty()) {
             return;
         }
-        asks = true;
+        requestsSent = true;
         epoch = primaries.epoch();
-        missing = nodes.size();
-        int asked = ++round;
+        pendingReplies = nodes.size();
+        int sentRound = ++round;
         Request start = Request.builder(Verb.FOLLOW)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, epoch)
-                .argument(OwnFeeds.START)
+                .argument(PrimaryFeeds.START)
                 .argument(id)
                 .argument(scope.prefix())
                 .build()
                 .in(scope.database());
         for (String node : nodes) {
-            primaries.ask(now, node, start, reply -> answered(now, asked, node, reply));
+            primaries.ask(now, node, start, reply -> onReply(now, sentRound, node, reply));
         }
     }
 
-    private void answered(long askedAt, int asked, String node, Reply reply) {
-        byte[] begun = reply.block();
-        if (asked != round || !asks) {
+    private void onReply(long sentAt, int sentRound, String node, Reply reply) {
+        byte[] encodedPositions = reply.block();
+        if (sentRound != round || !requestsSent) {
             return;
         }
-        if (reply.isError() || begun == null) {
-            why = node + ": " + reply.text();
-            asks = false;
-            askAt = askedAt + RETRY_NANOS;
+        if (reply.isError() || encodedPositions == null) {
+            failureReason = node + ": " + reply.text();
+            requestsSent = false;
+            retryAt = sentAt + RETRY_NANOS;
         } else {
-            SlotSet unused = positions.take(begun);
-            missing--;
+            SlotSet unused = positions.update(encodedPositions);
+            pendingReplies--;
         }
     }
 }

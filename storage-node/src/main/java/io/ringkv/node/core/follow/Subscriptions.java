@@ -26,16 +26,16 @@ import java.util.random.RandomGenerator;
  * Handles {@code FOLLOW}: keeps a change feed for each subscriber, and applies backpressure when the subscriber reads
  * slowly.
  */
-public final class Follows {
-    private static final int OPEN_MAX = 32;
-    private static final long BEGIN_NANOS_MAX = 4_000_000_000L;
+public final class Subscriptions {
+    private static final int SUBSCRIBERS_MAX = 32;
+    private static final long START_TIMEOUT_NANOS = 4_000_000_000L;
 
     /** Polling pauses while a client has this many unread bytes. */
     private static final long UNREAD_BYTES_MAX = 512 << 10;
 
-    private static final long UNREAD_NANOS_MAX = 60_000_000_000L;
+    private static final long UNREAD_TIMEOUT_NANOS = 60_000_000_000L;
 
-    private static final class Follower {
+    private static final class Subscription {
         final long connection;
         final long sequence;
         final Scope scope;
@@ -44,12 +44,12 @@ public final class Follows {
         long readAt;
 
         @Nullable
-        NewFeed begins;
+        FeedStarter starter;
 
         @Nullable
-        Feed feed;
+        ChangeFeed feed;
 
-        Follower(long connection, long sequence, Scope scope, String id, long now) {
+        Subscription(long connection, long sequence, Scope scope, String id, long now) {
             this.connection = connection;
             this.sequence = sequence;
             this.scope = scope;
@@ -63,11 +63,11 @@ public final class Follows {
     private final ViewKeeper views;
     private final DataRequests data;
     private final RandomGenerator random;
-    private final OwnFeeds own;
+    private final PrimaryFeeds primaryFeeds;
     private final Primaries primaries;
-    private final Map<Long, Follower> byConnection = new LinkedHashMap<>();
+    private final Map<Long, Subscription> byConnection = new LinkedHashMap<>();
 
-    public Follows(
+    public Subscriptions(
             NodeConfig config,
             Network network,
             ViewKeeper views,
@@ -81,15 +81,15 @@ public final class Follows {
         this.views = views;
         this.data = data;
         this.random = random;
-        own = new OwnFeeds(config, views, roles, roleTable, rows, data);
-        primaries = new Primaries(config, views, peers, own::request);
+        primaryFeeds = new PrimaryFeeds(config, views, roles, roleTable, rows, data);
+        primaries = new Primaries(config, views, peers, primaryFeeds::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
         Reply refusal = data.refusalOfFormat(request);
         try {
             if (refusal == null && request.has(Option.FORWARDED)) {
-                own.request(now, request, reply -> network.sendReply(connection, sequence, reply));
+                primaryFeeds.request(now, request, reply -> network.sendReply(connection, sequence, reply));
                 return;
             }
             refusal = refusal == null ? refusal(connection, request) : refusal;
@@ -112,11 +112,11 @@ public final class Follows {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT, "this connection is already subscribed; open another one");
         }
-        return byConnection.size() < OPEN_MAX
+        return byConnection.size() < SUBSCRIBERS_MAX
                 ? null
                 : Reply.error(
                                 ErrorCode.OVERLOADED,
-                                OPEN_MAX + " clients follow this node; ask another one")
+                                SUBSCRIBERS_MAX + " clients follow this node; ask another one")
                         .with("retry-after", "1s");
     }
 
@@ -126,68 +126,68 @@ public final class Follows {
                 : request.arguments().get(0);
         Scope scope = new Scope(request.database(), prefix);
         String id = Long.toHexString(random.nextLong());
-        Follower follower = new Follower(connection, sequence, scope, id, now);
+        Subscription subscriber = new Subscription(connection, sequence, scope, id, now);
         byte[] cursor = request.value();
         if (cursor == null) {
-            follower.begins = new NewFeed(primaries, scope, id);
+            subscriber.starter = new FeedStarter(primaries, scope, id);
         } else {
-            follower.feed =
-                    feed(follower, CursorText.decode(views.view().clusterId(), scope, cursor));
+            subscriber.feed =
+                    feed(subscriber, CursorText.decode(views.view().clusterId(), scope, cursor));
             network.sendReply(connection, sequence, Reply.ok());
         }
-        byConnection.put(connection, follower);
+        byConnection.put(connection, subscriber);
     }
 
-    private Feed feed(Follower follower, Positions positions) {
-        return new Feed(primaries, follower.scope, follower.id, positions, push -> {
+    private ChangeFeed feed(Subscription subscriber, Positions positions) {
+        return new ChangeFeed(primaries, subscriber.scope, subscriber.id, positions, push -> {
             // The last reply may arrive after the client has disconnected.
-            if (byConnection.get(follower.connection) == follower) {
-                network.push(follower.connection, push);
+            if (byConnection.get(subscriber.connection) == subscriber) {
+                network.push(subscriber.connection, push);
             }
         });
     }
 
     public void tick(long now) {
-        own.tick(now);
-        for (Follower follower : List.copyOf(byConnection.values())) {
-            if (follower.feed == null && now - follower.since > BEGIN_NANOS_MAX) {
-                refuse(follower);
-            } else if (now - follower.readAt > UNREAD_NANOS_MAX) {
-                end(follower, "this client has read nothing for a minute");
-            } else if (follower.feed != null && follower.feed.isCutOff(now)) {
-                end(follower, "this node does not reach the primary of some keys");
+        primaryFeeds.tick(now);
+        for (Subscription subscriber : List.copyOf(byConnection.values())) {
+            if (subscriber.feed == null && now - subscriber.since > START_TIMEOUT_NANOS) {
+                refuse(subscriber);
+            } else if (now - subscriber.readAt > UNREAD_TIMEOUT_NANOS) {
+                end(subscriber, "this client has read nothing for a minute");
+            } else if (subscriber.feed != null && subscriber.feed.isCutOff(now)) {
+                end(subscriber, "this node does not reach the primary of some keys");
             }
         }
     }
 
     /** Notifies every subscriber that this node is shutting down. */
-    public void leave() {
-        for (Follower follower : List.copyOf(byConnection.values())) {
-            if (follower.feed == null) {
-                refuse(follower);
+    public void shutDown() {
+        for (Subscription subscriber : List.copyOf(byConnection.values())) {
+            if (subscriber.feed == null) {
+                refuse(subscriber);
             } else {
-                end(follower, "this node stops");
+                end(subscriber, "this node stops");
             }
         }
     }
 
-    private void end(Follower follower, String why) {
-        byConnection.remove(follower.connection);
+    private void end(Subscription subscriber, String reason) {
+        byConnection.remove(subscriber.connection);
         network.push(
-                follower.connection,
-                Push.of("END").withText(why + "; follow again with the last cursor"));
-        network.close(follower.connection);
+                subscriber.connection,
+                Push.of("END").withText(reason + "; follow again with the last cursor"));
+        network.close(subscriber.connection);
     }
 
-    private void refuse(Follower follower) {
-        byConnection.remove(follower.connection);
-        String why = follower.begins == null ? "" : follower.begins.why();
+    private void refuse(Subscription subscriber) {
+        byConnection.remove(subscriber.connection);
+        String reason = subscriber.starter == null ? "" : subscriber.starter.failureReason();
         network.sendReply(
-                follower.connection,
-                follower.sequence,
+                subscriber.connection,
+                subscriber.sequence,
                 Reply.error(
                         ErrorCode.UNAVAILABLE,
-                        "not all primaries can be followed now: " + why
+                        "not all primaries can be followed now: " + reason
                                 + ". See the nodes with: kv status"));
     }
 
@@ -196,40 +196,40 @@ public final class Follows {
      * turn are requested.
      */
     public void beginTurnEnd(long now) {
-        List.copyOf(byConnection.values()).forEach(follower -> ask(now, follower));
+        List.copyOf(byConnection.values()).forEach(subscriber -> poll(now, subscriber));
     }
 
     /** Replies to other nodes, and pushes cursors to the subscribers. */
     public void endTurn(long now) {
-        own.endTurn(now);
-        for (Follower follower : List.copyOf(byConnection.values())) {
-            if (follower.feed != null) {
-                follower.feed.endTurn(now, views.view().clusterId());
-            } else if (follower.begins != null && follower.begins.hasBegunIn(views.epoch())) {
-                Feed feed = feed(follower, follower.begins.positions());
-                feed.hasBegunIn(views.view());
-                follower.feed = feed;
-                follower.begins = null;
-                network.sendReply(follower.connection, follower.sequence, Reply.ok());
+        primaryFeeds.endTurn(now);
+        for (Subscription subscriber : List.copyOf(byConnection.values())) {
+            if (subscriber.feed != null) {
+                subscriber.feed.endTurn(now, views.view().clusterId());
+            } else if (subscriber.starter != null && subscriber.starter.hasStartedIn(views.epoch())) {
+                ChangeFeed feed = feed(subscriber, subscriber.starter.positions());
+                feed.markStartedIn(views.view());
+                subscriber.feed = feed;
+                subscriber.starter = null;
+                network.sendReply(subscriber.connection, subscriber.sequence, Reply.ok());
                 feed.endTurn(now, views.view().clusterId());
             }
         }
     }
 
-    private void ask(long now, Follower follower) {
-        if (follower.begins != null) {
-            follower.begins.ask(now);
+    private void poll(long now, Subscription subscriber) {
+        if (subscriber.starter != null) {
+            subscriber.starter.sendStart(now);
         }
-        boolean reads = network.unsentBytes(follower.connection) < UNREAD_BYTES_MAX;
-        follower.readAt = reads ? now : follower.readAt;
-        if (reads && follower.feed != null) {
-            follower.feed.ask(now, views.view());
+        boolean isReading = network.unsentBytes(subscriber.connection) < UNREAD_BYTES_MAX;
+        subscriber.readAt = isReading ? now : subscriber.readAt;
+        if (isReading && subscriber.feed != null) {
+            subscriber.feed.poll(now, views.view());
         }
     }
 
     /** Whether more changes can be read immediately. */
-    public boolean unfinished() {
-        return own.unfinished();
+    public boolean hasPendingWork() {
+        return primaryFeeds.hasPendingWork();
     }
 
     public void disconnected(long connection) {

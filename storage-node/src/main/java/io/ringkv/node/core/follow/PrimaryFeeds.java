@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * The primary's side of change feeds: serves the nodes that poll, on behalf of their subscribers, for changes in this
  * node's slots.
  */
-final class OwnFeeds implements AppendListener {
+final class PrimaryFeeds implements AppendListener {
     /** Starts a feed at the current positions, and replies with them. */
     static final String START = "START";
     /** Starts a feed after the positions in the block. */
@@ -36,13 +36,13 @@ final class OwnFeeds implements AppendListener {
     static final String NEXT = "NEXT";
 
     private static final int OPEN_MAX = 256;
-    private static final long CONFIRM_NANOS_MAX = 2_000_000_000L;
+    private static final long CONFIRM_TIMEOUT_NANOS = 2_000_000_000L;
 
     /**
      * A feed is closed this long after its last poll. A subscriber that reconnects sooner still finds the recently
      * written keys tracked.
      */
-    private static final long IDLE_NANOS_MAX = 10_000_000_000L;
+    private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     private final NodeConfig config;
     private final ViewKeeper views;
@@ -51,14 +51,14 @@ final class OwnFeeds implements AppendListener {
     private final Rows rows;
     private final DataRequests data;
     private final UnconfirmedParts unconfirmed;
-    private final Map<String, OwnFeed> open = new LinkedHashMap<>();
+    private final Map<String, PrimaryFeed> open = new LinkedHashMap<>();
     private long epoch = -1;
     /** Null while there are no subscribers, so that writes have no extra cost. */
     private @Nullable WrittenKeys written;
 
     private long usedAt;
 
-    OwnFeeds(
+    PrimaryFeeds(
             NodeConfig config,
             ViewKeeper views,
             RoleKeeper roles,
@@ -75,10 +75,10 @@ final class OwnFeeds implements AppendListener {
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
-    void request(long now, Request request, Consumer<Reply> answer) {
+    void request(long now, Request request, Consumer<Reply> onReply) {
         endIfViewChanged();
         if (request.longOption(Option.EPOCH, -1) != epoch) {
-            answer.accept(
+            onReply.accept(
                     Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
                             .with("epoch", epoch));
             return;
@@ -89,19 +89,19 @@ final class OwnFeeds implements AppendListener {
         usedAt = now;
         String id = request.argument(1);
         switch (request.argument(0)) {
-            case START -> start(now, id, request, answer);
+            case START -> start(now, id, request, onReply);
             case FROM -> {
-                OwnFeed feed = begin(now, id, request);
-                feed.beginAt(request.requiredValue());
-                feed.ask(now, answer);
+                PrimaryFeed feed = begin(now, id, request);
+                feed.startAt(request.requiredValue());
+                feed.poll(now, onReply);
             }
             case NEXT -> {
-                OwnFeed feed = open.get(id);
+                PrimaryFeed feed = open.get(id);
                 if (feed == null) {
-                    answer.accept(Reply.error(
+                    onReply.accept(Reply.error(
                             ErrorCode.STALE_EPOCH, "this node has no feed for the subscriber"));
                 } else {
-                    feed.ask(now, answer);
+                    feed.poll(now, onReply);
                 }
             }
             default -> throw new IllegalArgumentException("there is no such step");
@@ -112,13 +112,13 @@ final class OwnFeeds implements AppendListener {
      * Every write after the reply must reach the subscriber. So the reply has the current positions, and waits until
      * they are committed and majorities have confirmed the terms.
      */
-    private void start(long now, String id, Request request, Consumer<Reply> answer) {
+    private void start(long now, String id, Request request, Consumer<Reply> onReply) {
         Reply refusal = unconfirmed.refusal();
         if (refusal != null) {
-            answer.accept(refusal);
+            onReply.accept(refusal);
             return;
         }
-        OwnFeed unused = begin(now, id, request);
+        PrimaryFeed unused = begin(now, id, request);
         SlotVersions positions = new SlotVersions();
         scopeOf(request).slots().forEach(slot -> {
             PrimaryRole role = table.of(slot);
@@ -126,8 +126,8 @@ final class OwnFeeds implements AppendListener {
                 positions.add(slot, role.newest());
             }
         });
-        Reply begun = Reply.ok().withBlock(positions.encode());
-        unconfirmed.add(now, now + CONFIRM_NANOS_MAX, begun, answer);
+        Reply started = Reply.ok().withBlock(positions.encode());
+        unconfirmed.add(now, now + CONFIRM_TIMEOUT_NANOS, started, onReply);
     }
 
     private static Scope scopeOf(Request request) {
@@ -135,24 +135,24 @@ final class OwnFeeds implements AppendListener {
         return new Scope(request.database(), prefix);
     }
 
-    private OwnFeed begin(long now, String id, Request request) {
+    private PrimaryFeed begin(long now, String id, Request request) {
         end(id);
         if (open.size() >= OPEN_MAX) {
             end(open.keySet().iterator().next());
         }
-        WrittenKeys notes = written;
-        if (notes == null) {
-            notes = new WrittenKeys(roles.all());
-            written = notes;
+        WrittenKeys recentKeys = written;
+        if (recentKeys == null) {
+            recentKeys = new WrittenKeys(roles.all());
+            written = recentKeys;
             data.writes().tell(this);
         }
-        OwnFeed feed = new OwnFeed(config.rules(), table, rows, notes, scopeOf(request), now);
+        PrimaryFeed feed = new PrimaryFeed(config.rules(), table, rows, recentKeys, scopeOf(request), now);
         open.put(id, feed);
         return feed;
     }
 
     private void end(String id) {
-        OwnFeed ended = open.remove(id);
+        PrimaryFeed ended = open.remove(id);
         if (ended != null) {
             ended.end();
         }
@@ -163,20 +163,20 @@ final class OwnFeeds implements AppendListener {
         if (written != null && (row.isPut() || row.isTombstone())) {
             written.add(role, key, row.sequence());
         }
-        for (OwnFeed feed : open.values()) {
+        for (PrimaryFeed feed : open.values()) {
             feed.appended(role, row.sequence());
         }
     }
 
     void tick(long now) {
-        for (Iterator<OwnFeed> all = open.values().iterator(); all.hasNext(); ) {
-            OwnFeed feed = all.next();
-            if (now - feed.askedAt() > IDLE_NANOS_MAX) {
+        for (Iterator<PrimaryFeed> all = open.values().iterator(); all.hasNext(); ) {
+            PrimaryFeed feed = all.next();
+            if (now - feed.polledAt() > IDLE_TIMEOUT_NANOS) {
                 all.remove();
                 feed.end();
             }
         }
-        if (written != null && open.isEmpty() && now - usedAt > IDLE_NANOS_MAX) {
+        if (written != null && open.isEmpty() && now - usedAt > IDLE_TIMEOUT_NANOS) {
             written = null;
             data.writes().tell(null);
         }
@@ -185,9 +185,9 @@ final class OwnFeeds implements AppendListener {
     private void endIfViewChanged() {
         if (epoch != views.epoch()) {
             epoch = views.epoch();
-            Map<String, OwnFeed> ended = new LinkedHashMap<>(open);
+            Map<String, PrimaryFeed> ended = new LinkedHashMap<>(open);
             open.clear();
-            ended.values().forEach(OwnFeed::end);
+            ended.values().forEach(PrimaryFeed::end);
         }
     }
 
@@ -197,7 +197,7 @@ final class OwnFeeds implements AppendListener {
         open.values().forEach(feed -> feed.endTurn(now));
     }
 
-    boolean unfinished() {
-        return !open.isEmpty() && open.values().stream().anyMatch(OwnFeed::unfinished);
+    boolean hasPendingWork() {
+        return !open.isEmpty() && open.values().stream().anyMatch(PrimaryFeed::hasPendingWork);
     }
 }

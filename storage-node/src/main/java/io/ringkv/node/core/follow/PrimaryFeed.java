@@ -32,12 +32,12 @@ import java.util.function.Consumer;
  * received yet. The node to which the subscriber is connected long-polls for them. A view change closes the feed, and
  * that node then restarts it from the last positions that it received.
  */
-final class OwnFeed {
+final class PrimaryFeed {
     /** About a millisecond of work. */
-    private static final int ROWS_IN_A_TURN = 1_000;
+    private static final int ROWS_PER_TURN = 1_000;
 
     /** Reading a slot costs as much as scanning this many rows. */
-    private static final int ROWS_OF_A_SLOT = 10;
+    private static final int SLOT_COST_IN_ROWS = 10;
 
     /** The approximate limit for one event loop turn's reads, and for one reply. */
     private static final int BYTES_MAX = 256 << 10;
@@ -49,11 +49,11 @@ final class OwnFeed {
     private static final int GAPS_MAX = 1_000;
 
     private static final long PAUSE_NANOS = 5_000_000L;
-    private static final long PATIENCE_NANOS = 1_000_000_000L;
+    private static final long LONG_POLL_NANOS = 1_000_000_000L;
     /** A position in a later term belongs to a later view, which should arrive within this time. */
     private static final long NEXT_VIEW_NANOS = 30_000_000_000L;
 
-    private static final Reply OVER = Reply.error(
+    private static final Reply VIEW_CHANGED = Reply.error(
             ErrorCode.STALE_EPOCH, "the cluster view is changing; restart the feed from its positions");
 
     private final Rules rules;
@@ -62,46 +62,46 @@ final class OwnFeed {
     private final WrittenKeys written;
     private final Scope scope;
     private final SlotSet slots;
-    private final long begunAt;
+    private final long startedAt;
     /** The slots with unread changes, and the subscriber's position in each. */
     private final Map<Integer, Version> unread = new TreeMap<>();
     /** The slots in which the subscriber has not caught up since the feed started. */
-    private final BitSet behind = new BitSet(SlotSet.SLOTS);
+    private final BitSet lagging = new BitSet(SlotSet.SLOTS);
 
-    private final Deque<Changes> read = new ArrayDeque<>();
+    private final Deque<SlotChangeBatch> read = new ArrayDeque<>();
     /**
      * The slots with buffered changes. Each waits for its own commit, so that a slot without a majority does not block
      * others.
      */
-    private final BitSet waiting = new BitSet(SlotSet.SLOTS);
+    private final BitSet awaitingCommit = new BitSet(SlotSet.SLOTS);
 
     private int readBytes;
     private int gaps;
-    private @Nullable SlotReading reading;
-    private boolean isFull;
+    private @Nullable ChangeScan scan;
+    private boolean budgetExhausted;
     private long readAt;
-    private @Nullable Consumer<Reply> asked;
-    private long askedAt;
+    private @Nullable Consumer<Reply> pendingPoll;
+    private long polledAt;
 
-    OwnFeed(Rules rules, RoleTable roles, Rows rows, WrittenKeys written, Scope scope, long now) {
+    PrimaryFeed(Rules rules, RoleTable roles, Rows rows, WrittenKeys written, Scope scope, long now) {
         this.rules = rules;
         this.roles = roles;
         this.rows = rows;
         this.written = written;
         this.scope = scope;
         this.slots = scope.slots();
-        this.begunAt = now;
-        this.askedAt = now;
+        this.startedAt = now;
+        this.polledAt = now;
     }
 
     /** Starts the feed after these positions. */
-    void beginAt(byte[] positions) {
+    void startAt(byte[] positions) {
         SlotVersions.decode(positions, (slot, version) -> {
             PrimaryRole role = roles.of(slot);
-            boolean isThere = role != null && role.serves() && version.equals(role.newest());
-            if (!isThere) {
+            boolean upToDate = role != null && role.serves() && version.equals(role.newest());
+            if (!upToDate) {
                 unread.put(slot, version);
-                behind.set(slot);
+                lagging.set(slot);
             }
         });
     }
@@ -109,82 +109,82 @@ final class OwnFeed {
     /** Records that the slot has a new record. */
     void appended(PrimaryRole role, long sequence) {
         int slot = role.slot().number();
-        boolean isBeingRead = reading != null && reading.role() == role;
+        boolean isBeingRead = scan != null && scan.role() == role;
         if (!isBeingRead && slots.contains(slot)) {
             unread.putIfAbsent(slot, new Version(role.term(), sequence - 1));
         }
     }
 
-    /** @param answer receives the next changes, or an empty reply after a second */
-    void ask(long now, Consumer<Reply> answer) {
+    /** @param onReply receives the next changes, or an empty reply after a second */
+    void poll(long now, Consumer<Reply> onReply) {
         end();
-        asked = answer;
-        askedAt = now;
+        pendingPoll = onReply;
+        polledAt = now;
     }
 
-    long askedAt() {
-        return askedAt;
+    long polledAt() {
+        return polledAt;
     }
 
     /** Closes the feed, and fails a pending poll. */
     void end() {
-        if (asked != null) {
-            Consumer<Reply> answer = asked;
-            asked = null;
-            answer.accept(OVER);
+        if (pendingPoll != null) {
+            Consumer<Reply> onReply = pendingPoll;
+            pendingPoll = null;
+            onReply.accept(VIEW_CHANGED);
         }
     }
 
     /** Whether more changes can be read immediately. */
-    boolean unfinished() {
-        return isFull && asked != null;
+    boolean hasPendingWork() {
+        return budgetExhausted && pendingPoll != null;
     }
 
     void endTurn(long now) {
-        if (asked == null) {
+        if (pendingPoll == null) {
             return;
         }
-        if (now >= readAt || isFull) {
+        if (now >= readAt || budgetExhausted) {
             read(now);
         }
-        List<Changes> ready = takeCommitted();
-        if (!ready.isEmpty() || now - askedAt >= PATIENCE_NANOS) {
-            Consumer<Reply> answer = asked;
-            asked = null;
-            answer.accept(reply(ready));
+        List<SlotChangeBatch> ready = takeCommitted();
+        if (!ready.isEmpty() || now - polledAt >= LONG_POLL_NANOS) {
+            Consumer<Reply> onReply = pendingPoll;
+            pendingPoll = null;
+            onReply.accept(reply(ready));
         }
     }
 
-    private List<Changes> takeCommitted() {
-        List<Changes> ready = new ArrayList<>();
+    private List<SlotChangeBatch> takeCommitted() {
+        List<SlotChangeBatch> ready = new ArrayList<>();
         int bytes = 0;
-        for (Iterator<Changes> all = read.iterator(); bytes < BYTES_MAX && all.hasNext(); ) {
-            Changes one = all.next();
-            if (one.isCommitted() || !rules.isEnabled(Rule.F1)) {
+        for (Iterator<SlotChangeBatch> all = read.iterator(); bytes < BYTES_MAX && all.hasNext(); ) {
+            SlotChangeBatch item = all.next();
+            if (item.isCommitted() || !rules.isEnabled(Rule.F1)) {
                 all.remove();
-                waiting.clear(one.slot());
-                bytes += one.bytes();
-                readBytes -= one.bytes();
-                gaps -= one.isAfterGap() ? 1 : 0;
-                ready.add(one);
+                awaitingCommit.clear(item.slot());
+                bytes += item.bytes();
+                readBytes -= item.bytes();
+                gaps -= item.isAfterGap() ? 1 : 0;
+                ready.add(item);
             }
         }
         return ready;
     }
 
-    private Reply reply(List<Changes> ready) {
+    private Reply reply(List<SlotChangeBatch> ready) {
         List<Item> items = new ArrayList<>();
         BitSet missing = new BitSet(SlotSet.SLOTS);
         Map<Integer, Version> reached = new TreeMap<>();
-        for (Changes one : ready) {
-            items.addAll(one.items());
-            if (one.isAfterGap()) {
-                missing.set(one.slot());
+        for (SlotChangeBatch item : ready) {
+            items.addAll(item.items());
+            if (item.isAfterGap()) {
+                missing.set(item.slot());
             }
-            Version through = one.through();
+            Version through = item.through();
             if (through != null) {
-                reached.put(one.slot(), through);
-                behind.clear(one.slot());
+                reached.put(item.slot(), through);
+                lagging.clear(item.slot());
             }
         }
         if (!missing.isEmpty()) {
@@ -194,7 +194,7 @@ final class OwnFeed {
         reached.forEach(positions::add);
         return Reply.ok()
                 .withItems(items)
-                .with("behind", behind.cardinality())
+                .with("behind", lagging.cardinality())
                 .withBlock(positions.encode());
     }
 
@@ -204,10 +204,10 @@ final class OwnFeed {
      */
     private void read(long now) {
         readAt = now + PAUSE_NANOS;
-        int left = ROWS_IN_A_TURN;
-        int most = Math.min(readBytes + BYTES_MAX, WAITING_BYTES_MAX);
+        int rowBudget = ROWS_PER_TURN;
+        int bytesMax = Math.min(readBytes + BYTES_MAX, WAITING_BYTES_MAX);
         for (Iterator<Map.Entry<Integer, Version>> all = unread.entrySet().iterator();
-                left > 0 && hasRoom(most) && all.hasNext(); ) {
+                rowBudget > 0 && hasCapacity(bytesMax) && all.hasNext(); ) {
             Map.Entry<Integer, Version> next = all.next();
             PrimaryRole role = roles.of(next.getKey());
             if (role == null || !canBeRead(role) || isOfLaterView(now, role, next.getValue())) {
@@ -216,44 +216,44 @@ final class OwnFeed {
             Map<Key, Long> keys = recent(role, next.getValue());
             if (keys != null) {
                 Version through = readNewest(role, keys);
-                left -= ROWS_OF_A_SLOT + keys.size();
+                rowBudget -= SLOT_COST_IN_ROWS + keys.size();
                 if (through.sequence() < role.lastSequence()) {
                     next.setValue(through);
                 } else {
                     all.remove();
                 }
-            } else if (reading == null) {
+            } else if (scan == null) {
                 all.remove();
-                reading = new SlotReading(rows, role, scope, next.getValue());
-                left -= readOn(left);
+                scan = new ChangeScan(rows, role, scope, next.getValue());
+                rowBudget -= continueScan(rowBudget);
             }
         }
-        if (reading != null && left > 0 && hasRoom(most) && canBeRead(reading.role())) {
-            left -= readOn(left);
+        if (scan != null && rowBudget > 0 && hasCapacity(bytesMax) && canBeRead(scan.role())) {
+            rowBudget -= continueScan(rowBudget);
         }
-        isFull = left <= 0;
+        budgetExhausted = rowBudget <= 0;
     }
 
-    private boolean hasRoom(int most) {
-        return readBytes < most && gaps < GAPS_MAX;
+    private boolean hasCapacity(int bytesMax) {
+        return readBytes < bytesMax && gaps < GAPS_MAX;
     }
 
     /** Whether the slot's term is recovered, and all changes that were read from it earlier have been sent. */
     private boolean canBeRead(PrimaryRole role) {
         return role.serves()
                 && role.committed() >= 0
-                && !waiting.get(role.slot().number());
+                && !awaitingCommit.get(role.slot().number());
     }
 
-    private void add(Changes changes) {
+    private void add(SlotChangeBatch changes) {
         read.add(changes);
-        waiting.set(changes.slot());
+        awaitingCommit.set(changes.slot());
         readBytes += changes.bytes();
         gaps += changes.isAfterGap() ? 1 : 0;
     }
 
     private boolean isOfLaterView(long now, PrimaryRole role, Version position) {
-        return position.term() > role.term() && now - begunAt < NEXT_VIEW_NANOS;
+        return position.term() > role.term() && now - startedAt < NEXT_VIEW_NANOS;
     }
 
     /** Returns the keys that were written after this position; null if finding them needs a scan of the slot. */
@@ -263,8 +263,8 @@ final class OwnFeed {
                     ? null
                     : written.since(role, position.sequence());
         }
-        SlotReport began = role.recovered();
-        return began != null && !position.isNone() && position.equals(SlotReading.reached(began))
+        SlotReport recovered = role.recovered();
+        return recovered != null && !position.isNone() && position.equals(ChangeScan.newestVersionOf(recovered))
                 ? written.since(role, 0)
                 : null;
     }
@@ -274,15 +274,15 @@ final class OwnFeed {
      * slot's newest version if the rows do not fit into one reply.
      */
     private Version readNewest(PrimaryRole role, Map<Key, Long> keys) {
-        Changes changes = new Changes(role);
+        SlotChangeBatch changes = new SlotChangeBatch(role);
         int slot = role.slot().number();
         Version through = role.newest();
         List<Map.Entry<Key, Long>> oldestFirst = new ArrayList<>(keys.entrySet());
         Collections.reverse(oldestFirst);
-        for (Map.Entry<Key, Long> one : oldestFirst) {
-            Key key = one.getKey();
-            Version version = new Version(role.term(), one.getValue());
-            if (scope.has(key.bytes())) {
+        for (Map.Entry<Key, Long> item : oldestFirst) {
+            Key key = item.getKey();
+            Version version = new Version(role.term(), item.getValue());
+            if (scope.contains(key.bytes())) {
                 Row row = rows.peek(slot, key);
                 if (row == null) {
                     changes.addDelete(key.bytes(), version);
@@ -295,28 +295,28 @@ final class OwnFeed {
                 break;
             }
         }
-        changes.reach(through);
-        changes.read();
+        changes.advanceTo(through);
+        changes.markRead();
         add(changes);
         return through;
     }
 
     /** Continues the slot scan in progress. Returns about how many rows it has examined. */
-    private int readOn(int rowsMax) {
-        SlotReading open = reading;
-        if (open == null) {
+    private int continueScan(int rowsMax) {
+        ChangeScan activeScan = scan;
+        if (activeScan == null) {
             return 0;
         }
-        Changes changes = open.read(rowsMax);
+        SlotChangeBatch changes = activeScan.read(rowsMax);
         add(changes);
         if (changes.through() == null) {
             return rowsMax;
         }
-        reading = null;
-        PrimaryRole role = open.role();
-        if (role.lastSequence() > open.through().sequence()) {
-            unread.put(role.slot().number(), open.through());
+        scan = null;
+        PrimaryRole role = activeScan.role();
+        if (role.lastSequence() > activeScan.through().sequence()) {
+            unread.put(role.slot().number(), activeScan.through());
         }
-        return ROWS_OF_A_SLOT + changes.items().size();
+        return SLOT_COST_IN_ROWS + changes.items().size();
     }
 }

@@ -34,7 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Scanning a slot for changes in steps, while the slot changes between them. */
-class SlotReadingTest {
+class ChangeScanTest {
     private static final int SLOT = 7;
 
     private final Rows rows = new Rows(new MemoryStore(), 1 << 20);
@@ -68,7 +68,7 @@ class SlotReadingTest {
                 Version.NONE);
     }
 
-    private static List<String> words(Changes changes) {
+    private static List<String> words(SlotChangeBatch changes) {
         List<String> words = new ArrayList<>();
         changes.items().forEach(item -> words.add(item.word(0) + " " + item.word(1)));
         return words;
@@ -80,10 +80,10 @@ class SlotReadingTest {
         put("b", 2);
         put("c", 3);
         apply("c", Row.tombstone(SLOT, "c".getBytes(US_ASCII), version(4), null), version(3));
-        SlotReading reading = new SlotReading(rows, role, new Scope(0, new byte[0]), version(1));
+        ChangeScan reading = new ChangeScan(rows, role, new Scope(0, new byte[0]), version(1));
         assertThat(words(reading.read(2))).containsExactly("CHANGED b");
         MarkCleanup.raise(rows, slot, SlotMarks.NONE.withPurged(version(4)));
-        Changes rest = reading.read(10);
+        SlotChangeBatch rest = reading.read(10);
         assertThat(rest.isAfterGap()).isTrue();
         assertThat(words(rest)).containsExactly("CHANGED a", "CHANGED b");
     }

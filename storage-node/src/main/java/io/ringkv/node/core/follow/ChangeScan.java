@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Scans a slot incrementally for the rows that a subscriber lacks. Rows written after the scan started are skipped,
  * because {@link WrittenKeys} tracks those.
  */
-final class SlotReading {
+final class ChangeScan {
     /** Counts every scanned row in full, including rows that the subscriber already has. */
-    private static final int LOOKED_BYTES_MAX = 256 << 10;
+    private static final int SCANNED_BYTES_MAX = 256 << 10;
 
     private final Rows rows;
     private final PrimaryRole role;
@@ -27,7 +27,7 @@ final class SlotReading {
     private byte @Nullable [] after;
 
     /** @param position the subscriber's position in the slot */
-    SlotReading(Rows rows, PrimaryRole role, Scope scope, Version position) {
+    ChangeScan(Rows rows, PrimaryRole role, Scope scope, Version position) {
         this.rows = rows;
         this.role = role;
         this.scope = scope;
@@ -41,19 +41,19 @@ final class SlotReading {
      * are purged. The same holds if its position is ahead of this node's log, because the slot has lost writes.
      */
     private static boolean isGap(PrimaryRole role, Version position) {
-        SlotReport began = role.recovered();
+        SlotReport recovered = role.recovered();
         boolean isLost = position.term() > role.term()
                 || position.term() == role.term() && position.sequence() > role.lastSequence()
-                || began != null
+                || recovered != null
                         && position.term() < role.term()
-                        && position.compareTo(reached(began)) > 0;
+                        && position.compareTo(newestVersionOf(recovered)) > 0;
         return position.isNone()
                 || isLost
                 || position.compareTo(role.slot().marks().purged()) < 0;
     }
 
     /** Returns the newest version that a replica had. */
-    static Version reached(SlotReport report) {
+    static Version newestVersionOf(SlotReport report) {
         return new Version(report.syncedTerm(), report.position());
     }
 
@@ -70,34 +70,34 @@ final class SlotReading {
      *
      * @param rowsMax the maximum number of rows to examine
      */
-    Changes read(int rowsMax) {
+    SlotChangeBatch read(int rowsMax) {
         if (!isGap && from.compareTo(role.slot().marks().purged()) < 0) {
             // Tombstones that were not read yet have been purged meanwhile, so start over.
             isGap = true;
             from = Version.NONE;
             after = null;
         }
-        Changes changes = new Changes(role);
+        SlotChangeBatch changes = new SlotChangeBatch(role);
         if (isGap && after == null) {
-            changes.afterGap();
+            changes.markAfterGap();
         }
         int slot = role.slot().number();
-        try (RowCursor all = rows.scan(RowSpace.DATA, slot, after)) {
-            long looked = 0;
-            for (int read = 0; read < rowsMax && looked < LOOKED_BYTES_MAX; read++) {
-                if (!all.next()) {
-                    changes.reach(through);
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, after)) {
+            long scannedBytes = 0;
+            for (int read = 0; read < rowsMax && scannedBytes < SCANNED_BYTES_MAX; read++) {
+                if (!cursor.next()) {
+                    changes.advanceTo(through);
                     break;
                 }
-                after = all.key();
-                Row row = Row.of(all.row());
-                looked += row.length();
-                if (isWanted(row) && scope.has(all.key())) {
-                    changes.add(all.key(), Rows.trusted(slot, all.key(), all.row()));
+                after = cursor.key();
+                Row row = Row.of(cursor.row());
+                scannedBytes += row.length();
+                if (isWanted(row) && scope.contains(cursor.key())) {
+                    changes.add(cursor.key(), Rows.trusted(slot, cursor.key(), cursor.row()));
                 }
             }
         }
-        changes.read();
+        changes.markRead();
         return changes;
     }
 

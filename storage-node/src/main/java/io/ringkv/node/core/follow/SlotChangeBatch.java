@@ -16,17 +16,17 @@ import java.util.List;
  * had at the time of the read are committed. Otherwise a failover could roll back a newer value and restore an older
  * one that the subscriber never received (rule F1).
  */
-final class Changes {
-    private static final int BYTES_BESIDE_VALUE = 100;
+final class SlotChangeBatch {
+    private static final int ITEM_OVERHEAD_BYTES = 100;
 
     private final PrimaryRole role;
     private final List<Item> items = new ArrayList<>();
     private boolean isGap;
-    private int bytes = BYTES_BESIDE_VALUE;
-    private long newest;
+    private int bytes = ITEM_OVERHEAD_BYTES;
+    private long sequenceAtRead;
     private @Nullable Version through;
 
-    Changes(PrimaryRole role) {
+    SlotChangeBatch(PrimaryRole role) {
         this.role = role;
     }
 
@@ -43,7 +43,7 @@ final class Changes {
     }
 
     /** Marks that the subscriber may have missed earlier changes, so all keys of the slot are sent. */
-    void afterGap() {
+    void markAfterGap() {
         isGap = true;
     }
 
@@ -58,22 +58,22 @@ final class Changes {
             item = item.with("until-ms", row.expiryMs());
         }
         items.add(row.isPut() ? item.withBlock(row.value()) : item);
-        bytes += BYTES_BESIDE_VALUE + key.length + row.valueBytes();
+        bytes += ITEM_OVERHEAD_BYTES + key.length + row.valueBytes();
     }
 
     /** Adds a delete whose tombstone is gone already. */
     void addDelete(byte[] key, Version version) {
         items.add(KeyPage.named("DELETED", key).with("v", version.toString()));
-        bytes += BYTES_BESIDE_VALUE + key.length;
+        bytes += ITEM_OVERHEAD_BYTES + key.length;
     }
 
     /** Records the slot's current sequence, which must be committed before these changes are sent. */
-    void read() {
-        newest = role.lastSequence();
+    void markRead() {
+        sequenceAtRead = role.lastSequence();
     }
 
     /** @param version the subscriber's position once it has received these changes */
-    void reach(Version version) {
+    void advanceTo(Version version) {
         through = version;
     }
 
@@ -84,6 +84,6 @@ final class Changes {
     }
 
     boolean isCommitted() {
-        return role.committed() >= newest;
+        return role.committed() >= sequenceAtRead;
     }
 }
