@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** One node of a {@link GossipCluster}, with its core, its view, and the number of bytes that it sent. */
-final class GossipNode implements Gossip.Wire {
+final class GossipNode implements Gossip.Transport {
     private static final long PROBE_NANOS = 500_000_000L;
 
     private final GossipCluster cluster;
@@ -59,7 +59,7 @@ final class GossipNode implements Gossip.Wire {
     void adopt(View newer) {
         if (running && newer.epoch() > view.epoch()) {
             view = newer;
-            gossip.viewed(cluster.now(), newer);
+            gossip.onView(cluster.now(), newer);
         }
     }
 
@@ -76,7 +76,7 @@ final class GossipNode implements Gossip.Wire {
     }
 
     @Override
-    public void ask(String node, GossipMessage message) {
+    public void send(String node, GossipMessage message) {
         Request request = message.request();
         RequestEncoder.encode(request, buffer);
         countSentBytes();
@@ -86,7 +86,7 @@ final class GossipNode implements Gossip.Wire {
 
     private void requested(GossipNode from, Request request) {
         if (running) {
-            Reply reply = gossip.asked(cluster.now(), GossipMessage.of(request)).reply();
+            Reply reply = gossip.onMessage(cluster.now(), GossipMessage.of(request)).reply();
             ReplyEncoder.encode(reply, buffer);
             countSentBytes();
             cluster.later(cluster.delays().oneWay(), () -> from.replied(reply));
@@ -95,7 +95,7 @@ final class GossipNode implements Gossip.Wire {
 
     private void replied(Reply reply) {
         if (running) {
-            gossip.answered(cluster.now(), GossipMessage.of(reply));
+            gossip.onReply(cluster.now(), GossipMessage.of(reply));
         }
     }
 

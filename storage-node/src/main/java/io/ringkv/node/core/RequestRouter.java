@@ -52,7 +52,7 @@ final class RequestRouter {
                 parts.network.sendReply(
                         connection,
                         sequence,
-                        parts.gossip.answer(
+                        parts.gossip.handle(
                                 now, parts.handshakes.inboundPeer(connection) != null, request));
             case SET_USER, DELETE_USER -> parts.users.change(now, connection, sequence, request);
             case GET_USERS ->

@@ -19,11 +19,11 @@ import java.util.random.RandomGenerator;
  */
 public final class Gossip {
     /** Sends the messages. Results arrive through the callbacks of {@link Gossip}. */
-    public interface Wire {
+    public interface Transport {
         boolean isConnected(String node);
 
-        /** Sends a message. {@link Gossip#answered} or {@link Gossip#lost} may follow, or neither. */
-        void ask(String node, GossipMessage message);
+        /** Sends a message. {@link Gossip#onReply} or {@link Gossip#lost} may follow, or neither. */
+        void send(String node, GossipMessage message);
 
         /** Asks one node to try to reach another. {@link Gossip#probed} may follow. */
         void probe(String helper, String target);
@@ -32,137 +32,137 @@ public final class Gossip {
         void fetchView(String node, long epoch);
     }
 
-    private static final long ANSWER_NANOS = 500_000_000L;
-    private static final long PROBES_NANOS = 1_000_000_000L;
+    private static final long REPLY_TIMEOUT_NANOS = 500_000_000L;
+    private static final long INDIRECT_PROBE_TIMEOUT_NANOS = 1_000_000_000L;
     private static final int HELPERS = 3;
-    private static final long NOT_BEGUN = Long.MIN_VALUE;
+    private static final long NOT_STARTED = Long.MIN_VALUE;
     /**
      * Coordinators push views unasked. This grace period avoids fetching such a view as well, because full views are
      * large.
      */
     private static final long VIEW_GRACE_NANOS = 200_000_000L;
 
-    private static final long VIEW_AGAIN_NANOS = 1_000_000_000L;
+    private static final long VIEW_RETRY_NANOS = 1_000_000_000L;
 
     private final String self;
-    private final GossipSettings pace;
+    private final GossipSettings settings;
     private final RandomGenerator random;
-    private final Wire wire;
+    private final Transport transport;
     private final GossipTable table;
-    private final Map<String, GossipQuestion> open = new TreeMap<>();
-    private List<String> turns = new ArrayList<>();
+    private final Map<String, LivenessCheck> pendingChecks = new TreeMap<>();
+    private List<String> roundRobin = new ArrayList<>();
     private long epoch;
-    private long nextRound = NOT_BEGUN;
-    private long newest;
-    private long fetchFrom;
+    private long nextRound = NOT_STARTED;
+    private long newestEpoch;
+    private long nextFetchAt;
     private long sent;
     private long suspicions;
 
     /** @param own this node's own entry */
-    public Gossip(GossipEntry own, GossipSettings pace, RandomGenerator random, Wire wire) {
+    public Gossip(GossipEntry own, GossipSettings settings, RandomGenerator random, Transport transport) {
         this.self = own.id();
-        this.pace = pace;
+        this.settings = settings;
         this.random = random;
-        this.wire = wire;
+        this.transport = transport;
         table = new GossipTable(self, own.start(), own.address());
     }
 
-    public void viewed(long now, View view) {
+    public void onView(long now, View view) {
         epoch = view.epoch();
-        table.viewed(now, view);
-        open.keySet().removeIf(id -> table.get(id) == null);
-        turns.clear();
+        table.onView(now, view);
+        pendingChecks.keySet().removeIf(id -> table.get(id) == null);
+        roundRobin.clear();
     }
 
     /** Merges another node's message and returns the reply. */
-    public GossipMessage asked(long now, GossipMessage message) {
-        take(now, message);
+    public GossipMessage onMessage(long now, GossipMessage message) {
+        merge(now, message);
         return messageFor(message.from());
     }
 
-    public void answered(long now, GossipMessage message) {
-        take(now, message);
+    public void onReply(long now, GossipMessage message) {
+        merge(now, message);
     }
 
     /** Handles a connection that broke before the reply. */
     public void lost(long now, String node) {
-        GossipQuestion question = open.get(node);
-        if (question != null && !question.isIndirect()) {
-            askOthers(now, question);
+        LivenessCheck check = pendingChecks.get(node);
+        if (check != null && !check.isIndirect()) {
+            probeIndirectly(now, check);
         }
     }
 
     /** Handles the result of a helper that tried to reach the target. */
     public void probed(long now, String target, boolean reachable) {
-        GossipQuestion question = open.get(target);
-        if (question == null || !question.isIndirect()) {
+        LivenessCheck check = pendingChecks.get(target);
+        if (check == null || !check.isIndirect()) {
             return;
         }
         if (reachable) {
-            open.remove(target);
+            pendingChecks.remove(target);
             return;
         }
-        question.denied();
-        if (question.isDeniedByAll()) {
-            conclude(now, question);
+        check.failedProbes();
+        if (check.allProbesFailed()) {
+            markSuspect(now, check);
         }
     }
 
     /** Merges a message into the table. Its sender is alive, whichever connection carried it. */
-    private void take(long now, GossipMessage message) {
-        open.remove(message.from());
-        table.heard(now, message.from(), message.epoch());
-        message.entries().forEach(entry -> table.take(now, entry));
-        long before = newest;
-        newest = table.newestEpoch();
-        if (newest > Math.max(before, epoch)) {
-            fetchFrom = now + VIEW_GRACE_NANOS;
+    private void merge(long now, GossipMessage message) {
+        pendingChecks.remove(message.from());
+        table.onReceived(now, message.from(), message.epoch());
+        message.entries().forEach(entry -> table.merge(now, entry));
+        long before = newestEpoch;
+        newestEpoch = table.newestEpoch();
+        if (newestEpoch > Math.max(before, epoch)) {
+            nextFetchAt = now + VIEW_GRACE_NANOS;
         }
     }
 
     private GossipMessage messageFor(String node) {
         sent++;
-        return new GossipMessage(self, epoch, table.linesFor(node));
+        return new GossipMessage(self, epoch, table.entriesFor(node));
     }
 
     public void tick(long now) {
-        if (newest > epoch && now >= fetchFrom) {
-            fetchFrom = now + VIEW_AGAIN_NANOS;
-            GossipRow source = table.fetchNext(now, epoch, wire::isConnected);
+        if (newestEpoch > epoch && now >= nextFetchAt) {
+            nextFetchAt = now + VIEW_RETRY_NANOS;
+            GossipRow source = table.fetchNext(now, epoch, transport::isConnected);
             if (source != null) {
-                wire.fetchView(source.id, source.epoch);
+                transport.fetchView(source.id, source.epoch);
             }
         }
-        for (GossipQuestion question : List.copyOf(open.values())) {
-            if (question.deadline <= now) {
-                unanswered(now, question);
+        for (LivenessCheck check : List.copyOf(pendingChecks.values())) {
+            if (check.deadline <= now) {
+                onTimeout(now, check);
             }
         }
-        if (nextRound == NOT_BEGUN) {
-            nextRound = now + random.nextLong(pace.intervalNanos());
+        if (nextRound == NOT_STARTED) {
+            nextRound = now + random.nextLong(settings.intervalNanos());
         } else if (now >= nextRound) {
-            nextRound = now + pace.intervalNanos();
+            nextRound = now + settings.intervalNanos();
             round(now);
         }
     }
 
     private void round(long now) {
         int others = table.others().size();
-        for (int i = 0; i < Math.min(pace.fanout(), others); i++) {
-            String node = nextInTurn();
-            if (!open.containsKey(node)) {
-                begin(now, node);
+        for (int i = 0; i < Math.min(settings.fanout(), others); i++) {
+            String node = nextPeer();
+            if (!pendingChecks.containsKey(node)) {
+                startCheck(now, node);
             }
         }
     }
 
     /** Returns the next peer of a shuffled round-robin, so that none is skipped for long. */
-    private String nextInTurn() {
-        if (turns.isEmpty()) {
-            turns = new ArrayList<>(table.others());
-            shuffle(turns, turns.size());
+    private String nextPeer() {
+        if (roundRobin.isEmpty()) {
+            roundRobin = new ArrayList<>(table.others());
+            shuffle(roundRobin, roundRobin.size());
         }
-        return turns.remove(turns.size() - 1);
+        return roundRobin.remove(roundRobin.size() - 1);
     }
 
     /** Moves this many randomly chosen nodes to the front. */
@@ -175,45 +175,45 @@ public final class Gossip {
         }
     }
 
-    private void begin(long now, String node) {
-        GossipQuestion question = new GossipQuestion(node, now + ANSWER_NANOS);
-        open.put(node, question);
-        if (wire.isConnected(node)) {
-            wire.ask(node, messageFor(node));
+    private void startCheck(long now, String node) {
+        LivenessCheck check = new LivenessCheck(node, now + REPLY_TIMEOUT_NANOS);
+        pendingChecks.put(node, check);
+        if (transport.isConnected(node)) {
+            transport.send(node, messageFor(node));
         } else {
-            askOthers(now, question);
+            probeIndirectly(now, check);
         }
     }
 
-    private void unanswered(long now, GossipQuestion question) {
-        if (!question.isIndirect()) {
-            askOthers(now, question);
-        } else if (question.isDenied()) {
-            conclude(now, question);
+    private void onTimeout(long now, LivenessCheck check) {
+        if (!check.isIndirect()) {
+            probeIndirectly(now, check);
+        } else if (check.anyProbeFailed()) {
+            markSuspect(now, check);
         } else {
-            open.remove(question.target);
+            pendingChecks.remove(check.target);
         }
     }
 
     /** Asks other nodes to reach the target. If no other node is available, this node decides alone. */
-    private void askOthers(long now, GossipQuestion question) {
+    private void probeIndirectly(long now, LivenessCheck check) {
         List<String> helpers = new ArrayList<>(table.others());
         helpers.removeIf(
-                id -> id.equals(question.target) || !wire.isConnected(id) || isSuspected(id));
+                id -> id.equals(check.target) || !transport.isConnected(id) || isSuspected(id));
         int count = Math.min(HELPERS, helpers.size());
         shuffle(helpers, count);
         if (count == 0) {
-            conclude(now, question);
+            markSuspect(now, check);
             return;
         }
-        question.askedOthers(count, now + PROBES_NANOS);
-        helpers.subList(0, count).forEach(helper -> wire.probe(helper, question.target));
+        check.startIndirect(count, now + INDIRECT_PROBE_TIMEOUT_NANOS);
+        helpers.subList(0, count).forEach(helper -> transport.probe(helper, check.target));
     }
 
-    private void conclude(long now, GossipQuestion question) {
-        open.remove(question.target);
-        GossipRow row = table.get(question.target);
-        if (row != null && !row.mine) {
+    private void markSuspect(long now, LivenessCheck check) {
+        pendingChecks.remove(check.target);
+        GossipRow row = table.get(check.target);
+        if (row != null && !row.suspectedLocally) {
             suspicions++;
             table.suspect(now, row);
         }
@@ -246,7 +246,7 @@ public final class Gossip {
 
     /** Returns the table for {@code GOSSIP} without a block. */
     List<Item> items(long now) {
-        table.heard(now, self, epoch);
+        table.onReceived(now, self, epoch);
         return table.items(now);
     }
 }

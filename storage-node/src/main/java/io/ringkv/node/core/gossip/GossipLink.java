@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * Runs {@link Gossip} over the connections between nodes. {@code GOSSIP} with a block is a gossip message; without a
  * block it queries the table.
  */
-public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, StatsSource {
+public final class GossipLink implements Gossip.Transport, ViewKeeper.Listener, StatsSource {
     /** The limit for one heartbeat. If more nodes are unreachable, this many suffice to show the problem. */
     private static final int SUSPECTS_MAX = 8;
 
@@ -57,7 +57,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
 
     @Override
     public void adopted(long at, View before, View view) {
-        gossip.viewed(at, view);
+        gossip.onView(at, view);
         clock.retainMembers(node -> view.member(node) != null);
     }
 
@@ -67,7 +67,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
     }
 
     /** @param fromNode whether another node opened the connection */
-    public Reply answer(long at, boolean fromNode, Request request) {
+    public Reply handle(long at, boolean fromNode, Request request) {
         if (request.value() == null) {
             return Reply.ok()
                     .withItems(gossip.items(at))
@@ -78,7 +78,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
             return NodesOnly.refusal(Verb.GOSSIP);
         }
         try {
-            return gossip.asked(at, GossipMessage.of(request))
+            return gossip.onMessage(at, GossipMessage.of(request))
                     .reply()
                     .with("clock", clock.localMillis());
         } catch (IllegalArgumentException e) {
@@ -111,8 +111,8 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
     }
 
     @Override
-    public void ask(String node, GossipMessage message) {
-        peers.of(node).sendRequest(message.request(), new Answer(node));
+    public void send(String node, GossipMessage message) {
+        peers.of(node).sendRequest(message.request(), new GossipReplyHandler(node));
     }
 
     @Override
@@ -125,7 +125,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
                     .argument(member.host())
                     .argument(Integer.toString(member.port()))
                     .build();
-            peers.of(helper).sendRequest(probe, new Probed(target));
+            peers.of(helper).sendRequest(probe, new ProbeReplyHandler(target));
         }
     }
 
@@ -136,10 +136,10 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
         }
     }
 
-    private final class Answer implements Peer.ReplyHandler {
+    private final class GossipReplyHandler implements Peer.ReplyHandler {
         private final String node;
 
-        Answer(String node) {
+        GossipReplyHandler(String node) {
             this.node = node;
         }
 
@@ -148,7 +148,7 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
             // The reply arrived after the last tick. With that tick's time, the peer's clock would
             // seem ahead.
             clock.onNodeClock(peers.of(node).lastReceivedAt(), node, reply.longField("clock", 0));
-            gossip.answered(now, message(reply));
+            gossip.onReply(now, message(reply));
         }
 
         /** Returns the peer's message. An error or an unparsable reply still proves that the peer is alive. */
@@ -169,10 +169,10 @@ public final class GossipLink implements Gossip.Wire, ViewKeeper.Listener, Stats
         }
     }
 
-    private final class Probed implements Peer.ReplyHandler {
+    private final class ProbeReplyHandler implements Peer.ReplyHandler {
         private final String target;
 
-        Probed(String target) {
+        ProbeReplyHandler(String target) {
             this.target = target;
         }
 

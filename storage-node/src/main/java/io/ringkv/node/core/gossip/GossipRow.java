@@ -14,17 +14,17 @@ final class GossipRow {
     final long start;
     String address;
     /** Whether the view expects the member to be alive, so that a suspicion is useful. */
-    boolean counted = true;
+    boolean expectedAlive = true;
 
     long inc;
     final List<String> suspectors = new ArrayList<>();
     /** Whether this node itself could not reach the member, directly or through others. */
-    boolean mine;
+    boolean suspectedLocally;
 
     /** The number of further messages that carry this row as a recent update. */
-    int sends;
+    int retransmitsLeft;
 
-    long newsAt;
+    long updatedAt;
     /** The epoch of the member's view, as it last reported itself; 0 before that. */
     long epoch;
 
@@ -35,7 +35,7 @@ final class GossipRow {
         this.id = id;
         this.start = start;
         this.address = address;
-        this.newsAt = now;
+        this.updatedAt = now;
     }
 
     boolean isSuspect() {
@@ -43,19 +43,19 @@ final class GossipRow {
     }
 
     /** Merges an entry. Returns true if the row has changed. */
-    boolean take(GossipEntry entry) {
+    boolean merge(GossipEntry entry) {
         if (entry.inc() > inc) {
             inc = entry.inc();
             suspectors.clear();
             suspectors.addAll(entry.suspectors());
-            mine = false;
+            suspectedLocally = false;
             return true;
         }
-        boolean news = false;
+        boolean changed = false;
         for (String suspector : entry.inc() == inc ? entry.suspectors() : List.<String>of()) {
-            news |= addSuspector(suspector);
+            changed |= addSuspector(suspector);
         }
-        return news;
+        return changed;
     }
 
     /**
@@ -63,8 +63,8 @@ final class GossipRow {
      * is never suspected, because it could not refute the suspicion. Only a forged entry can have that number.
      */
     boolean addSuspector(String node) {
-        boolean contradictable = inc < GossipEntry.INC_MAX;
-        boolean isNew = contradictable
+        boolean refutable = inc < GossipEntry.INC_MAX;
+        boolean isNew = refutable
                 && suspectors.size() < GossipEntry.SUSPECTORS_MAX
                 && !suspectors.contains(node);
         return isNew && suspectors.add(node);
@@ -82,6 +82,6 @@ final class GossipRow {
                 .with("epoch", epoch)
                 .with("state", isSuspect() ? "suspect" : "alive");
         Item more = isSuspect() ? item.with("by", String.join(",", suspectors)) : item;
-        return more.with("age-ms", (now - newsAt) / 1_000_000);
+        return more.with("age-ms", (now - updatedAt) / 1_000_000);
     }
 }

@@ -21,22 +21,22 @@ import java.util.function.Predicate;
  * retransmitted grows with the logarithm of the cluster's size. Only the view adds and removes members.
  */
 final class GossipTable {
-    private static final int NEWS_MAX = 12;
+    private static final int UPDATES_MAX = 12;
     private static final int OTHERS_MAX = 4;
     private static final int SENDS_PER_DOUBLING = 3;
 
     private final String self;
     private Map<String, GossipRow> rows = new TreeMap<>();
     private List<GossipRow> order = new ArrayList<>();
-    private final List<GossipRow> news = new ArrayList<>();
-    private int turn;
+    private final List<GossipRow> updates = new ArrayList<>();
+    private int roundRobinIndex;
 
     GossipTable(String self, long start, String address) {
         this.self = self;
         rows.put(self, new GossipRow(self, start, address, 0));
     }
 
-    void viewed(long now, View view) {
+    void onView(long now, View view) {
         Map<String, GossipRow> newRows = new TreeMap<>();
         newRows.put(self, own());
         for (Member member : view.members()) {
@@ -46,13 +46,13 @@ final class GossipTable {
                     row = new GossipRow(member.id(), member.incarnation(), member.address(), now);
                 }
                 row.address = member.address();
-                row.counted = member.state() != MemberState.DOWN;
+                row.expectedAlive = member.state() != MemberState.DOWN;
                 newRows.put(row.id, row);
             }
         }
         rows = newRows;
         order = new ArrayList<>(newRows.values());
-        news.removeIf(row -> newRows.get(row.id) != row);
+        updates.removeIf(row -> newRows.get(row.id) != row);
     }
 
     private GossipRow own() {
@@ -70,10 +70,10 @@ final class GossipTable {
     }
 
     /** Records a message that came directly from this member. Its epoch replaces the one that it reported before. */
-    void heard(long now, String id, long epoch) {
+    void onReceived(long now, String id, long epoch) {
         GossipRow row = rows.get(id);
         if (row != null) {
-            row.newsAt = now;
+            row.updatedAt = now;
             row.epoch = epoch;
         }
     }
@@ -101,40 +101,40 @@ final class GossipTable {
         return next;
     }
 
-    void take(long now, GossipEntry entry) {
+    void merge(long now, GossipEntry entry) {
         GossipRow row = rows.get(entry.id());
         if (row == null || row.start != entry.start()) {
             return;
         }
         if (entry.id().equals(self)) {
-            contradict(now, entry);
-        } else if (row.take(entry.withKnownSuspectors(rows::containsKey))) {
-            addNews(now, row);
+            refute(now, entry);
+        } else if (row.merge(entry.withKnownSuspectors(rows::containsKey))) {
+            addUpdate(now, row);
         }
     }
 
     /** Refutes a suspicion about this node. Only the suspected member can clear a suspicion. */
-    private void contradict(long now, GossipEntry entry) {
-        boolean answerable = entry.inc() < GossipEntry.INC_MAX;
-        if (entry.isSuspect() && entry.inc() >= own().inc && answerable) {
+    private void refute(long now, GossipEntry entry) {
+        boolean refutable = entry.inc() < GossipEntry.INC_MAX;
+        if (entry.isSuspect() && entry.inc() >= own().inc && refutable) {
             own().inc = entry.inc() + 1;
-            addNews(now, own());
+            addUpdate(now, own());
         }
     }
 
     /** Notes that this node could not reach the member, directly or through others. */
     void suspect(long now, GossipRow row) {
-        row.mine = true;
+        row.suspectedLocally = true;
         if (row.addSuspector(self)) {
-            addNews(now, row);
+            addUpdate(now, row);
         }
     }
 
-    private void addNews(long now, GossipRow row) {
-        row.newsAt = now;
-        row.sends = SENDS_PER_DOUBLING * (32 - Integer.numberOfLeadingZeros(rows.size()));
-        if (!news.contains(row)) {
-            news.add(row);
+    private void addUpdate(long now, GossipRow row) {
+        row.updatedAt = now;
+        row.retransmitsLeft = SENDS_PER_DOUBLING * (32 - Integer.numberOfLeadingZeros(rows.size()));
+        if (!updates.contains(row)) {
+            updates.add(row);
         }
     }
 
@@ -142,22 +142,22 @@ final class GossipTable {
      * Returns the entries for a message to a node: this node's own, the receiver's if it is suspect, recent updates,
      * and some others round-robin.
      */
-    List<GossipEntry> linesFor(String to) {
+    List<GossipEntry> entriesFor(String to) {
         List<GossipRow> chosen = new ArrayList<>();
         chosen.add(own());
         GossipRow receiver = rows.get(to);
         if (receiver != null && receiver.isSuspect()) {
             chosen.add(receiver);
         }
-        news.sort(Comparator.comparingInt((GossipRow row) -> row.sends).reversed());
-        for (GossipRow row : news.subList(0, Math.min(news.size(), NEWS_MAX))) {
-            row.sends--;
+        updates.sort(Comparator.comparingInt((GossipRow row) -> row.retransmitsLeft).reversed());
+        for (GossipRow row : updates.subList(0, Math.min(updates.size(), UPDATES_MAX))) {
+            row.retransmitsLeft--;
             add(chosen, row);
         }
-        news.removeIf(row -> row.sends <= 0);
+        updates.removeIf(row -> row.retransmitsLeft <= 0);
         for (int i = 0; i < Math.min(OTHERS_MAX, order.size()); i++) {
-            turn = (turn + 1) % order.size();
-            add(chosen, order.get(turn));
+            roundRobinIndex = (roundRobinIndex + 1) % order.size();
+            add(chosen, order.get(roundRobinIndex));
         }
         return chosen.stream().map(GossipRow::entry).toList();
     }
@@ -171,7 +171,7 @@ final class GossipTable {
     /** Returns the members that this node itself suspects and that the view expects to be alive. */
     List<String> suspectedHere() {
         return rows.values().stream()
-                .filter(row -> row.mine && row.isSuspect() && row.counted)
+                .filter(row -> row.suspectedLocally && row.isSuspect() && row.expectedAlive)
                 .map(row -> row.id)
                 .toList();
     }
