@@ -68,7 +68,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void a_message_is_answered_with_one() {
+    void a_gossip_message_gets_a_gossip_message_as_its_reply() {
         Reply reply =
                 node.requestFrom("n2", gossip("n2", 17, "n1 start=1 inc=0 addr=x:1 state=suspect by=n2"));
         assertThat(reply.field("epoch")).isEqualTo("17");
@@ -88,7 +88,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void a_view_of_another_cluster_is_left_where_it_is() {
+    void a_view_of_another_cluster_is_ignored() {
         node.requestFrom("n3", gossip("n3", 18, ""));
         node.seconds(0.3);
         Request fetch = node.newestTo("n3", Verb.GET_VIEW);
@@ -100,7 +100,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void whom_neither_this_node_nor_another_reaches_is_named_in_the_heartbeat() {
+    void a_node_that_fails_direct_and_indirect_probes_is_reported_in_the_heartbeat() {
         secondsWithout("n3", 1.7);
         Request probe = node.newestTo("n2", Verb.PROBE);
         assertThat(probe.arguments()).hasSize(2);
@@ -113,7 +113,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void a_probe_of_what_is_no_port_is_refused() {
+    void a_probe_with_an_invalid_port_is_refused() {
         for (String port : List.of("0", "65536", "-1", "abc", "999999")) {
             Request probe = Request.builder(Verb.PROBE)
                     .argument("127.0.0.1")
@@ -125,7 +125,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void a_session_begins_by_the_clocks_of_most_nodes() {
+    void a_session_is_created_at_the_time_that_most_clocks_agree_on() {
         node.seconds(1.1);
         for (String peer : List.of("n2", "n3")) {
             Reply answer = new GossipMessage(peer, 17, List.of()).reply().with("clock", 5_000_000);
@@ -137,7 +137,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void a_peer_that_answers_something_else_is_there_all_the_same() {
+    void a_peer_with_a_malformed_reply_still_counts_as_alive() {
         node.seconds(1.1);
         for (String peer : List.of("n2", "n3")) {
             byte[] nothing = "n9 is well".getBytes(StandardCharsets.UTF_8);
@@ -161,13 +161,13 @@ class GossipLinkTest {
     }
 
     @Test
-    void only_a_node_may_tell_anything() {
+    void only_a_node_may_send_gossip() {
         Request told = gossip("n2", 17, "n3 start=3 inc=0 addr=x:1 state=suspect by=n2");
         assertThat(node.send(STRANGER, told).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
     }
 
     @Test
-    void what_is_no_line_is_refused_with_one_that_is() {
+    void a_malformed_line_is_refused_with_an_example() {
         Reply refusal = node.requestFrom("n2", gossip("n2", 17, "n3 is dead"));
         assertThat(refusal.isError(ErrorCode.SYNTAX)).isTrue();
         assertThat(refusal.text()).contains("n3 is dead").contains("state=alive");

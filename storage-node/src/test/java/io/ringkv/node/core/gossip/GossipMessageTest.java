@@ -30,27 +30,27 @@ class GossipMessageTest {
     }
 
     @Test
-    void it_is_read_as_it_was_written() {
+    void it_survives_a_round_trip() {
         assertThat(GossipMessage.of(MESSAGE.request())).isEqualTo(MESSAGE);
         assertThat(GossipMessage.of(MESSAGE.reply())).isEqualTo(MESSAGE);
     }
 
     @Test
-    void its_lines_are_as_they_are_typed() {
+    void typed_lines_are_parsed() {
         assertThat(typed("n1 start=8123 inc=0 addr=10.0.0.1:5001 state=alive\n"
                         + "n2 start=77 inc=3 addr=10.0.0.2:5002 state=suspect by=n1,n4"))
                 .isEqualTo(MESSAGE);
     }
 
     @Test
-    void what_a_newer_build_says_besides_is_passed_over() {
+    void unknown_fields_of_a_newer_build_are_ignored() {
         assertThat(typed("n1 start=1 inc=0 load=7 addr=a:1 state=alive zone=b\n")
                         .entries())
                 .containsExactly(new GossipEntry("n1", 1, 0, "a:1", List.of()));
     }
 
     @Test
-    void what_is_no_line_is_refused() {
+    void a_malformed_line_is_rejected() {
         for (String line : List.of(
                 "n1",
                 "n1 start=x inc=0",
@@ -63,7 +63,7 @@ class GossipMessageTest {
     }
 
     @Test
-    void more_lines_and_more_suspectors_than_a_message_may_have_are_passed_over() {
+    void excess_lines_and_suspectors_are_ignored() {
         String line = "n1 start=1 inc=0 addr=a:1 state=suspect by=n2,n3,n4,n5\n";
         assertThat(typed(line.repeat(50)).entries())
                 .hasSize(GossipMessage.ENTRIES_MAX)
