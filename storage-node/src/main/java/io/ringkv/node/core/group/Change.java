@@ -45,8 +45,8 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     private static final byte[] ZERO = {'0'};
     private static final byte[] ONE = {'1'};
 
-    private static final Change TWO_EXPIRIES =
-            refused(ErrorCode.BAD_ARGUMENT, "a write takes one of --ttl, --until and --keep-ttl");
+    private static final Change CONFLICTING_EXPIRIES =
+            rejected(ErrorCode.BAD_ARGUMENT, "a write takes one of --ttl, --until and --keep-ttl");
 
     /**
      * @param live the key's row if it has a value that has not expired
@@ -56,36 +56,36 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     public static Change of(Request request, @Nullable Row live, long nowMs, int valueBytesMax) {
         Change change = switch (request.verb()) {
             case PUT ->
-                hasTwoExpiries(request)
-                        ? TWO_EXPIRIES
+                hasConflictingExpiries(request)
+                        ? CONFLICTING_EXPIRIES
                         : writes(
                                 request.requiredValue(),
                                 expiryOfPut(request, live, nowMs),
                                 WRITTEN);
             case DELETE ->
                 live == null
-                        ? nothing(NOTHING_TO_DELETE)
+                        ? noChange(NOTHING_TO_DELETE)
                         : new Change(Effect.DELETES, NO_VALUE, Row.NEVER, DELETED);
             case INCR -> sum(request.option(Option.BY), live);
             case APPEND -> appended(request, live, valueBytesMax);
-            case EXPIRE -> live == null ? nothing(Reply.notFound()) : expiry(request, live, nowMs);
+            case EXPIRE -> live == null ? noChange(Reply.notFound()) : expiry(request, live, nowMs);
             case PERSIST ->
                 live == null
-                        ? nothing(Reply.notFound())
+                        ? noChange(Reply.notFound())
                         : live.expiryMs() == Row.NEVER
-                                ? nothing(Reply.ok().with("changed", "0"))
+                                ? noChange(Reply.ok().with("changed", "0"))
                                 : writes(live.value(), Row.NEVER, WRITTEN);
             default -> throw new IllegalArgumentException(request.verb() + " writes no key");
         };
-        return live == null || !request.has(Option.GET) ? change : change.withOld(live.value());
+        return live == null || !request.has(Option.GET) ? change : change.withOldValue(live.value());
     }
 
     /** Returns the reply once the write has its version. */
-    public Reply replyAt(Version version) {
+    public Reply replyWithVersion(Version version) {
         return reply.with("v", version);
     }
 
-    private Change withOld(byte[] old) {
+    private Change withOldValue(byte[] old) {
         return new Change(effect, value, expiryMs, reply.withBlock(old));
     }
 
@@ -93,12 +93,12 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return new Change(Effect.WRITES, value, expiryMs, reply);
     }
 
-    private static Change nothing(Reply reply) {
+    private static Change noChange(Reply reply) {
         return new Change(Effect.NOTHING, NO_VALUE, Row.NEVER, reply);
     }
 
-    private static Change refused(ErrorCode code, String text) {
-        return nothing(Reply.error(code, text + "; nothing was written"));
+    private static Change rejected(ErrorCode code, String text) {
+        return noChange(Reply.error(code, text + "; nothing was written"));
     }
 
     private static long expiryOfPut(Request request, @Nullable Row live, long nowMs) {
@@ -116,19 +116,19 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return nanos < 0 ? Row.NEVER : nowMs + nanos / 1_000_000;
     }
 
-    private static boolean hasTwoExpiries(Request request) {
+    private static boolean hasConflictingExpiries(Request request) {
         return request.has(Option.UNTIL)
                 ? request.has(Option.TTL) || request.has(Option.KEEP_TTL)
                 : request.has(Option.TTL) && request.has(Option.KEEP_TTL);
     }
 
     private static Change expiry(Request request, Row live, long nowMs) {
-        if (hasTwoExpiries(request)) {
-            return TWO_EXPIRIES;
+        if (hasConflictingExpiries(request)) {
+            return CONFLICTING_EXPIRIES;
         }
-        long wanted = expiry(request, nowMs);
-        if (wanted == Row.NEVER) {
-            return refused(
+        long newExpiryMs = expiry(request, nowMs);
+        if (newExpiryMs == Row.NEVER) {
+            return rejected(
                     ErrorCode.BAD_ARGUMENT, "EXPIRE needs --ttl=1h, or --until=ms since 1970");
         }
         String has = request.option(Option.HAS);
@@ -136,29 +136,29 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         for (String name : has == null ? new String[0] : has.split(",", -1)) {
             ExpiryCondition condition = ExpiryCondition.named(name);
             if (condition == null) {
-                return refused(ErrorCode.BAD_ARGUMENT, "--has names one or several of none, some, sooner and later, with commas");
+                return rejected(ErrorCode.BAD_ARGUMENT, "--has names one or several of none, some, sooner and later, with commas");
             }
-            holds &= condition.holds(live.expiryMs(), wanted);
+            holds &= condition.holds(live.expiryMs(), newExpiryMs);
         }
-        return holds ? writes(live.value(), wanted, WRITTEN) : nothing(Condition.conflict(live.version()));
+        return holds ? writes(live.value(), newExpiryMs, WRITTEN) : noChange(Condition.conflict(live.version()));
     }
 
     private static Change sum(@Nullable String by, @Nullable Row live) {
-        byte[] more = by == null ? ONE : by.getBytes(StandardCharsets.UTF_8);
+        byte[] increment = by == null ? ONE : by.getBytes(StandardCharsets.UTF_8);
         byte[] old = live == null ? ZERO : live.value();
-        boolean whole = WholeNumber.isNumber(more);
-        if (whole ? !WholeNumber.isNumber(old) : !areDecimal(more, old)) {
-            return refused(
+        boolean isInteger = WholeNumber.isNumber(increment);
+        if (isInteger ? !WholeNumber.isNumber(old) : !areDecimal(increment, old)) {
+            return rejected(
                     ErrorCode.NOT_A_NUMBER,
-                    whole
+                    isInteger
                             ? "the value is not a whole number of 64 bits"
                             : "the value or --by is not a number");
         }
-        byte[] sum = whole
-                ? wholeSum(WholeNumber.parse(old), WholeNumber.parse(more))
-                : DecimalNumber.sum(old, more);
+        byte[] sum = isInteger
+                ? integerSum(WholeNumber.parse(old), WholeNumber.parse(increment))
+                : DecimalNumber.sum(old, increment);
         return sum == null
-                ? refused(ErrorCode.OUT_OF_RANGE, "the sum is too large for a number")
+                ? rejected(ErrorCode.OUT_OF_RANGE, "the sum is too large for a number")
                 : writes(
                         sum,
                         expiryOf(live),
@@ -169,7 +169,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return List.of(one, other).stream().allMatch(DecimalNumber::isNumber);
     }
 
-    private static byte @Nullable [] wholeSum(long one, long other) {
+    private static byte @Nullable [] integerSum(long one, long other) {
         return WholeNumber.overflows(one, other) ? null : WholeNumber.text(one + other);
     }
 
@@ -177,11 +177,11 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         byte[] text = request.requiredValue();
         byte[] old = live == null ? NO_VALUE : live.value();
         if (request.has(Option.AT) && text.length == 0) {
-            return nothing(Reply.ok().with("bytes", old.length));
+            return noChange(Reply.ok().with("bytes", old.length));
         }
         byte[] value = ValueRange.overwrite(old, request.longOption(Option.AT, old.length), text, valueBytesMax);
         if (value == null) {
-            return refused(
+            return rejected(
                     ErrorCode.OUT_OF_RANGE,
                     "the value would be longer than " + valueBytesMax + " bytes");
         }

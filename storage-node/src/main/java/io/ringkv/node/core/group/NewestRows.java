@@ -16,7 +16,7 @@ public interface NewestRows {
     Row find(Key key);
 
     /** Returns the newest rows of several keys without their values, in the order of the keys. */
-    default List<@Nullable Row> findReplaced(List<Key> keys) {
+    default List<@Nullable Row> findWithoutValues(List<Key> keys) {
         List<@Nullable Row> found = new ArrayList<>(keys.size());
         for (Key key : keys) {
             Row row = find(key);

@@ -22,10 +22,10 @@ public final class ReadReply {
         if (row.expiryMs() != Row.NEVER) {
             reply = reply.with("ttl-ms", Math.max(0, row.expiryMs() - nowMs));
         }
-        return isGet ? reply : about(row, reply);
+        return isGet ? reply : withMetadata(row, reply);
     }
 
-    private static Reply about(Row row, Reply reply) {
+    private static Reply withMetadata(Row row, Reply reply) {
         Reply sized = reply.with("bytes", row.valueBytes());
         return row.expiryMs() == Row.NEVER ? sized : sized.with("until-ms", row.expiryMs());
     }

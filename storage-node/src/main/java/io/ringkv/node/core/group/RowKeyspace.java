@@ -7,10 +7,10 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.hashing.Slots;
 
 /** Shows the rows of one operation to Redis commands as the keys of a database. */
-public record RowKeyspace(GroupRows rows) implements Keyspace {
+public record RowKeyspace(OperationRows rows) implements Keyspace {
     @Override
     public int database() {
-        return Slots.databaseOf(rows.place().slot());
+        return Slots.databaseOf(rows.position().slot());
     }
 
     @Override

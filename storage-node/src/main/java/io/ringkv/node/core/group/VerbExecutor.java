@@ -12,7 +12,7 @@ import io.ringkv.protocol.Verb;
 public final class VerbExecutor {
     private VerbExecutor() {}
 
-    public static Reply execute(Request request, GroupRows rows) {
+    public static Reply execute(Request request, OperationRows rows) {
         if (request.verb() == Verb.WATCH) {
             return Reply.ok().with("place", rows.watch());
         }
@@ -33,8 +33,8 @@ public final class VerbExecutor {
         }
         Change change = Change.of(request, current, rows.nowMs(), rows.valueBytesMax());
         return switch (change.effect()) {
-            case WRITES -> change.replyAt(rows.put(key, change.value(), change.expiryMs()));
-            case DELETES -> change.replyAt(rows.delete(key));
+            case WRITES -> change.replyWithVersion(rows.put(key, change.value(), change.expiryMs()));
+            case DELETES -> change.replyWithVersion(rows.delete(key));
             case NOTHING -> change.reply();
         };
     }

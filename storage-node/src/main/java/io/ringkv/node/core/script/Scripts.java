@@ -8,7 +8,7 @@ import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
 
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.group.GroupRows;
+import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -86,7 +86,7 @@ public final class Scripts {
     }
 
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
-    public Reply call(Request request, GroupRows rows) {
+    public Reply call(Request request, OperationRows rows) {
         boolean resp3 = request.longOption(Option.RESP, 2) == 3;
         return Reply.ok().withBlock(executor.execute(Args.of(request), new RowKeyspace(rows), resp3));
     }
@@ -104,7 +104,7 @@ public final class Scripts {
      * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
      * if the budget ran out before the script finished; {@code rows} may then hold some of the script's writes.
      */
-    public Reply run(Request request, GroupRows rows, Effort effort) {
+    public Reply run(Request request, OperationRows rows, Effort effort) {
         ScriptCall call = ScriptCall.decode(request.requiredValue());
         if (call.digest()) {
             return NO_SCRIPT;
@@ -114,7 +114,7 @@ public final class Scripts {
             Script script = compile(call.script(), effort);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
-            Calls calls = new Calls(new ScriptExecutor(RedisCommands.TABLE, executor, new RowKeyspace(rows), rows.place().slot(), readOnly, user), effort);
+            Calls calls = new Calls(new ScriptExecutor(RedisCommands.TABLE, executor, new RowKeyspace(rows), rows.position().slot(), readOnly, user), effort);
             byte[] reply = engine().run(
                             script,
                             call.keys(),

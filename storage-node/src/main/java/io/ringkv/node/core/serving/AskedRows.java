@@ -32,12 +32,12 @@ record AskedRows(Rows rows, int slot, Background.Core core) implements NewestRow
     }
 
     @Override
-    public List<@Nullable Row> findReplaced(List<Key> keys) {
+    public List<@Nullable Row> findWithoutValues(List<Key> keys) {
         List<@Nullable Row> found = new ArrayList<>(keys.size());
         for (int from = 0; from < keys.size(); from += ROWS_OF_A_TURN) {
             List<Key> some = keys.subList(from, Math.min(keys.size(), from + ROWS_OF_A_TURN));
             NewestRows here = key -> rows.find(slot, key);
-            core.ask(() -> found.addAll(here.findReplaced(some)));
+            core.ask(() -> found.addAll(here.findWithoutValues(some)));
         }
         return found;
     }

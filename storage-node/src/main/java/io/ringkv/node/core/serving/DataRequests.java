@@ -11,7 +11,7 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.group.ReadReply;
-import io.ringkv.node.core.group.WatchedPlace;
+import io.ringkv.node.core.group.WatchPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.Answers;
@@ -385,9 +385,9 @@ public final class DataRequests implements StatsSource {
     /** Replies with the slot's last log position, once that position is committed (rule G7). */
     private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
         Version place = new Version(role.term(), role.lastSequence());
-        Version since = WatchedPlace.of(operation.request());
+        Version since = WatchPosition.of(operation.request());
         Reply reply =
-                since == null || WatchedPlace.isUnchanged(role.slot().marks().purged(), row, since)
+                since == null || WatchPosition.isUnchanged(role.slot().marks().purged(), row, since)
                         ? Reply.ok()
                         : Reply.conflict();
         reads.add(operation, role, place.sequence(), reply.with("place", place));

@@ -7,8 +7,8 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.group.GroupRows;
-import io.ringkv.node.core.group.SlotPlace;
+import io.ringkv.node.core.group.OperationRows;
+import io.ringkv.node.core.group.SlotLogPosition;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Answers;
@@ -87,7 +87,7 @@ final class GroupWrites {
 
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     void execute(long now, Operation operation, PrimaryRole role) {
-        GroupRows group = rowsAt(now, SlotPlace.of(role));
+        OperationRows group = rowsAt(now, SlotLogPosition.of(role));
         Groups.Decision decision;
         try {
             decision = Groups.decide(operation.request(), group, scripts, new PartOfTurn());
@@ -104,13 +104,13 @@ final class GroupWrites {
         write(now, operation, role, decision);
     }
 
-    private GroupRows rowsAt(long now, SlotPlace place) {
-        return new GroupRows(key -> rows.find(place.slot(), key), place, clock.millis(now), bounds.limits().valueBytesMax());
+    private OperationRows rowsAt(long now, SlotLogPosition place) {
+        return new OperationRows(key -> rows.find(place.slot(), key), place, clock.millis(now), bounds.limits().valueBytesMax());
     }
 
     /** Executes a read-only Redis command on the primary. The reply waits for the read confirmation. */
     void read(long now, Operation operation, PrimaryRole role) {
-        GroupRows group = rowsAt(now, SlotPlace.of(role));
+        OperationRows group = rowsAt(now, SlotLogPosition.of(role));
         Reply reply = scripts.call(operation.request(), group);
         group.keys().forEach(key -> uses.use(now, key));
         reads.add(operation, role, deleteExpired(role, group), reply);
@@ -118,17 +118,17 @@ final class GroupWrites {
 
     /** Executes a read-only Redis command on this node's replica, for consistency level one. */
     Reply readReplica(long now, Operation operation, Rules rules) {
-        return scripts.call(operation.request(), rowsAt(now, new SlotPlace(operation.slot(), 0, 0, Version.NONE, rules)));
+        return scripts.call(operation.request(), rowsAt(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
     }
 
     /**
      * Deletes the expired values that an operation has read, even though the operation itself writes nothing (rule G6).
      * Returns the sequence that must be committed before its reply is sent.
      */
-    private long deleteExpired(PrimaryRole role, GroupRows group) {
+    private long deleteExpired(PrimaryRole role, OperationRows group) {
         Map<Key, Row> expired = group.expired();
         expired.forEach((key, row) -> writes.expire(role, key, row));
-        return expired.isEmpty() ? group.highest() : role.lastSequence();
+        return expired.isEmpty() ? group.highestSequenceRead() : role.lastSequence();
     }
 
     /**
@@ -147,8 +147,8 @@ final class GroupWrites {
         decided.rows().keys().forEach(key -> uses.use(now, key));
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decided.reply();
-        List<GroupRows.Written> written = List.of();
-        long highest = decided.rows().highest();
+        List<OperationRows.Written> written = List.of();
+        long highest = decided.rows().highestSequenceRead();
         if (decided.isRefused() && role.rules().isEnabled(Rule.G2)) {
             highest = deleteExpired(role, decided.rows());
         } else {
@@ -159,7 +159,7 @@ final class GroupWrites {
         }
         boolean displaces = false;
         boolean adds = false;
-        for (GroupRows.Written one : written) {
+        for (OperationRows.Written one : written) {
             displaces |= one.before() != null && one.before().requestId() != null;
             adds |= one.row().isPut();
         }
@@ -181,7 +181,7 @@ final class GroupWrites {
             return;
         }
         List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
-        for (GroupRows.Written one : written) {
+        for (OperationRows.Written one : written) {
             role.nextSequence();
             records.add(record(role, one.key(), one.before(), one.row()));
         }

@@ -4,8 +4,8 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.node.core.group.VerbExecutor;
 
-import io.ringkv.node.core.group.GroupRows;
-import io.ringkv.node.core.group.WatchedPlace;
+import io.ringkv.node.core.group.OperationRows;
+import io.ringkv.node.core.group.WatchPosition;
 import io.ringkv.node.core.script.Effort;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;
@@ -44,17 +44,17 @@ final class Groups {
      *
      * @param rows the operation's writes; they are discarded if the reply is not OK
      */
-    record Decision(GroupRows rows, Reply reply) {
+    record Decision(OperationRows rows, Reply reply) {
         boolean isRefused() {
             return !reply.isOk();
         }
     }
 
-    private final GroupRows group;
+    private final OperationRows group;
     private final Scripts scripts;
     private final Effort effort;
 
-    private Groups(GroupRows group, Scripts scripts, Effort effort) {
+    private Groups(OperationRows group, Scripts scripts, Effort effort) {
         this.group = group;
         this.scripts = scripts;
         this.effort = effort;
@@ -68,12 +68,12 @@ final class Groups {
     }
 
     /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
-    static Decision decide(Request request, GroupRows group, Scripts scripts, Effort effort) {
+    static Decision decide(Request request, OperationRows group, Scripts scripts, Effort effort) {
         Groups decides = new Groups(group, scripts, new WithinBounds(group, effort));
         try {
             Reply reply =
                     request.verb() == Verb.BATCH ? decides.batch(request) : decides.run(request);
-            group.readReplaced();
+            group.loadReplacedRows();
             return new Decision(group, reply);
         } catch (StoppedException e) {
             if (isTooLarge(group)) {
@@ -84,7 +84,7 @@ final class Groups {
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
-    private record WithinBounds(GroupRows group, Effort effort) implements Effort {
+    private record WithinBounds(OperationRows group, Effort effort) implements Effort {
         @Override
         public boolean isOver() {
             return effort.isOver();
@@ -115,7 +115,7 @@ final class Groups {
         boolean each = request.has(Option.EACH);
         long replied = 0;
         for (Request part : request.parts()) {
-            Version since = WatchedPlace.of(part);
+            Version since = WatchPosition.of(part);
             if (since != null) {
                 if (!group.isUnchanged(part.key(), since)) {
                     return refused(Reply.conflict(), items);
@@ -149,10 +149,10 @@ final class Groups {
         return reply.with("at", before.size() + 1L);
     }
 
-    private static boolean isTooLarge(GroupRows group) {
+    private static boolean isTooLarge(OperationRows group) {
         long most = Math.max(Limits.OPERATION_BYTES_MAX, 2L * group.valueBytesMax());
         return group.count() > Limits.OPERATION_KEYS_MAX
                 || group.bytes() > most
-                || group.bytesMade() > MADE_MAX * most;
+                || group.bytesProduced() > MADE_MAX * most;
     }
 }

@@ -2,9 +2,9 @@ package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.group.GroupRows;
+import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.NewestRows;
-import io.ringkv.node.core.group.SlotPlace;
+import io.ringkv.node.core.group.SlotLogPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.request.Operation;
@@ -88,7 +88,7 @@ final class LongOperations {
     private static final class Taken {
         final Operation operation;
         final PrimaryRole role;
-        final SlotPlace place;
+        final SlotLogPosition place;
         final long nowMs;
 
         @Nullable
@@ -97,7 +97,7 @@ final class LongOperations {
         Taken(Operation operation, PrimaryRole role, long nowMs) {
             this.operation = operation;
             this.role = role;
-            this.place = SlotPlace.of(role);
+            this.place = SlotLogPosition.of(role);
             this.nowMs = nowMs;
         }
 
@@ -136,8 +136,8 @@ final class LongOperations {
         @Override
         public void run(Background.Core core) {
             NewestRows asked = new AskedRows(rows, of.operation.slot(), core);
-            GroupRows group =
-                    new GroupRows(asked, of.place, of.nowMs, bounds.limits().valueBytesMax());
+            OperationRows group =
+                    new OperationRows(asked, of.place, of.nowMs, bounds.limits().valueBytesMax());
             try {
                 decision = Groups.decide(of.operation.request(), group, scripts, core::isOver);
             } catch (StoppedException | Background.EndedException e) {
@@ -210,7 +210,7 @@ final class LongOperations {
     }
 
     private boolean stands(Taken one) {
-        return one.place.isNewestOf(one.role) && views.accepting();
+        return one.place.isLogEndOf(one.role) && views.accepting();
     }
 
     /** Fails the operations that have timed out, and restarts those whose slot has changed. */

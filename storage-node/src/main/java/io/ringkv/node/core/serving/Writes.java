@@ -350,7 +350,7 @@ public final class Writes {
                 row,
                 displaced,
                 order.bytesToTell(previous));
-        replicate(role, operation, record, change.replyAt(version));
+        replicate(role, operation, record, change.replyWithVersion(version));
     }
 
     private void replicate(

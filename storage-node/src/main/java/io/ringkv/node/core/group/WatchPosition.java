@@ -9,8 +9,8 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 /** The position in a slot's log after which a watched key must not have changed (rule G7). */
-public final class WatchedPlace {
-    private WatchedPlace() {}
+public final class WatchPosition {
+    private WatchPosition() {}
 
     /**
      * Returns the position that a WATCH specifies; null for other requests, and for a query of the current position.

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Objects;
 
-class GroupRowsTest {
+class OperationRowsTest {
     private static final int SLOT = Slots.ofDatabase(1);
     private static final int VALUE_BYTES = 1 << 20;
 
@@ -26,15 +26,15 @@ class GroupRowsTest {
     @EnumSource(names = {"PUT", "DELETE", "APPEND"})
     void of_the_rows_that_it_replaces_it_keeps_no_values(Verb verb) {
         Version old = new Version(1, 1);
-        GroupRows rows = new GroupRows(
+        OperationRows rows = new OperationRows(
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
-                new SlotPlace(SLOT, 1, 1, Version.NONE, Rules.ALL),
+                new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
                 2 * VALUE_BYTES);
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
         VerbExecutor.execute((hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), rows);
-        rows.readReplaced();
+        rows.loadReplacedRows();
         Row before = Objects.requireNonNull(rows.written().get(0).before());
         assertThat(before.bytes()).hasSizeLessThan(100);
         assertThat(before.length()).isGreaterThan(VALUE_BYTES);

@@ -10,9 +10,9 @@ import io.ringkv.protocol.record.Version;
  *
  * @param purged the slot's purge mark: tombstones up to this version are purged
  */
-public record SlotPlace(int slot, long term, long lastSequence, Version purged, Rules rules) {
-    public static SlotPlace of(PrimaryRole role) {
-        return new SlotPlace(
+public record SlotLogPosition(int slot, long term, long lastSequence, Version purged, Rules rules) {
+    public static SlotLogPosition of(PrimaryRole role) {
+        return new SlotLogPosition(
                 role.slot().number(),
                 role.term(),
                 role.lastSequence(),
@@ -21,7 +21,7 @@ public record SlotPlace(int slot, long term, long lastSequence, Version purged, 
     }
 
     /** Whether this is still the end of the slot's log, and the role still serves the slot. */
-    public boolean isNewestOf(PrimaryRole role) {
+    public boolean isLogEndOf(PrimaryRole role) {
         return !role.isOver() && role.lastSequence() == lastSequence;
     }
 

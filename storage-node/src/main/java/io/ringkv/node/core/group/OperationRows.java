@@ -21,7 +21,7 @@ import java.util.Objects;
  * reaches the store until the whole operation is decided. Each written key gets one row, and the rows get the next
  * positions in the slot's log.
  */
-public final class GroupRows {
+public final class OperationRows {
     /** Cached rows that were only read are dropped at this size. Reading them again returns the same rows. */
     private static final long READ_BYTES_MAX = 8 << 20;
 
@@ -41,43 +41,43 @@ public final class GroupRows {
         Row before;
 
         @Nullable
-        Row now;
+        Row current;
 
         @Nullable
-        Version place;
+        Version position;
 
         Entry(Key key, @Nullable Row before) {
             this.key = key;
             this.before = before;
-            this.now = before;
+            this.current = before;
         }
     }
 
     private final NewestRows rows;
-    private final SlotPlace place;
+    private final SlotLogPosition position;
     private final long nowMs;
     private final int valueBytesMax;
     private final Map<Key, Entry> entries = new LinkedHashMap<>();
     private final List<Entry> written = new ArrayList<>();
     /** Keys that were written without being read, so that their old rows have not been loaded yet. */
-    private final List<Entry> unseen = new ArrayList<>();
+    private final List<Entry> blindWrite = new ArrayList<>();
 
-    private long highest;
+    private long highestSequenceRead;
     private long bytes;
-    private long bytesMade;
+    private long bytesProduced;
     private long bytesRead;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
-    public GroupRows(NewestRows rows, SlotPlace place, long nowMs, int valueBytesMax) {
+    public OperationRows(NewestRows rows, SlotLogPosition position, long nowMs, int valueBytesMax) {
         this.rows = rows;
-        this.place = place;
+        this.position = position;
         this.nowMs = nowMs;
         this.valueBytesMax = valueBytesMax;
     }
 
     /** Returns the position in the slot's log after which the operation takes effect. */
-    public SlotPlace place() {
-        return place;
+    public SlotLogPosition position() {
+        return position;
     }
 
     /** Returns the time at which the operation takes effect, in milliseconds since 1970. */
@@ -94,8 +94,8 @@ public final class GroupRows {
      * Returns the highest sequence of this term among the rows that were read. The reply waits until it is committed
      * (rule G4).
      */
-    public long highest() {
-        return highest;
+    public long highestSequenceRead() {
+        return highestSequenceRead;
     }
 
     /** Returns the size of the new rows. */
@@ -104,8 +104,8 @@ public final class GroupRows {
     }
 
     /** Returns the size of all rows that the operation produced, including those that it later overwrote. */
-    public long bytesMade() {
-        return bytesMade;
+    public long bytesProduced() {
+        return bytesProduced;
     }
 
     /** Returns the number of written keys. */
@@ -116,7 +116,7 @@ public final class GroupRows {
     public List<Written> written() {
         List<Written> rows = new ArrayList<>(written.size());
         for (Entry entry : written) {
-            rows.add(new Written(entry.key, entry.before, Objects.requireNonNull(entry.now)));
+            rows.add(new Written(entry.key, entry.before, Objects.requireNonNull(entry.current)));
         }
         return rows;
     }
@@ -141,7 +141,7 @@ public final class GroupRows {
     }
 
     private Entry entry(byte[] bytes) {
-        Key key = new Key(place.slot(), bytes);
+        Key key = new Key(position.slot(), bytes);
         Entry known = entries.get(key);
         if (known != null) {
             return known;
@@ -150,8 +150,8 @@ public final class GroupRows {
         bytesRead += ENTRY_BYTES + length(row);
         Entry entry = new Entry(key, row);
         entries.put(key, entry);
-        if (row != null && row.term() == place.term()) {
-            highest = Math.max(highest, row.sequence());
+        if (row != null && row.term() == position.term()) {
+            highestSequenceRead = Math.max(highestSequenceRead, row.sequence());
         }
         if (row != null && row.hasExpiredAt(nowMs)) {
             expire(entry);
@@ -164,63 +164,63 @@ public final class GroupRows {
      * G6).
      */
     private void expire(Entry entry) {
-        if (place.rules().isEnabled(Rule.G6)) {
+        if (position.rules().isEnabled(Rule.G6)) {
             delete(entry);
         } else {
-            entry.now = null;
+            entry.current = null;
         }
     }
 
-    private void forgetWhatWasOnlyRead() {
+    private void dropReadOnlyEntries() {
         bytesRead = 0;
-        entries.values().removeIf(entry -> entry.place == null);
+        entries.values().removeIf(entry -> entry.position == null);
     }
 
     /**
      * Returns the entry for a write that does not depend on the old value. The old row is loaded at the end, in one
      * batch with the others.
      */
-    private Entry unseen(byte[] bytes) {
-        Key key = new Key(place.slot(), bytes);
+    private Entry blindWrite(byte[] bytes) {
+        Key key = new Key(position.slot(), bytes);
         Entry known = entries.get(key);
         if (known != null) {
             return known;
         }
         Entry entry = new Entry(key, null);
         entries.put(key, entry);
-        unseen.add(entry);
+        blindWrite.add(entry);
         return entry;
     }
 
     /** Loads the old rows of the keys that were written without being read. Call this once the operation is decided. */
-    public void readReplaced() {
-        if (unseen.isEmpty()) {
+    public void loadReplacedRows() {
+        if (blindWrite.isEmpty()) {
             return;
         }
         List<@Nullable Row> found =
-                rows.findReplaced(unseen.stream().map(entry -> entry.key).toList());
-        for (int i = 0; i < unseen.size(); i++) {
-            unseen.get(i).before = found.get(i);
+                rows.findWithoutValues(blindWrite.stream().map(entry -> entry.key).toList());
+        for (int i = 0; i < blindWrite.size(); i++) {
+            blindWrite.get(i).before = found.get(i);
         }
-        unseen.clear();
+        blindWrite.clear();
     }
 
     private static @Nullable Row live(Entry entry) {
-        return entry.now == null || entry.now.isTombstone() ? null : entry.now;
+        return entry.current == null || entry.current.isTombstone() ? null : entry.current;
     }
 
-    private Version place(Entry entry) {
-        Version version = entry.place;
+    private Version position(Entry entry) {
+        Version version = entry.position;
         if (version == null) {
             written.add(entry);
-            version = place.next(written.size());
-            entry.place = version;
+            version = position.next(written.size());
+            entry.position = version;
         }
         return version;
     }
 
     private void write(Entry entry, byte[] value, long expiryMs) {
-        Row row = Row.put(place.slot(), entry.key.bytes(), place(entry), null, expiryMs, value);
+        Row row = Row.put(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
         replace(entry, row);
         if (row.hasExpiredAt(nowMs)) {
             // The expiry is already in the past, so the rest of the operation must not see the
@@ -230,15 +230,15 @@ public final class GroupRows {
     }
 
     private void delete(Entry entry) {
-        replace(entry, Row.tombstone(place.slot(), entry.key.bytes(), place(entry), null));
+        replace(entry, Row.tombstone(position.slot(), entry.key.bytes(), position(entry), null));
     }
 
     private void replace(Entry entry, Row row) {
-        boolean isFirst = entry.now == entry.before || entry.now == null;
-        bytes += row.bytes().length - (isFirst ? 0L : length(entry.now));
-        bytesMade += row.bytes().length;
-        entry.now = row;
-        if (isFirst && entry.before != null) {
+        boolean isFirstWrite = entry.current == entry.before || entry.current == null;
+        bytes += row.bytes().length - (isFirstWrite ? 0L : length(entry.current));
+        bytesProduced += row.bytes().length;
+        entry.current = row;
+        if (isFirstWrite && entry.before != null) {
             // Drop the old value, because a few keys with large values would exhaust the memory.
             entry.before = entry.before.withoutValue();
         }
@@ -250,31 +250,31 @@ public final class GroupRows {
 
     /** Whether the key has not changed since the given position in the slot's log. */
     public boolean isUnchanged(byte[] key, Version since) {
-        return !place.rules().isEnabled(Rule.G7)
-                || WatchedPlace.isUnchanged(place.purged(), entry(key).now, since);
+        return !position.rules().isEnabled(Rule.G7)
+                || WatchPosition.isUnchanged(position.purged(), entry(key).current, since);
     }
 
     /** Returns the key's row as the operation sees it; null if the key is absent. */
     @Nullable
     Row find(byte[] key) {
         if (bytesRead > READ_BYTES_MAX) {
-            forgetWhatWasOnlyRead();
+            dropReadOnlyEntries();
         }
         return live(entry(key));
     }
 
     /** Writes a value without reading the old one. Returns the key's new version. */
     Version put(byte[] key, byte[] value, long expiryMs) {
-        Entry entry = unseen(key);
+        Entry entry = blindWrite(key);
         write(entry, value, expiryMs);
-        return place(entry);
+        return position(entry);
     }
 
     /** Deletes a key that exists. Returns the version of the tombstone. */
     Version delete(byte[] key) {
         Entry entry = entry(key);
         delete(entry);
-        return place(entry);
+        return position(entry);
     }
 
     /** Copies or renames a key that exists, and returns the version of the destination. */
@@ -292,7 +292,7 @@ public final class GroupRows {
 
     /** Returns the slot's last log position. The reply then waits until that position is committed (rule G7). */
     Version watch() {
-        highest = place.lastSequence();
-        return new Version(place.term(), highest);
+        highestSequenceRead = position.lastSequence();
+        return new Version(position.term(), highestSequenceRead);
     }
 }
