@@ -24,7 +24,7 @@ class OperationRowsTest {
     /** Otherwise one DEL of 300 keys with values of 1 MB runs a node out of memory. */
     @ParameterizedTest
     @EnumSource(names = {"PUT", "DELETE", "APPEND"})
-    void of_the_rows_that_it_replaces_it_keeps_no_values(Verb verb) {
+    void it_does_not_retain_the_values_of_replaced_rows(Verb verb) {
         Version old = new Version(1, 1);
         OperationRows rows = new OperationRows(
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
