@@ -2,7 +2,7 @@ package io.ringkv.node.core;
 
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.follow.Subscriptions;
-import io.ringkv.node.core.move.HandOver;
+import io.ringkv.node.core.move.PrimaryHandoff;
 import io.ringkv.node.core.request.Answers;
 import io.ringkv.node.core.serving.DataRequests;
 
@@ -26,7 +26,7 @@ final class GracefulShutdown {
         GONE
     }
 
-    private final HandOver handoff;
+    private final PrimaryHandoff handoff;
     private final DataRequests data;
     private final Answers answers;
     private final Subscriptions subscriptions;
@@ -36,7 +36,7 @@ final class GracefulShutdown {
     private long stepStartedAt;
 
     GracefulShutdown(
-            HandOver handoff,
+            PrimaryHandoff handoff,
             DataRequests data,
             Answers answers,
             Subscriptions subscriptions,
@@ -54,7 +54,7 @@ final class GracefulShutdown {
             onFinished = finished;
             stepStartedAt = now;
             coordinator.leave(now);
-            handoff.leave();
+            handoff.handOffAll();
         }
     }
 
@@ -65,7 +65,7 @@ final class GracefulShutdown {
         long waited = now - stepStartedAt;
         switch (step) {
             case HANDING_OVER -> {
-                if (handoff.yielding().done() || waited > HANDOFF_TIMEOUT_NANOS) {
+                if (handoff.termSwitch().done() || waited > HANDOFF_TIMEOUT_NANOS) {
                     data.admitNothing();
                     advance(now, Step.FINISHING);
                 }

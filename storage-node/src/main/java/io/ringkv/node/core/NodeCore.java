@@ -244,8 +244,8 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.scans.tick(now);
         parts.backups.tick(now);
         parts.subscriptions.tick(now);
-        parts.handoff.yielding().tick(now);
-        parts.promotion.yielding().tick(now);
+        parts.handoff.termSwitch().tick(now);
+        parts.promotion.termSwitch().tick(now);
         parts.movedSlotCleanup.tick(now);
         parts.sizeReport.tick(now);
         parts.rows.tidy(parts.data.writes().refusals().diskIsFull());
@@ -293,8 +293,8 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.backups.endTurn(now);
         parts.subscriptions.endTurn(now);
         parts.coordinator.reportActive();
-        parts.handoff.yielding().endTurn(now);
-        parts.promotion.yielding().endTurn(now);
+        parts.handoff.termSwitch().endTurn(now);
+        parts.promotion.termSwitch().endTurn(now);
         parts.shutdown.endTurn(now);
         parts.frameSender.endTurn();
         parts.frameReceiver.endTurn();

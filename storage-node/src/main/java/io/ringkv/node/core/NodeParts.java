@@ -21,7 +21,7 @@ import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.gossip.GossipLink;
-import io.ringkv.node.core.move.HandOver;
+import io.ringkv.node.core.move.PrimaryHandoff;
 import io.ringkv.node.core.move.MovedSlotCleanup;
 import io.ringkv.node.core.move.Promotion;
 import io.ringkv.node.core.move.SizeReport;
@@ -92,7 +92,7 @@ final class NodeParts {
     final Purges purges;
     final Expiries expiries;
     final Evictions evictions;
-    final HandOver handoff;
+    final PrimaryHandoff handoff;
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
     final SizeReport sizeReport;
@@ -259,7 +259,7 @@ final class NodeParts {
         coordinator.whenRegistered(this::registered);
         coordinator.addHeartbeatOption(Option.SUSPECTS, gossip::suspects);
         coordinator.addHeartbeatOption(Option.UNCONNECTED, peers::unconnected);
-        handoff = new HandOver(
+        handoff = new PrimaryHandoff(
                 config,
                 roleKeeper,
                 views,
@@ -274,7 +274,7 @@ final class NodeParts {
         data.reads()
                 .leases()
                 .noneWhile(() ->
-                        handoff.yielding().givesAway() || promotion.yielding().givesAway());
+                        handoff.termSwitch().isHandingOff() || promotion.termSwitch().isHandingOff());
         // The leases must see a new view before the role keeper, which makes this node's own
         // promise for each new term.
         views.listen(leases);

@@ -31,24 +31,24 @@ public final class MovedSlotCleanup {
      * A slot that may be dropped. The permission is valid only for its term, because a later term may need this disk
      * again.
      */
-    private record Free(Slot slot, long term) {}
+    private record ReleasedSlot(Slot slot, long term) {}
 
-    private static final long LOOK_AGAIN_NANOS = 1_000_000_000L;
-    private static final int ROWS_IN_A_TICK = 500;
+    private static final long RECHECK_NANOS = 1_000_000_000L;
+    private static final int ROWS_PER_TICK = 500;
 
     /** This equals a few small slots, each of which takes a third of a millisecond. Clients wait for that time. */
-    private static final int ROWS_IN_A_BUSY_TICK = 50;
+    private static final int ROWS_PER_BUSY_TICK = 50;
 
     private final Disk self;
     private final SlotTable slots;
     private final RoleTable roles;
     private final Rows rows;
     private final ViewKeeper views;
-    private final MoveThrottle pace;
+    private final MoveThrottle throttle;
     private final CoordinatorLink coordinator;
-    private final Deque<Free> free = new ArrayDeque<>();
-    private long lookAt;
-    private long noneAtEpoch = -1;
+    private final Deque<ReleasedSlot> released = new ArrayDeque<>();
+    private long nextCheckAt;
+    private long cleanEpoch = -1;
 
     public MovedSlotCleanup(
             NodeConfig config,
@@ -56,38 +56,38 @@ public final class MovedSlotCleanup {
             RoleTable roles,
             Rows rows,
             ViewKeeper views,
-            MoveThrottle pace,
+            MoveThrottle throttle,
             CoordinatorLink coordinator) {
         this.self = config.disk();
         this.slots = slots;
         this.roles = roles;
         this.rows = rows;
         this.views = views;
-        this.pace = pace;
+        this.throttle = throttle;
         this.coordinator = coordinator;
     }
 
     public void tick(long now) {
         drop();
-        boolean mayBeAny = views.epoch() != noneAtEpoch && free.isEmpty();
-        if (now >= lookAt && mayBeAny && coordinator.registered() && views.accepting()) {
-            lookAt = now + LOOK_AGAIN_NANOS;
-            SlotTerms left = left();
-            if (left.isEmpty()) {
-                noneAtEpoch = views.epoch();
+        boolean needsCheck = views.epoch() != cleanEpoch && released.isEmpty();
+        if (now >= nextCheckAt && needsCheck && coordinator.registered() && views.accepting()) {
+            nextCheckAt = now + RECHECK_NANOS;
+            SlotTerms remaining = remaining();
+            if (remaining.isEmpty()) {
+                cleanEpoch = views.epoch();
             } else {
                 coordinator.send(
                         coordinator
                                 .fromThisNode(Verb.RELEASE)
                                 .option(Option.DATA_ID, self.dataId())
-                                .value(left.encode()),
-                        this::answered);
+                                .value(remaining.encode()),
+                        this::onReply);
             }
         }
     }
 
-    private SlotTerms left() {
-        SlotTerms left = new SlotTerms();
+    private SlotTerms remaining() {
+        SlotTerms remaining = new SlotTerms();
         for (View.Share share : views.view().shares()) {
             Assignment assignment = share.assignment();
             if (!assignment.holds(self)) {
@@ -95,14 +95,14 @@ public final class MovedSlotCleanup {
                     Slot slot = slots.get(number);
                     // A suspect slot may be empty because it lost its rows. That matters as long as
                     // the earlier replica set still counts for recovery.
-                    boolean isDoubted = slot.doubtful() && assignment.counts(self);
-                    if (!slot.isEmpty() || isDoubted) {
-                        left.add(number, assignment.term());
+                    boolean isSuspect = slot.doubtful() && assignment.counts(self);
+                    if (!slot.isEmpty() || isSuspect) {
+                        remaining.add(number, assignment.term());
                     }
                 });
             }
         }
-        return left;
+        return remaining;
     }
 
     /**
@@ -113,25 +113,25 @@ public final class MovedSlotCleanup {
         return assignment == null || assignment.holds(self) ? null : assignment;
     }
 
-    private void answered(long now, Reply reply) {
+    private void onReply(long now, Reply reply) {
         byte[] block = reply.block();
         if (reply.isOk() && block != null) {
             for (SlotTerms.Entry entry : SlotTerms.decode(block)) {
-                entry.slots().forEach(slot -> free.add(new Free(slots.get(slot), entry.term())));
+                entry.slots().forEach(slot -> released.add(new ReleasedSlot(slots.get(slot), entry.term())));
             }
         }
     }
 
     /** Drops a few rows in each tick, so that other requests are not delayed. */
     private void drop() {
-        int left = pace.busy() ? ROWS_IN_A_BUSY_TICK : ROWS_IN_A_TICK;
-        while (left > 0 && !free.isEmpty()) {
-            Free next = free.element();
+        int remaining = throttle.busy() ? ROWS_PER_BUSY_TICK : ROWS_PER_TICK;
+        while (remaining > 0 && !released.isEmpty()) {
+            ReleasedSlot next = released.element();
             Assignment assignment = assignmentOfOthers(next.slot);
-            boolean isFree = assignment != null && assignment.term() == next.term;
-            left -= isFree ? drop(next.slot, left) : 0;
-            if (!isFree || next.slot.isEmpty()) {
-                free.remove();
+            boolean isReleased = assignment != null && assignment.term() == next.term;
+            remaining -= isReleased ? drop(next.slot, remaining) : 0;
+            if (!isReleased || next.slot.isEmpty()) {
+                released.remove();
             }
         }
     }

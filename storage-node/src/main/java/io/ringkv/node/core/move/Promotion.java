@@ -23,67 +23,67 @@ import java.util.function.Predicate;
  * (rule T4). The slot's primary requests the term when the learners have every write, because only the primary knows
  * that moment.
  */
-public final class Promotion implements Yielding.Reason {
+public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     /** Each batch needs a new view on every node, and its slots wait for a few fsyncs. */
-    private static final int PART_OF_SLOTS = 1024;
+    private static final int BATCH_SLOTS = 1024;
 
     /** The first batches are small, because a switch takes longest on nodes that take part for the first time. */
-    private static final int FIRST_PART = 4;
+    private static final int FIRST_BATCH_SLOTS = 4;
 
-    private static final int PART_GROWTH = 8;
+    private static final int BATCH_GROWTH = 8;
 
     private static final long PAUSE_NANOS = 200_000_000L;
 
     private final NodeConfig config;
     private final RoleKeeper roleKeeper;
-    private final MoveThrottle pace;
+    private final MoveThrottle throttle;
     private final ViewKeeper views;
     private final CoordinatorLink coordinator;
-    private final Yielding yielding;
-    private int partMax = FIRST_PART;
+    private final PlannedTermSwitch termSwitch;
+    private int batchSize = FIRST_BATCH_SLOTS;
 
     public Promotion(
             NodeConfig config,
             RoleKeeper roleKeeper,
             ViewKeeper views,
-            MoveThrottle pace,
+            MoveThrottle throttle,
             CoordinatorLink coordinator) {
         this.config = config;
         this.views = views;
         this.roleKeeper = roleKeeper;
-        this.pace = pace;
+        this.throttle = throttle;
         this.coordinator = coordinator;
-        this.yielding = new Yielding(this, coordinator, () -> pace.pauseNanos(PAUSE_NANOS));
+        this.termSwitch = new PlannedTermSwitch(this, coordinator, () -> throttle.pauseNanos(PAUSE_NANOS));
     }
 
-    public Yielding yielding() {
-        return yielding;
+    public PlannedTermSwitch termSwitch() {
+        return termSwitch;
     }
 
     @Override
     public List<PrimaryRole> candidates() {
         List<PrimaryRole> candidates = new ArrayList<>();
-        if (pace.paused() || !anyListIsToFollow()) {
-            partMax = FIRST_PART;
+        if (throttle.paused() || !hasPendingReplicaSet()) {
+            batchSize = FIRST_BATCH_SLOTS;
             return candidates;
         }
-        int most = Math.min(partMax, pace.batchSize(PART_OF_SLOTS));
+        int batchMax = Math.min(batchSize, throttle.batchSize(BATCH_SLOTS));
         for (PrimaryRole role : roleKeeper.all()) {
-            if (candidates.size() >= most) {
+            if (candidates.size() >= batchMax) {
                 break;
             }
-            if (!role.giving() && !role.assignment().next().isEmpty() && stillStands(role)) {
+            if (!role.giving() && !role.assignment().next().isEmpty() && isStillEligible(role)) {
                 candidates.add(role);
             }
         }
         // The next batch grows even if these slots turn out to be busy, so that other slots are not
         // starved.
-        partMax = candidates.isEmpty() ? partMax : Math.min(PART_GROWTH * partMax, PART_OF_SLOTS);
+        batchSize = candidates.isEmpty() ? batchSize : Math.min(BATCH_GROWTH * batchSize, BATCH_SLOTS);
         return candidates;
     }
 
     /** Whether any slot of this primary has a pending replica set. Usually none has. */
-    private boolean anyListIsToFollow() {
+    private boolean hasPendingReplicaSet() {
         return views.view().shares().stream()
                 .map(View.Share::assignment)
                 .anyMatch(assignment ->
@@ -95,22 +95,22 @@ public final class Promotion implements Yielding.Reason {
      * primary, and the others stay here.
      */
     @Override
-    public boolean goesToAnother(PrimaryRole role) {
+    public boolean changesPrimary(PrimaryRole role) {
         Assignment now = role.assignment();
-        boolean comesForIt = !now.voters().contains(now.next().get(0));
-        return comesForIt
+        boolean preferredIsNew = !now.voters().contains(now.next().get(0));
+        return preferredIsNew
                 || !now.next().contains(config.disk())
-                || !HandOver.isWell(views.view().member(config.id()));
+                || !PrimaryHandoff.isHealthy(views.view().member(config.id()));
     }
 
     @Override
-    public boolean isPassedOn(PrimaryRole role) {
-        return canFollow(role, Follower::holdsEverything);
+    public boolean successorIsCaughtUp(PrimaryRole role) {
+        return pendingSetIsReady(role, Follower::holdsEverything);
     }
 
     @Override
-    public boolean stillStands(PrimaryRole role) {
-        return role.active() && canFollow(role, Promotion::isFollowing);
+    public boolean isStillEligible(PrimaryRole role) {
+        return role.active() && pendingSetIsReady(role, Promotion::isInSync);
     }
 
     /**
@@ -118,21 +118,21 @@ public final class Promotion implements Yielding.Reason {
      * majority of the pending set. If that set is smaller than the current one, all of it must. Otherwise the slot
      * would give up a replica while another one is down or out of sync.
      */
-    private boolean canFollow(PrimaryRole role, Predicate<Follower> like) {
+    private boolean pendingSetIsReady(PrimaryRole role, Predicate<Follower> condition) {
         List<Disk> next = role.assignment().next();
-        int able = next.stream().anyMatch(voter -> voter.node().equals(config.id())) ? 1 : 0;
+        int readyCount = next.stream().anyMatch(voter -> voter.node().equals(config.id())) ? 1 : 0;
         for (Follower follower : role.followers()) {
-            boolean isAble = like.test(follower);
-            if (!follower.isVoter() && !isAble) {
+            boolean isReady = condition.test(follower);
+            if (!follower.isVoter() && !isReady) {
                 return false;
             }
-            able += isAble && next.contains(follower.voter()) ? 1 : 0;
+            readyCount += isReady && next.contains(follower.voter()) ? 1 : 0;
         }
-        boolean isShorter = next.size() < role.assignment().voters().size();
-        return able >= (isShorter ? next.size() : Majority.of(next.size()));
+        boolean isSmaller = next.size() < role.assignment().voters().size();
+        return readyCount >= (isSmaller ? next.size() : Majority.of(next.size()));
     }
 
-    private static boolean isFollowing(Follower follower) {
+    private static boolean isInSync(Follower follower) {
         return follower.state() == Follower.State.IN_SYNC
                 && follower.heldSequence() >= 0
                 && follower.reachable()
@@ -140,15 +140,15 @@ public final class Promotion implements Yielding.Reason {
     }
 
     @Override
-    public boolean hasTime() {
+    public boolean canWait() {
         return true;
     }
 
     @Override
-    public void ask(List<PrimaryRole> ready) {
+    public void requestTerms(List<PrimaryRole> ready) {
         SlotTerms terms = new SlotTerms();
         ready.forEach(role -> terms.add(role.slot().number(), role.term()));
         coordinator.send(
-                coordinator.fromThisIncarnation(Verb.PROMOTE).value(terms.encode()), yielding::answered);
+                coordinator.fromThisIncarnation(Verb.PROMOTE).value(terms.encode()), termSwitch::onReply);
     }
 }

@@ -12,7 +12,7 @@ import io.ringkv.protocol.view.SlotSizes;
  * estimate the cost of moves.
  */
 public final class SizeReport {
-    private static final long EVERY_NANOS = 10_000_000_000L;
+    private static final long INTERVAL_NANOS = 10_000_000_000L;
 
     private final RoleKeeper roleKeeper;
     private final CoordinatorLink coordinator;
@@ -27,7 +27,7 @@ public final class SizeReport {
         if (!coordinator.registered()) {
             dueAt = now;
         } else if (now >= dueAt) {
-            dueAt = now + EVERY_NANOS;
+            dueAt = now + INTERVAL_NANOS;
             byte[] sizes = SlotSizes.encode(sizes());
             coordinator.send(
                     coordinator.fromThisNode(Verb.SLOT_SIZES).value(sizes), (at, reply) -> {});

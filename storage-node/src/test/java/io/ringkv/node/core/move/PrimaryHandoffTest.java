@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** n1 is the active primary of the slot in term 5; n2 is in sync, n3 has not replied yet. */
-class HandOverTest {
+class PrimaryHandoffTest {
     private static ScriptedNode activeOn(String preferred) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", preferred));
         node.becomesPrimary();

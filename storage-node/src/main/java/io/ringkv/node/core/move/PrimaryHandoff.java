@@ -28,134 +28,134 @@ import java.util.function.BooleanSupplier;
  * of slots at a time. If this node is shutting down or its disk is full, all roles are handed off. The coordinator
  * starts the terms of the new primaries.
  */
-public final class HandOver implements Yielding.Reason {
-    private static final int PART_OF_SLOTS = 512;
+public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
+    private static final int BATCH_SLOTS = 512;
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final NodeConfig config;
     private final RoleKeeper roleKeeper;
     private final ViewKeeper views;
-    private final MoveThrottle pace;
+    private final MoveThrottle throttle;
     private final BooleanSupplier diskFull;
     private final CoordinatorLink coordinator;
-    private final Yielding yielding;
+    private final PlannedTermSwitch termSwitch;
     private boolean leaving;
 
-    public HandOver(
+    public PrimaryHandoff(
             NodeConfig config,
             RoleKeeper roleKeeper,
             ViewKeeper views,
-            MoveThrottle pace,
+            MoveThrottle throttle,
             BooleanSupplier diskFull,
             CoordinatorLink coordinator) {
         this.config = config;
         this.roleKeeper = roleKeeper;
         this.views = views;
-        this.pace = pace;
+        this.throttle = throttle;
         this.diskFull = diskFull;
         this.coordinator = coordinator;
-        this.yielding = new Yielding(this, coordinator, this::pauseNanos);
+        this.termSwitch = new PlannedTermSwitch(this, coordinator, this::pauseNanos);
     }
 
-    public Yielding yielding() {
-        return yielding;
+    public PlannedTermSwitch termSwitch() {
+        return termSwitch;
     }
 
     /** From now on, hands off every role that another node can take. */
-    public void leave() {
+    public void handOffAll() {
         leaving = true;
-        yielding.lookSoon();
+        termSwitch.recheckSoon();
     }
 
     @Override
     public List<PrimaryRole> candidates() {
         List<PrimaryRole> candidates = new ArrayList<>();
-        if (!toAnyReplica() && !preferredIsBack()) {
+        if (!isUrgent() && !preferredIsBack()) {
             return candidates;
         }
-        int most = partMax();
+        int batchMax = batchSize();
         for (PrimaryRole role : roleKeeper.all()) {
             // Unless the coordinator has declined a handoff, the first candidates suffice.
-            if (candidates.size() >= most && yielding.failedTries() == 0) {
+            if (candidates.size() >= batchMax && termSwitch.failedTries() == 0) {
                 break;
             }
-            if (role.active() && !role.giving() && heir(role) != null) {
+            if (role.active() && !role.giving() && successor(role) != null) {
                 candidates.add(role);
             }
         }
-        return nextPart(candidates, most);
+        return nextBatch(candidates, batchMax);
     }
 
     /**
      * Returns the next batch of candidates. Each failed attempt moves on to another batch, so that roles that the
      * coordinator declined do not block the others. The coordinator may know that their successor is unhealthy.
      */
-    private List<PrimaryRole> nextPart(List<PrimaryRole> able, int most) {
-        int parts = Math.max(1, (able.size() + most - 1) / most);
-        int from = yielding.failedTries() % parts * most;
-        return able.subList(from, Math.min(from + most, able.size()));
+    private List<PrimaryRole> nextBatch(List<PrimaryRole> eligible, int batchMax) {
+        int batches = Math.max(1, (eligible.size() + batchMax - 1) / batchMax);
+        int from = termSwitch.failedTries() % batches * batchMax;
+        return eligible.subList(from, Math.min(from + batchMax, eligible.size()));
     }
 
     /**
      * Only roles that return to their preferred primary are throttled under client load, because no shutdown or full
      * disk waits for them.
      */
-    private int partMax() {
+    private int batchSize() {
         if (leaving) {
             return SlotSet.SLOTS;
         }
-        return diskFull.getAsBoolean() ? PART_OF_SLOTS : pace.batchSize(PART_OF_SLOTS);
+        return diskFull.getAsBoolean() ? BATCH_SLOTS : throttle.batchSize(BATCH_SLOTS);
     }
 
     private long pauseNanos() {
-        return toAnyReplica() ? PAUSE_NANOS : pace.pauseNanos(PAUSE_NANOS);
+        return isUrgent() ? PAUSE_NANOS : throttle.pauseNanos(PAUSE_NANOS);
     }
 
     @Override
-    public boolean stillStands(PrimaryRole role) {
-        return heir(role) != null;
+    public boolean isStillEligible(PrimaryRole role) {
+        return successor(role) != null;
     }
 
     @Override
-    public boolean goesToAnother(PrimaryRole role) {
+    public boolean changesPrimary(PrimaryRole role) {
         return true;
     }
 
     @Override
-    public boolean isPassedOn(PrimaryRole role) {
-        Follower heir = heir(role);
-        return heir != null && heir.holdsEverything();
+    public boolean successorIsCaughtUp(PrimaryRole role) {
+        Follower successor = successor(role);
+        return successor != null && successor.holdsEverything();
     }
 
     @Override
-    public boolean hasTime() {
-        return !toAnyReplica();
+    public boolean canWait() {
+        return !isUrgent();
     }
 
     @Override
-    public void ask(List<PrimaryRole> given) {
-        Map<String, BitSet> slotsByHeir = new TreeMap<>();
-        for (PrimaryRole role : given) {
-            Follower heir = heir(role);
-            if (heir != null) {
-                slotsByHeir
-                        .computeIfAbsent(heir.voter().node(), node -> new BitSet(SlotSet.SLOTS))
+    public void requestTerms(List<PrimaryRole> roles) {
+        Map<String, BitSet> slotsBySuccessor = new TreeMap<>();
+        for (PrimaryRole role : roles) {
+            Follower successor = successor(role);
+            if (successor != null) {
+                slotsBySuccessor
+                        .computeIfAbsent(successor.voter().node(), node -> new BitSet(SlotSet.SLOTS))
                         .set(role.slot().number());
             }
         }
         StringBuilder lines = new StringBuilder();
-        slotsByHeir.forEach((heir, slots) -> lines.append(lines.length() == 0 ? "" : "\n")
-                .append(heir)
+        slotsBySuccessor.forEach((successor, slots) -> lines.append(lines.length() == 0 ? "" : "\n")
+                .append(successor)
                 .append(' ')
                 .append(SlotSet.of(slots)));
         coordinator.send(
                 coordinator
                         .fromThisIncarnation(Verb.HAND_OVER)
                         .value(lines.toString().getBytes(StandardCharsets.UTF_8)),
-                yielding::answered);
+                termSwitch::onReply);
     }
 
-    private boolean toAnyReplica() {
+    private boolean isUrgent() {
         return leaving || diskFull.getAsBoolean();
     }
 
@@ -168,16 +168,16 @@ public final class HandOver implements Yielding.Reason {
         for (View.Share share : view.shares()) {
             Assignment assignment = share.assignment();
             String preferred = assignment.voters().get(0).node();
-            boolean isForAnother =
+            boolean prefersOtherNode =
                     assignment.primary().equals(config.id()) && !preferred.equals(config.id());
-            if (isForAnother && isWell(view.member(preferred))) {
+            if (prefersOtherNode && isHealthy(view.member(preferred))) {
                 return true;
             }
         }
         return false;
     }
 
-    static boolean isWell(@Nullable Member member) {
+    static boolean isHealthy(@Nullable Member member) {
         return member != null && member.isUp() && !member.doubtful();
     }
 
@@ -185,28 +185,28 @@ public final class HandOver implements Yielding.Reason {
      * Returns the follower that should become primary; null if there is none. A follower that has every write comes
      * first. After a failed handoff the choice moves on to the next follower.
      */
-    private @Nullable Follower heir(PrimaryRole role) {
-        boolean anybody = toAnyReplica();
+    private @Nullable Follower successor(PrimaryRole role) {
+        boolean urgent = isUrgent();
         boolean isPreferred = role.assignment().voters().get(0).node().equals(config.id());
-        if (isPreferred && !anybody) {
+        if (isPreferred && !urgent) {
             return null;
         }
-        List<Follower> able = new ArrayList<>(2);
+        List<Follower> eligible = new ArrayList<>(2);
         for (Follower follower : role.followers()) {
-            if ((anybody || follower.index() == 0) && couldServe(follower)) {
-                able.add(follower);
+            if ((urgent || follower.index() == 0) && canBecomePrimary(follower)) {
+                eligible.add(follower);
             }
         }
-        if (able.stream().anyMatch(Follower::holdsEverything)) {
-            able.removeIf(follower -> !follower.holdsEverything());
+        if (eligible.stream().anyMatch(Follower::holdsEverything)) {
+            eligible.removeIf(follower -> !follower.holdsEverything());
         }
-        return able.isEmpty() ? null : able.get(yielding.failedTries() % able.size());
+        return eligible.isEmpty() ? null : eligible.get(termSwitch.failedTries() % eligible.size());
     }
 
-    private boolean couldServe(Follower follower) {
+    private boolean canBecomePrimary(Follower follower) {
         return follower.isVoter()
                 && follower.state() == Follower.State.IN_SYNC
                 && follower.reachable()
-                && isWell(views.view().member(follower.voter().node()));
+                && isHealthy(views.view().member(follower.voter().node()));
     }
 }

@@ -15,41 +15,41 @@ import java.util.function.LongSupplier;
  * requested from the coordinator. If it refuses, the slots continue here in the same term. Slots switch in batches, and
  * no slot is held for long.
  */
-public final class Yielding {
+public final class PlannedTermSwitch {
     /** Chooses the slots that should get a next term. */
-    public interface Reason {
+    public interface SwitchPolicy {
         /** Returns roles that can switch now and are not switching already, at most as many as may be held at once. */
         Collection<PrimaryRole> candidates();
 
         /** Whether a role should still switch after its in-flight requests have drained. */
-        boolean stillStands(PrimaryRole role);
+        boolean isStillEligible(PrimaryRole role);
 
         /** Whether another node may be the primary of the next term. Only then do requests have to be held. */
-        boolean goesToAnother(PrimaryRole role);
+        boolean changesPrimary(PrimaryRole role);
 
         /**
          * Whether the next primary has every write, including those at consistency level {@code one}, which were
          * acknowledged before any replica had them. The condition soon becomes true, because no new writes are
          * accepted.
          */
-        boolean isPassedOn(PrimaryRole role);
+        boolean successorIsCaughtUp(PrimaryRole role);
 
         /** Whether the change is not urgent. Idle slots then go first and do not wait for busy ones. */
-        boolean hasTime();
+        boolean canWait();
 
-        /** Requests the next terms. This node must be registered. The reply goes to {@link #answered}. */
-        void ask(List<PrimaryRole> roles);
+        /** Requests the next terms. This node must be registered. The reply goes to {@link #onReply}. */
+        void requestTerms(List<PrimaryRole> roles);
     }
 
     /** The pause when no slot can switch. New candidates appear with new views, and when learners catch up. */
-    private static final long LOOK_AGAIN_NANOS = 200_000_000L;
+    private static final long RECHECK_NANOS = 200_000_000L;
 
     private static final long REFUSED_PAUSE_NANOS = 1_000_000_000L;
 
     /** The first pause after a refusal of an urgent change. Each further pause is twice as long. */
-    private static final long SOON_NANOS = 100_000_000L;
+    private static final long URGENT_RETRY_NANOS = 100_000_000L;
 
-    private static final int DOUBLED_MAX = 9;
+    private static final int BACKOFF_DOUBLINGS_MAX = 9;
     private static final int TRIES = 3;
     private static final long REFUSED_PAUSE_NANOS_MAX = 30_000_000_000L;
 
@@ -57,47 +57,47 @@ public final class Yielding {
      * The time that in-flight requests have to finish. It doubles each time some did not finish, for example on a slow
      * disk.
      */
-    private static final long FINISH_NANOS_MIN = 20_000_000L;
+    private static final long DRAIN_TIMEOUT_MIN_NANOS = 20_000_000L;
 
-    private static final long FINISH_NANOS_MAX = 500_000_000L;
-    private static final long ANSWER_NANOS_MAX = 2_000_000_000L;
+    private static final long DRAIN_TIMEOUT_MAX_NANOS = 500_000_000L;
+    private static final long REPLY_TIMEOUT_NANOS = 2_000_000_000L;
 
-    private final Reason reason;
+    private final SwitchPolicy policy;
     private final LongSupplier pauseNanos;
     private final CoordinatorLink coordinator;
-    private final List<PrimaryRole> yielded = new ArrayList<>();
+    private final List<PrimaryRole> batch = new ArrayList<>();
     /** The number of roles at the start of the batch that are known to be drained. */
-    private int atRest;
+    private int drainedCount;
 
-    private boolean givesAway;
-    private boolean asked;
+    private boolean isHandingOff;
+    private boolean requested;
     private boolean granted;
     private boolean refused;
     /** Some slots of the batch have started their next term. The remaining ones were not granted a term. */
-    private boolean someWent;
+    private boolean someSwitched;
     /**
      * Some slots of the last batch did not switch. The next batch then includes busy slots, which would otherwise
      * starve. Not every batch does, because a slot that never becomes idle would delay all others.
      */
-    private boolean someStayed;
+    private boolean someNotSwitched;
 
-    private boolean busyToo;
+    private boolean includesBusySlots;
 
-    private long since;
+    private long stepStartedAt;
     private long nextAt;
     private int failedTries;
-    private long pause = REFUSED_PAUSE_NANOS;
-    private long finish = FINISH_NANOS_MIN;
+    private long backoffNanos = REFUSED_PAUSE_NANOS;
+    private long drainTimeoutNanos = DRAIN_TIMEOUT_MIN_NANOS;
 
     /** @param pauseNanos the pause between two batches */
-    Yielding(Reason reason, CoordinatorLink coordinator, LongSupplier pauseNanos) {
-        this.reason = reason;
+    PlannedTermSwitch(SwitchPolicy policy, CoordinatorLink coordinator, LongSupplier pauseNanos) {
+        this.policy = policy;
         this.pauseNanos = pauseNanos;
         this.coordinator = coordinator;
     }
 
     /** Checks for candidates on the next tick, because something has changed. */
-    void lookSoon() {
+    void recheckSoon() {
         nextAt = 0;
         refused = false;
         failedTries = 0;
@@ -105,15 +105,15 @@ public final class Yielding {
 
     /** Whether no slot is switching, and no further switch is possible. */
     public boolean done() {
-        return yielded.isEmpty()
+        return batch.isEmpty()
                 && (refused && failedTries >= TRIES
                         || !coordinator.registered()
-                        || reason.candidates().isEmpty());
+                        || policy.candidates().isEmpty());
     }
 
     /** Whether some slots are about to get another primary. */
-    public boolean givesAway() {
-        return givesAway && !yielded.isEmpty();
+    public boolean isHandingOff() {
+        return isHandingOff && !batch.isEmpty();
     }
 
     /**
@@ -124,101 +124,101 @@ public final class Yielding {
     }
 
     public void tick(long now) {
-        boolean wasYielding = !yielded.isEmpty();
-        if (yielded.removeIf(role -> role.isOver())) {
-            someWent = true;
-            atRest = 0;
+        boolean wasSwitching = !batch.isEmpty();
+        if (batch.removeIf(role -> role.isOver())) {
+            someSwitched = true;
+            drainedCount = 0;
         }
-        boolean isAnswered = granted && someWent || now - since > ANSWER_NANOS_MAX;
-        if (wasYielding && yielded.isEmpty()) {
+        boolean isResolved = granted && someSwitched || now - stepStartedAt > REPLY_TIMEOUT_NANOS;
+        if (wasSwitching && batch.isEmpty()) {
             nextAt = now + pauseNanos.getAsLong();
-            pause = REFUSED_PAUSE_NANOS;
+            backoffNanos = REFUSED_PAUSE_NANOS;
             failedTries = 0;
-        } else if (wasYielding && asked && isAnswered) {
-            keep(now);
-        } else if (!wasYielding && now >= nextAt && coordinator.registered()) {
+        } else if (wasSwitching && requested && isResolved) {
+            abortBatch(now);
+        } else if (!wasSwitching && now >= nextAt && coordinator.registered()) {
             begin(now);
         }
     }
 
     private void begin(long now) {
-        yielded.addAll(reason.candidates());
-        boolean restFirst = reason.hasTime() && (!someStayed || busyToo);
-        busyToo = !restFirst;
-        if (restFirst && yielded.stream().anyMatch(this::couldGoNow)) {
-            yielded.removeIf(role -> !couldGoNow(role));
+        batch.addAll(policy.candidates());
+        boolean idleFirst = policy.canWait() && (!someNotSwitched || includesBusySlots);
+        includesBusySlots = !idleFirst;
+        if (idleFirst && batch.stream().anyMatch(this::canSwitchNow)) {
+            batch.removeIf(role -> !canSwitchNow(role));
         }
-        givesAway = false;
-        for (PrimaryRole role : yielded) {
-            boolean leaves = reason.goesToAnother(role);
-            givesAway |= leaves;
-            role.give(leaves);
+        isHandingOff = false;
+        for (PrimaryRole role : batch) {
+            boolean primaryChanges = policy.changesPrimary(role);
+            isHandingOff |= primaryChanges;
+            role.give(primaryChanges);
         }
-        atRest = 0;
-        asked = false;
+        drainedCount = 0;
+        requested = false;
         granted = false;
         refused = false;
-        someWent = false;
-        since = now;
-        nextAt = now + LOOK_AGAIN_NANOS;
+        someSwitched = false;
+        stepStartedAt = now;
+        nextAt = now + RECHECK_NANOS;
     }
 
-    private boolean couldGoNow(PrimaryRole role) {
-        return !reason.goesToAnother(role) || role.atRest() && reason.isPassedOn(role);
+    private boolean canSwitchNow(PrimaryRole role) {
+        return !policy.changesPrimary(role) || role.atRest() && policy.successorIsCaughtUp(role);
     }
 
     /** Requests the new terms once the slots are drained. Slots that do not drain in time stay in their term. */
     public void endTurn(long now) {
-        if (yielded.isEmpty() || asked) {
+        if (batch.isEmpty() || requested) {
             return;
         }
-        while (atRest < yielded.size() && hasComeToRest(yielded.get(atRest))) {
-            atRest++;
+        while (drainedCount < batch.size() && isDrained(batch.get(drainedCount))) {
+            drainedCount++;
         }
-        boolean all = atRest == yielded.size();
-        if (all || now - since > finish) {
-            finish = all ? FINISH_NANOS_MIN : Math.min(2 * finish, FINISH_NANOS_MAX);
-            someStayed = yielded.removeIf(role -> {
-                boolean ready = hasComeToRest(role) && reason.stillStands(role);
+        boolean all = drainedCount == batch.size();
+        if (all || now - stepStartedAt > drainTimeoutNanos) {
+            drainTimeoutNanos = all ? DRAIN_TIMEOUT_MIN_NANOS : Math.min(2 * drainTimeoutNanos, DRAIN_TIMEOUT_MAX_NANOS);
+            someNotSwitched = batch.removeIf(role -> {
+                boolean ready = isDrained(role) && policy.isStillEligible(role);
                 if (!ready) {
                     role.keep();
                 }
                 return !ready;
             });
-            asked = true;
-            since = now;
-            if (yielded.isEmpty()) {
-                nextAt = now + (reason.hasTime() ? REFUSED_PAUSE_NANOS : SOON_NANOS);
+            requested = true;
+            stepStartedAt = now;
+            if (batch.isEmpty()) {
+                nextAt = now + (policy.canWait() ? REFUSED_PAUSE_NANOS : URGENT_RETRY_NANOS);
             } else {
-                reason.ask(yielded);
+                policy.requestTerms(batch);
             }
         }
     }
 
     /** Whether the role need not wait longer. That includes a role that no other node can take any more. */
-    private boolean hasComeToRest(PrimaryRole role) {
+    private boolean isDrained(PrimaryRole role) {
         return !role.holding()
-                || role.atRest() && (reason.isPassedOn(role) || !reason.stillStands(role));
+                || role.atRest() && (policy.successorIsCaughtUp(role) || !policy.isStillEligible(role));
     }
 
     /** Handles the coordinator's reply. Granted terms arrive with a view. */
-    void answered(long now, Reply reply) {
+    void onReply(long now, Reply reply) {
         granted = reply.isOk();
-        if (!granted && asked) {
+        if (!granted && requested) {
             refused = true;
-            keep(now);
+            abortBatch(now);
         }
     }
 
-    private void keep(long now) {
-        someStayed = true;
+    private void abortBatch(long now) {
+        someNotSwitched = true;
         failedTries++;
-        yielded.forEach(PrimaryRole::keep);
-        yielded.clear();
-        pause = Math.min(2 * pause, REFUSED_PAUSE_NANOS_MAX);
+        batch.forEach(PrimaryRole::keep);
+        batch.clear();
+        backoffNanos = Math.min(2 * backoffNanos, REFUSED_PAUSE_NANOS_MAX);
         nextAt = now
-                + (reason.hasTime()
-                        ? pause
-                        : Math.min(pause, SOON_NANOS << Math.min(failedTries, DOUBLED_MAX)));
+                + (policy.canWait()
+                        ? backoffNanos
+                        : Math.min(backoffNanos, URGENT_RETRY_NANOS << Math.min(failedTries, BACKOFF_DOUBLINGS_MAX)));
     }
 }
