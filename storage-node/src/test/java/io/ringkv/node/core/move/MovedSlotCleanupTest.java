@@ -29,7 +29,7 @@ class MovedSlotCleanupTest {
     private final ScriptedNode node = new ScriptedNode(StoreHealth.WHOLE);
 
     @BeforeEach
-    void moved() {
+    void moveSlotAway() {
         node.joined(view(5, 5, "n2", voters("n1", "n2", "n3"), List.of()));
         node.requestFrom("n2", termBump(0, 5, 0, 0));
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
@@ -37,26 +37,26 @@ class MovedSlotCleanupTest {
         node.seconds(1.5);
     }
 
-    private Request question() {
+    private Request releaseRequest() {
         return node.toCoordinator(Verb.RELEASE);
     }
 
-    private void mayDrop(String terms) {
+    private void grantRelease(String terms) {
         node.coordinatorReplies(
-                question(), Reply.ok().withBlock(terms.getBytes(StandardCharsets.US_ASCII)));
+                releaseRequest(), Reply.ok().withBlock(terms.getBytes(StandardCharsets.US_ASCII)));
         node.seconds(0.2);
     }
 
-    private boolean isHere() {
+    private boolean isStored() {
         return node.core.digest(SLOT) != 0 && node.core.syncedTerm(SLOT) == 5;
     }
 
     @Test
-    void it_asks_about_the_term_that_has_it_no_more() {
-        assertThat(question().option(Option.DATA_ID)).isEqualTo("d1");
-        assertThat(new String(question().requiredValue(), StandardCharsets.US_ASCII))
+    void it_requests_a_release_for_the_term_that_excludes_it() {
+        assertThat(releaseRequest().option(Option.DATA_ID)).isEqualTo("d1");
+        assertThat(new String(releaseRequest().requiredValue(), StandardCharsets.US_ASCII))
                 .isEqualTo("6 " + SLOT + "\n");
-        assertThat(isHere()).isTrue();
+        assertThat(isStored()).isTrue();
     }
 
     @Test
@@ -67,41 +67,41 @@ class MovedSlotCleanupTest {
     }
 
     @Test
-    void it_keeps_what_the_coordinator_does_not_name_and_asks_again() {
-        mayDrop("");
-        Request before = question();
-        assertThat(isHere()).isTrue();
+    void it_keeps_a_slot_that_is_not_released_and_retries() {
+        grantRelease("");
+        Request before = releaseRequest();
+        assertThat(isStored()).isTrue();
         node.seconds(1.5);
-        assertThat(question()).isNotSameAs(before);
+        assertThat(releaseRequest()).isNotSameAs(before);
     }
 
     @Test
-    void it_drops_what_the_coordinator_names() {
-        mayDrop("6 " + SLOT + "\n");
+    void it_drops_a_released_slot() {
+        grantRelease("6 " + SLOT + "\n");
         assertThat(node.core.digest(SLOT)).isZero();
         assertThat(node.core.syncedTerm(SLOT)).isZero();
-        Request last = question();
+        Request last = releaseRequest();
         node.seconds(1.2);
-        assertThat(question()).as("nothing is left").isSameAs(last);
+        assertThat(releaseRequest()).as("nothing is left").isSameAs(last);
     }
 
     @Test
-    void a_word_about_another_term_counts_for_nothing() {
+    void a_release_for_another_term_is_ignored() {
         node.push(view(7, 7, "n2", voters("n1", "n2"), List.of(list(6, "n2", "n3"))));
-        mayDrop("6 " + SLOT + "\n");
-        assertThat(isHere()).isTrue();
+        grantRelease("6 " + SLOT + "\n");
+        assertThat(isStored()).isTrue();
     }
 
     @Test
-    void the_doubt_of_a_slot_that_is_empty_ends_with_the_earlier_list() {
-        ScriptedNode doubtful = new ScriptedNode(StoreHealth.DOUBTFUL);
-        doubtful.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
-        doubtful.seconds(1.5);
-        assertThat(doubtful.core.suspectSlotCount()).isPositive();
-        doubtful.coordinatorReplies(
-                doubtful.toCoordinator(Verb.RELEASE),
+    void an_empty_slot_is_no_longer_suspect_once_its_prior_replica_set_is_released() {
+        ScriptedNode suspect = new ScriptedNode(StoreHealth.DOUBTFUL);
+        suspect.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
+        suspect.seconds(1.5);
+        assertThat(suspect.core.suspectSlotCount()).isPositive();
+        suspect.coordinatorReplies(
+                suspect.toCoordinator(Verb.RELEASE),
                 Reply.ok().withBlock(("6 " + SLOT).getBytes(StandardCharsets.US_ASCII)));
-        doubtful.seconds(0.2);
-        assertThat(doubtful.core.suspectSlotCount()).isZero();
+        suspect.seconds(0.2);
+        assertThat(suspect.core.suspectSlotCount()).isZero();
     }
 }

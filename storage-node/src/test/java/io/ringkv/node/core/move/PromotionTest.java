@@ -28,12 +28,12 @@ class PromotionTest {
     private final ScriptedNode node =
             ScriptedNode.in(moving(voters("n1", "n2"), voters("n1", "n3")));
 
-    private static ScriptedNode goingToTheLearner() {
-        ScriptedNode goes = ScriptedNode.in(moving(voters("n1", "n2"), voters("n3", "n1")));
-        goes.becomesPrimary();
-        learns(goes);
-        holds(goes);
-        return goes;
+    private static ScriptedNode primaryHandingOffToLearner() {
+        ScriptedNode outgoing = ScriptedNode.in(moving(voters("n1", "n2"), voters("n3", "n1")));
+        outgoing.becomesPrimary();
+        learnerReportsEmpty(outgoing);
+        learnerSyncs(outgoing);
+        return outgoing;
     }
 
     private static View moving(List<Disk> now, List<Disk> next) {
@@ -51,42 +51,42 @@ class PromotionTest {
     }
 
     /** The learner reports an empty slot, which matches the primary's content. */
-    private void learns() {
-        learns(node);
+    private void learnerReportsEmpty() {
+        learnerReportsEmpty(node);
     }
 
-    private static void learns(ScriptedNode node) {
+    private static void learnerReportsEmpty(ScriptedNode node) {
         node.seconds(0.2);
-        Request question = node.newestTo("n3", Verb.DIGEST);
+        Request digest = node.newestTo("n3", Verb.DIGEST);
         SlotReport nothing = new SlotReport(SLOT, 0, 0, false, false, 0);
-        node.replies("n3", question, Reply.ok().withBlock(SlotReport.encode(List.of(nothing))));
+        node.replies("n3", digest, Reply.ok().withBlock(SlotReport.encode(List.of(nothing))));
     }
 
     /** The learner acknowledges the transfer, and syncs it to disk. */
-    private static void holds(ScriptedNode node) {
+    private static void learnerSyncs(ScriptedNode node) {
         node.acknowledges("n3", 1);
         node.seconds(0.1);
         node.syncs("n3");
     }
 
-    private long asked() {
-        return asked(node);
+    private long promotionRequests() {
+        return promotionRequests(node);
     }
 
-    private static long asked(ScriptedNode node) {
+    private static long promotionRequests(ScriptedNode node) {
         return node.network.requestsOn(node.coordinator()).stream()
                 .filter(request -> request.verb() == Verb.PROMOTE)
                 .count();
     }
 
     @Test
-    void nobody_is_asked_before_the_learner_holds_everything() {
+    void no_promotion_is_requested_before_the_learner_has_everything() {
         node.becomesPrimary();
-        learns();
-        assertThat(asked()).as("it has not acknowledged").isZero();
+        learnerReportsEmpty();
+        assertThat(promotionRequests()).as("it has not acknowledged").isZero();
         node.acknowledges("n3", 1);
         node.seconds(0.4);
-        assertThat(asked()).as("a power cut could take it").isZero();
+        assertThat(promotionRequests()).as("a power cut could take it").isZero();
         assertThat(node.newestTo("n3", Verb.DIGEST).option(Option.MODE)).isEqualTo("synced");
         node.syncs("n3");
         node.seconds(1.2);
@@ -97,97 +97,97 @@ class PromotionTest {
     }
 
     @Test
-    void requests_wait_while_the_coordinator_is_asked_and_go_on_here_if_it_refuses() {
-        ScriptedNode goes = goingToTheLearner();
-        goes.seconds(1.2);
-        goes.client(put("held"));
-        assertThat(goes.sentTo("n2", Verb.REPLICATE)).isEmpty();
-        goes.coordinatorReplies(
-                goes.toCoordinator(Verb.PROMOTE), Reply.error(ErrorCode.UNAVAILABLE, "not now"));
-        goes.seconds(0.1);
-        assertThat(goes.sentTo("n2", Verb.REPLICATE)).hasSize(1);
-        assertThat(goes.sentTo("n3", Verb.REPLICATE))
+    void requests_wait_during_a_promotion_and_resume_here_if_it_is_refused() {
+        ScriptedNode outgoing = primaryHandingOffToLearner();
+        outgoing.seconds(1.2);
+        outgoing.client(put("held"));
+        assertThat(outgoing.sentTo("n2", Verb.REPLICATE)).isEmpty();
+        outgoing.coordinatorReplies(
+                outgoing.toCoordinator(Verb.PROMOTE), Reply.error(ErrorCode.UNAVAILABLE, "not now"));
+        outgoing.seconds(0.1);
+        assertThat(outgoing.sentTo("n2", Verb.REPLICATE)).hasSize(1);
+        assertThat(outgoing.sentTo("n3", Verb.REPLICATE))
                 .as("a learner gets every write")
                 .hasSize(1);
-        goes.acknowledges("n3", 2);
-        assertThat(goes.clientReplies()).as("and counts for nothing").isEmpty();
-        goes.acknowledges("n2", 2);
-        assertThat(goes.lastClientReply().isOk()).isTrue();
+        outgoing.acknowledges("n3", 2);
+        assertThat(outgoing.clientReplies()).as("and counts for nothing").isEmpty();
+        outgoing.acknowledges("n2", 2);
+        assertThat(outgoing.lastClientReply().isOk()).isTrue();
     }
 
     @Test
-    void a_write_under_way_is_finished_first() {
-        ScriptedNode goes = goingToTheLearner();
-        goes.client(put("first"));
-        goes.seconds(0.4);
-        assertThat(asked(goes)).isZero();
-        goes.acknowledges("n3", 2);
-        goes.acknowledges("n2", 2);
-        goes.seconds(1.2);
-        assertThat(goes.lastClientReply().isOk()).isTrue();
-        assertThat(asked(goes)).isEqualTo(1);
+    void a_write_in_flight_is_finished_first() {
+        ScriptedNode outgoing = primaryHandingOffToLearner();
+        outgoing.client(put("first"));
+        outgoing.seconds(0.4);
+        assertThat(promotionRequests(outgoing)).isZero();
+        outgoing.acknowledges("n3", 2);
+        outgoing.acknowledges("n2", 2);
+        outgoing.seconds(1.2);
+        assertThat(outgoing.lastClientReply().isOk()).isTrue();
+        assertThat(promotionRequests(outgoing)).isEqualTo(1);
     }
 
     @Test
-    void nothing_waits_for_a_term_that_this_node_leads_as_well() {
+    void requests_do_not_wait_if_this_node_stays_primary() {
         node.becomesPrimary();
-        learns();
-        holds(node);
+        learnerReportsEmpty();
+        learnerSyncs(node);
         node.client(put("under way"));
         node.seconds(1.2);
-        assertThat(asked()).isEqualTo(1);
+        assertThat(promotionRequests()).isEqualTo(1);
         node.client(put("meanwhile"));
         assertThat(node.sentTo("n2", Verb.REPLICATE)).hasSize(2);
     }
 
     @Test
-    void whoever_may_follow_this_node_has_everything_whatever_nobody_waited_for() {
+    void every_possible_successor_has_all_writes_including_those_at_level_one() {
         ScriptedNode leaves = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n2", "n3")));
         leaves.becomesPrimary();
-        learns(leaves);
+        learnerReportsEmpty(leaves);
         leaves.confirms("n2");
         leaves.acknowledges("n3", 1);
         leaves.client(put("at once").option(Option.LEVEL, "one"));
         assertThat(leaves.lastClientReply().isOk()).isTrue();
         leaves.acknowledges("n2", 2);
         leaves.seconds(0.4);
-        assertThat(asked(leaves)).as("n3 lacks it").isZero();
+        assertThat(promotionRequests(leaves)).as("n3 lacks it").isZero();
         leaves.acknowledges("n3", 2);
         leaves.seconds(1.2);
-        assertThat(asked(leaves)).isEqualTo(1);
+        assertThat(promotionRequests(leaves)).isEqualTo(1);
     }
 
     @Test
-    void no_copy_is_given_up_while_one_that_stays_is_away() {
+    void no_replica_is_dropped_while_a_remaining_one_is_out_of_sync() {
         ScriptedNode three = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n1", "n3")));
         three.becomesPrimary();
         three.seconds(1.2);
-        assertThat(asked(three)).as("n3 has not said that it is in sync").isZero();
+        assertThat(promotionRequests(three)).as("n3 has not said that it is in sync").isZero();
     }
 
     @Test
-    void a_pause_stops_what_has_begun() {
+    void a_pause_stops_a_promotion_in_progress() {
         node.becomesPrimary();
-        learns();
+        learnerReportsEmpty();
         node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT),
                 Reply.ok().with("epoch", 5).with("moves", "paused"));
-        holds(node);
+        learnerSyncs(node);
         node.seconds(1.2);
-        assertThat(asked()).isZero();
+        assertThat(promotionRequests()).isZero();
     }
 
     @Test
-    void a_slot_that_does_not_come_to_rest_is_free_nearly_all_the_time() {
-        ScriptedNode goes = goingToTheLearner();
-        goes.client(put("which n2 never acknowledges"));
-        int atOnce = 0;
+    void a_slot_that_cannot_be_drained_is_rarely_blocked() {
+        ScriptedNode outgoing = primaryHandingOffToLearner();
+        outgoing.client(put("which n2 never acknowledges"));
+        int notDelayed = 0;
         for (int i = 0; i < 36; i++) {
-            int before = goes.sentTo("n2", Verb.REPLICATE).size();
-            goes.client(put("value " + i));
-            atOnce += goes.sentTo("n2", Verb.REPLICATE).size() > before ? 1 : 0;
-            goes.seconds(0.05);
+            int before = outgoing.sentTo("n2", Verb.REPLICATE).size();
+            outgoing.client(put("value " + i));
+            notDelayed += outgoing.sentTo("n2", Verb.REPLICATE).size() > before ? 1 : 0;
+            outgoing.seconds(0.05);
         }
-        assertThat(atOnce).isGreaterThan(30);
+        assertThat(notDelayed).isGreaterThan(30);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class SizeReportTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
-    private long toldOfTheSlot() {
+    private long reportedSlotSize() {
         long[] sizes = new long[SlotSet.SLOTS];
         SlotSizes.decode(node.toCoordinator(Verb.SLOT_SIZES).requiredValue())
                 .copyTo(sizes, slot -> slot == SLOT);
@@ -26,17 +26,17 @@ class SizeReportTest {
     }
 
     @Test
-    void the_coordinator_is_told_how_large_a_slot_is_after_a_while() {
+    void the_size_of_a_slot_is_reported_to_the_coordinator_periodically() {
         node.seconds(0.1);
-        assertThat(toldOfTheSlot()).isZero();
+        assertThat(reportedSlotSize()).isZero();
         node.becomesPrimary();
         node.client(put("a"));
         node.acknowledges("n2", 2);
-        for (int half = 0; half < 22; half++) {
+        for (int halfSeconds = 0; halfSeconds < 22; halfSeconds++) {
             node.seconds(0.5);
             node.coordinatorReplies(
                     node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
         }
-        assertThat(toldOfTheSlot()).isPositive();
+        assertThat(reportedSlotSize()).isPositive();
     }
 }
