@@ -164,7 +164,7 @@ public final class NodeCore implements Actor, DiskEvents {
      */
     public void diskExhausted(boolean exhausted) {
         parts.stream.diskExhausted(exhausted);
-        parts.catchUp.lookSoon();
+        parts.catchUp.recheckSoon();
     }
 
     /**
@@ -235,7 +235,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.probes.tick(now);
         parts.gossip.tick(now);
         parts.moveThrottle.tick(now, parts.data.served());
-        parts.catchUp.ask(now);
+        parts.catchUp.queryFollowers(now);
         parts.roleKeeper.expire(now);
         parts.data.expire(now);
         parts.sessionFloors.tick(now);
@@ -261,7 +261,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.expiries.unfinished()
                 || parts.chunkRequests.unfinished()
                 || parts.transferInstaller.hasPendingWork()
-                || parts.catchUp.unfinished();
+                || parts.catchUp.hasPendingWork();
     }
 
     /**

@@ -309,7 +309,7 @@ final class NodeParts {
     }
 
     private void activated(PrimaryRole role) {
-        catchUp.lookSoon();
+        catchUp.recheckSoon();
         coordinator.active(role.slot().number(), role.term());
     }
 }

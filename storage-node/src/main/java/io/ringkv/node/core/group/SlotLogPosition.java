@@ -22,7 +22,7 @@ public record SlotLogPosition(int slot, long term, long lastSequence, Version pu
 
     /** Whether this is still the end of the slot's log, and the role still serves the slot. */
     public boolean isLogEndOf(PrimaryRole role) {
-        return !role.isOver() && role.lastSequence() == lastSequence;
+        return !role.hasEnded() && role.lastSequence() == lastSequence;
     }
 
     /** Returns the version of the operation's row with this number, counted from 1. */

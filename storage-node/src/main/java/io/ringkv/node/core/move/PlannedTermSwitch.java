@@ -125,7 +125,7 @@ public final class PlannedTermSwitch {
 
     public void tick(long now) {
         boolean wasSwitching = !batch.isEmpty();
-        if (batch.removeIf(role -> role.isOver())) {
+        if (batch.removeIf(role -> role.hasEnded())) {
             someSwitched = true;
             drainedCount = 0;
         }
@@ -152,7 +152,7 @@ public final class PlannedTermSwitch {
         for (PrimaryRole role : batch) {
             boolean primaryChanges = policy.changesPrimary(role);
             isHandingOff |= primaryChanges;
-            role.give(primaryChanges);
+            role.startTermSwitch(primaryChanges);
         }
         drainedCount = 0;
         requested = false;
@@ -164,7 +164,7 @@ public final class PlannedTermSwitch {
     }
 
     private boolean canSwitchNow(PrimaryRole role) {
-        return !policy.changesPrimary(role) || role.atRest() && policy.successorIsCaughtUp(role);
+        return !policy.changesPrimary(role) || role.isDrained() && policy.successorIsCaughtUp(role);
     }
 
     /** Requests the new terms once the slots are drained. Slots that do not drain in time stay in their term. */
@@ -181,7 +181,7 @@ public final class PlannedTermSwitch {
             someNotSwitched = batch.removeIf(role -> {
                 boolean ready = isDrained(role) && policy.isStillEligible(role);
                 if (!ready) {
-                    role.keep();
+                    role.abortTermSwitch();
                 }
                 return !ready;
             });
@@ -197,8 +197,8 @@ public final class PlannedTermSwitch {
 
     /** Whether the role need not wait longer. That includes a role that no other node can take any more. */
     private boolean isDrained(PrimaryRole role) {
-        return !role.holding()
-                || role.atRest() && (policy.successorIsCaughtUp(role) || !policy.isStillEligible(role));
+        return !role.holdsRequests()
+                || role.isDrained() && (policy.successorIsCaughtUp(role) || !policy.isStillEligible(role));
     }
 
     /** Handles the coordinator's reply. Granted terms arrive with a view. */
@@ -213,7 +213,7 @@ public final class PlannedTermSwitch {
     private void abortBatch(long now) {
         someNotSwitched = true;
         failedTries++;
-        batch.forEach(PrimaryRole::keep);
+        batch.forEach(PrimaryRole::abortTermSwitch);
         batch.clear();
         backoffNanos = Math.min(2 * backoffNanos, REFUSED_PAUSE_NANOS_MAX);
         nextAt = now

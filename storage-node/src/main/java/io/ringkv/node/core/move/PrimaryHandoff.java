@@ -79,7 +79,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
             if (candidates.size() >= batchMax && termSwitch.failedTries() == 0) {
                 break;
             }
-            if (role.active() && !role.giving() && successor(role) != null) {
+            if (role.active() && !role.switchingTerm() && successor(role) != null) {
                 candidates.add(role);
             }
         }
@@ -124,7 +124,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     @Override
     public boolean successorIsCaughtUp(PrimaryRole role) {
         Follower successor = successor(role);
-        return successor != null && successor.holdsEverything();
+        return successor != null && successor.isCaughtUp();
     }
 
     @Override
@@ -197,8 +197,8 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
                 eligible.add(follower);
             }
         }
-        if (eligible.stream().anyMatch(Follower::holdsEverything)) {
-            eligible.removeIf(follower -> !follower.holdsEverything());
+        if (eligible.stream().anyMatch(Follower::isCaughtUp)) {
+            eligible.removeIf(follower -> !follower.isCaughtUp());
         }
         return eligible.isEmpty() ? null : eligible.get(termSwitch.failedTries() % eligible.size());
     }

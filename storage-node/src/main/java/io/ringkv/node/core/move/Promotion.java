@@ -72,7 +72,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
             if (candidates.size() >= batchMax) {
                 break;
             }
-            if (!role.giving() && !role.assignment().next().isEmpty() && isStillEligible(role)) {
+            if (!role.switchingTerm() && !role.assignment().next().isEmpty() && isStillEligible(role)) {
                 candidates.add(role);
             }
         }
@@ -105,7 +105,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     @Override
     public boolean successorIsCaughtUp(PrimaryRole role) {
-        return pendingSetIsReady(role, Follower::holdsEverything);
+        return pendingSetIsReady(role, Follower::isCaughtUp);
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     private static boolean isInSync(Follower follower) {
         return follower.state() == Follower.State.IN_SYNC
-                && follower.heldSequence() >= 0
+                && follower.matchSequence() >= 0
                 && follower.reachable()
                 && follower.isOnDisk();
     }

@@ -35,16 +35,16 @@ public final class CatchUp implements StatsSource {
 
     private final SlotTable slots;
     private final TransferReader reader;
-    private final Copies copies;
-    private final Map<Peer, List<Follower>> raises = new LinkedHashMap<>();
+    private final TransferQueues transfers;
+    private final Map<Peer, List<Follower>> termBumps = new LinkedHashMap<>();
     private final FollowersOutOfSync followersOutOfSync = new FollowersOutOfSync();
-    private final List<Peer> asking = new ArrayList<>();
-    private long lookAt;
+    private final List<Peer> peersBeingQueried = new ArrayList<>();
+    private long nextCheckAt;
 
-    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle pace) {
+    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle throttle) {
         this.slots = slots;
         this.reader = new TransferReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
-        this.copies = new Copies(bounds, pace);
+        this.transfers = new TransferQueues(bounds, throttle);
     }
 
     public TransferReader reader() {
@@ -58,8 +58,8 @@ public final class CatchUp implements StatsSource {
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("followers-out", followersOutOfSync.size()))
-                .withItem(StatsSource.count("copies-sent", copies.finished()))
-                .withItem(StatsSource.count("copy-bytes-sent", copies.bytes()));
+                .withItem(StatsSource.count("copies-sent", transfers.finished()))
+                .withItem(StatsSource.count("copy-bytes-sent", transfers.bytes()));
     }
 
     /** Decides from the follower's report how to bring it in sync. */
@@ -67,42 +67,42 @@ public final class CatchUp implements StatsSource {
         PrimaryRole role = follower.role();
         Slot slot = role.slot();
         if (!follower.reachable()) {
-            follower.out(0);
+            follower.outOfSync(0);
             return;
         }
-        boolean prefix = report.syncedTerm() == role.term() && !report.copying();
-        if (follower.differs()) {
-            copy(follower, report, null);
-        } else if (prefix && !report.doubtful() && isAsHere(report, role)) {
+        boolean hasPrefix = report.syncedTerm() == role.term() && !report.copying();
+        if (follower.diverged()) {
+            startTransfer(follower, report, null);
+        } else if (hasPrefix && !report.doubtful() && matchesPrimary(report, role)) {
             follower.inSyncFrom(follower.peer().nextPosition());
-            follower.held(report.position());
+            follower.recordMatch(report.position());
         } else if (!report.copying() && report.digest() == slot.digest()) {
-            raises.computeIfAbsent(follower.peer(), p -> new ArrayList<>()).add(follower);
-            follower.asked();
+            termBumps.computeIfAbsent(follower.peer(), p -> new ArrayList<>()).add(follower);
+            follower.markQueried();
         } else {
-            copy(follower, report, copiedPart(follower, report));
+            startTransfer(follower, report, syncedRange(follower, report));
         }
     }
 
-    private void copy(Follower follower, SlotReport report, @Nullable SyncedRange has) {
-        follower.copied(has);
-        follower.asked();
-        copies.add(new SlotCopy(follower, report.syncedTerm(), reader, has));
+    private void startTransfer(Follower follower, SlotReport report, @Nullable SyncedRange synced) {
+        follower.syncedRange(synced);
+        follower.markQueried();
+        transfers.add(new SlotTransfer(follower, report.syncedTerm(), reader, synced));
     }
 
-    private static @Nullable SyncedRange copiedPart(Follower follower, SlotReport report) {
-        Version shared = sharedThrough(follower.role(), report);
+    private static @Nullable SyncedRange syncedRange(Follower follower, SlotReport report) {
+        Version shared = commonVersion(follower.role(), report);
         if (shared != null) {
             return new SyncedRange(null, shared);
         }
-        return report.copying() && !report.doubtful() ? follower.copied() : null;
+        return report.copying() && !report.doubtful() ? follower.syncedRange() : null;
     }
 
     /**
      * Whether the replica has the same position and digest. The digest is needed because a disk may have lost a row
      * while its node was down.
      */
-    private static boolean isAsHere(SlotReport report, PrimaryRole role) {
+    private static boolean matchesPrimary(SlotReport report, PrimaryRole role) {
         return report.position() == role.lastSequence()
                 && report.digest() == role.slot().digest();
     }
@@ -112,120 +112,120 @@ public final class CatchUp implements StatsSource {
      * version belongs to this term, or to the term from which this one was recovered. Returns null if it is unknown, or
      * if tombstones above it have been purged. The digest at the end of the transfer detects a wrong version.
      */
-    private static @Nullable Version sharedThrough(PrimaryRole role, SlotReport report) {
-        SlotReport began = role.recovered();
-        boolean ofThisTerm =
+    private static @Nullable Version commonVersion(PrimaryRole role, SlotReport report) {
+        SlotReport recovered = role.recovered();
+        boolean inThisTerm =
                 report.syncedTerm() == role.term() && report.position() < role.lastSequence();
-        boolean ofItsBeginning = began != null
-                && report.syncedTerm() == began.syncedTerm()
-                && report.position() <= began.position();
+        boolean inRecoveredTerm = recovered != null
+                && report.syncedTerm() == recovered.syncedTerm()
+                && report.position() <= recovered.position();
         Version reached = new Version(report.syncedTerm(), report.position());
         boolean hasTombstones = reached.compareTo(role.slot().marks().purged()) >= 0;
-        return !report.copying() && hasTombstones && (ofThisTerm || ofItsBeginning)
+        return !report.copying() && hasTombstones && (inThisTerm || inRecoveredTerm)
                 ? reached
                 : null;
     }
 
     /** Sends the term bumps, and as many transfer chunks as the peers' limits allow. */
     public void endTurn(long now) {
-        raises.forEach(CatchUp::raise);
-        raises.clear();
-        copies.endTurn(now);
+        termBumps.forEach(CatchUp::sendTermBump);
+        termBumps.clear();
+        transfers.endTurn(now);
     }
 
     /** Whether the next event loop turn should start at once, to continue reading a chunk. */
-    public boolean unfinished() {
-        return copies.unfinished();
+    public boolean hasPendingWork() {
+        return transfers.hasPendingWork();
     }
 
-    private static void raise(Peer peer, List<Follower> followers) {
-        List<SlotReport> raised = new ArrayList<>(followers.size());
-        List<Follower> told = new ArrayList<>(followers.size());
+    private static void sendTermBump(Peer peer, List<Follower> followers) {
+        List<SlotReport> bumped = new ArrayList<>(followers.size());
+        List<Follower> notified = new ArrayList<>(followers.size());
         for (Follower follower : followers) {
             PrimaryRole role = follower.role();
-            if (follower.state() == Follower.State.ASKED && !role.isOver()) {
+            if (follower.state() == Follower.State.ASKED && !role.hasEnded()) {
                 Slot slot = role.slot();
-                raised.add(new SlotReport(
+                bumped.add(new SlotReport(
                         slot.number(),
                         role.term(),
                         role.lastSequence(),
                         false,
                         false,
                         slot.digest()));
-                told.add(follower);
+                notified.add(follower);
             }
         }
-        if (told.isEmpty() || !peer.ready()) {
+        if (notified.isEmpty() || !peer.ready()) {
             return;
         }
         peer.flush();
         long position = peer.nextPosition();
-        told.forEach(follower -> follower.inSyncFrom(position));
-        byte[] block = SlotReport.encode(raised);
+        notified.forEach(follower -> follower.inSyncFrom(position));
+        byte[] block = SlotReport.encode(bumped);
         peer.streamMessage(
                 Request.builder(Verb.SYNC_SLOT).value(block),
                 block.length,
-                new Raise(told, raised));
+                new TermBump(notified, bumped));
     }
 
     /** A message that advances the synced term of many slots on one peer, whose content already matches. */
-    private record Raise(List<Follower> followers, List<SlotReport> raised)
+    private record TermBump(List<Follower> followers, List<SlotReport> bumped)
             implements Peer.StreamEntry {
         @Override
         public void acknowledged(long streamPosition) {
             for (int i = 0; i < followers.size(); i++) {
-                followers.get(i).acknowledged(streamPosition, raised.get(i).position());
+                followers.get(i).acknowledged(streamPosition, bumped.get(i).position());
             }
         }
     }
 
     /** Makes the next tick check the followers, because a change may allow one to catch up. */
-    public void lookSoon() {
-        lookAt = 0;
+    public void recheckSoon() {
+        nextCheckAt = 0;
     }
 
     /** Queries every peer for the state of its out-of-sync slots, with one request for each peer. */
-    public void ask(long now) {
-        if (now < lookAt) {
+    public void queryFollowers(long now) {
+        if (now < nextCheckAt) {
             return;
         }
-        lookAt = now + RETRY_NANOS;
+        nextCheckAt = now + RETRY_NANOS;
         for (Peer peer : followersOutOfSync.peers()) {
             peer.syncs().requestIfNeeded();
-            boolean canBeAsked = peer.ready() && !asking.contains(peer);
-            List<Follower> due = canBeAsked ? followersOutOfSync.due(peer, now) : List.of();
+            boolean canQuery = peer.ready() && !peersBeingQueried.contains(peer);
+            List<Follower> due = canQuery ? followersOutOfSync.due(peer, now) : List.of();
             if (!due.isEmpty()) {
-                ask(now, peer, due);
+                queryFollowers(now, peer, due);
             }
         }
     }
 
-    private void ask(long now, Peer peer, List<Follower> followers) {
-        SlotTerms question = new SlotTerms();
+    private void queryFollowers(long now, Peer peer, List<Follower> followers) {
+        SlotTerms slotTerms = new SlotTerms();
         for (Follower follower : followers) {
-            question.add(follower.role().slot().number(), follower.role().term());
-            follower.asked();
+            slotTerms.add(follower.role().slot().number(), follower.role().term());
+            follower.markQueried();
         }
-        asking.add(peer);
+        peersBeingQueried.add(peer);
         peer.sendRequest(
-                Request.builder(Verb.DIGEST).value(question.encode()).build(),
-                new Reports(now, peer, followers));
+                Request.builder(Verb.DIGEST).value(slotTerms.encode()).build(),
+                new ReportHandler(now, peer, followers));
     }
 
-    private final class Reports implements Peer.ReplyHandler {
-        private final long askedAt;
+    private final class ReportHandler implements Peer.ReplyHandler {
+        private final long sentAt;
         private final Peer peer;
         private final List<Follower> followers;
 
-        Reports(long askedAt, Peer peer, List<Follower> followers) {
-            this.askedAt = askedAt;
+        ReportHandler(long sentAt, Peer peer, List<Follower> followers) {
+            this.sentAt = sentAt;
             this.peer = peer;
             this.followers = followers;
         }
 
         @Override
         public void reply(Reply reply) {
-            asking.remove(peer);
+            peersBeingQueried.remove(peer);
             byte[] block = reply.block();
             Map<Integer, SlotReport> reports = new LinkedHashMap<>();
             if (reply.isOk() && block != null) {
@@ -234,11 +234,11 @@ public final class CatchUp implements StatsSource {
             for (Follower follower : followers) {
                 Slot slot = slots.get(follower.role().slot().number());
                 SlotReport report = reports.get(slot.number());
-                if (follower.role().isOver() || follower.state() != Follower.State.ASKED) {
+                if (follower.role().hasEnded() || follower.state() != Follower.State.ASKED) {
                     continue;
                 }
                 if (report == null) {
-                    follower.out(askedAt + RETRY_NANOS);
+                    follower.outOfSync(sentAt + RETRY_NANOS);
                 } else {
                     decide(follower, report);
                 }
@@ -247,8 +247,8 @@ public final class CatchUp implements StatsSource {
 
         @Override
         public void lost() {
-            asking.remove(peer);
-            followers.forEach(follower -> follower.out(0));
+            peersBeingQueried.remove(peer);
+            followers.forEach(follower -> follower.outOfSync(0));
         }
     }
 }

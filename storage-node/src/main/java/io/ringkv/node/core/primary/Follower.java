@@ -26,24 +26,24 @@ public final class Follower {
         IN_SYNC
     }
 
-    private static final int DOUBLED_MAX = 6;
+    private static final int BACKOFF_DOUBLINGS_MAX = 6;
 
     private final PrimaryRole role;
     private final Disk voter;
     private final int index;
     private final Peer peer;
-    private final List<Follower> out;
-    private boolean listedOut;
+    private final List<Follower> outOfSync;
+    private boolean inOutOfSyncList;
     private State state = State.OUT;
     private long validFrom = Long.MAX_VALUE;
     private long sentFrom = Long.MAX_VALUE;
-    private long heldSequence = -1;
+    private long matchSequence = -1;
     private long retryAt;
     private int refusals;
     private long syncsBefore;
-    private boolean differs;
-    private @Nullable SlotCopy copy;
-    private @Nullable SyncedRange copied;
+    private boolean diverged;
+    private @Nullable SlotTransfer transfer;
+    private @Nullable SyncedRange syncedRange;
 
     /** @param index the position in the replica set; -1 for a learner, which counts for no majority */
     public Follower(
@@ -56,14 +56,14 @@ public final class Follower {
         this.voter = voter;
         this.index = index;
         this.peer = peer;
-        this.out = followersOutOfSync.of(peer);
-        listOut();
+        this.outOfSync = followersOutOfSync.of(peer);
+        addToOutOfSyncList();
     }
 
-    private void listOut() {
-        if (!listedOut) {
-            listedOut = true;
-            out.add(this);
+    private void addToOutOfSyncList() {
+        if (!inOutOfSyncList) {
+            inOutOfSyncList = true;
+            outOfSync.add(this);
         }
     }
 
@@ -72,8 +72,8 @@ public final class Follower {
      * the list adds itself when it is OUT again.
      */
     boolean keepListedIfOut() {
-        listedOut = state == State.OUT && !role.isOver();
-        return listedOut;
+        inOutOfSyncList = state == State.OUT && !role.hasEnded();
+        return inOutOfSyncList;
     }
 
     public PrimaryRole role() {
@@ -102,7 +102,7 @@ public final class Follower {
     }
 
     public boolean receivesRecords() {
-        return state == State.IN_SYNC || state == State.COPYING || countsAsItIs();
+        return state == State.IN_SYNC || state == State.COPYING || countsWithoutSync();
     }
 
     /** Whether the peer is connected and has the disk that the replica set names. */
@@ -110,35 +110,35 @@ public final class Follower {
         return peer.ready() && peer.dataId().equals(voter.dataId());
     }
 
-    private boolean countsAsItIs() {
+    private boolean countsWithoutSync() {
         return !role.rules().isEnabled(Rule.W0) && reachable();
     }
 
-    void asked() {
+    void markQueried() {
         state = State.ASKED;
     }
 
     /** Starts a slot transfer. Refusals from this stream position on concern that transfer. */
-    void copyingFrom(long streamPosition, SlotCopy newCopy) {
+    void startTransferAt(long streamPosition, SlotTransfer newTransfer) {
         state = State.COPYING;
         sentFrom = streamPosition;
         validFrom = Long.MAX_VALUE;
-        copy = newCopy;
+        transfer = newTransfer;
     }
 
     @Nullable
-    SlotCopy copy() {
-        return copy;
+    SlotTransfer transfer() {
+        return transfer;
     }
 
     /** Remembers the key range that the replica already has, so that an interrupted transfer can resume after it. */
-    void copied(@Nullable SyncedRange part) {
-        copied = part;
+    void syncedRange(@Nullable SyncedRange range) {
+        syncedRange = range;
     }
 
     @Nullable
-    SyncedRange copied() {
-        return copied;
+    SyncedRange syncedRange() {
+        return syncedRange;
     }
 
     /**
@@ -150,11 +150,11 @@ public final class Follower {
         sentFrom = Math.min(sentFrom, streamPosition);
         validFrom = streamPosition;
         syncsBefore = peer.syncs().syncsRequested();
-        copy = null;
+        transfer = null;
     }
 
     /** Whether a refusal of this stream position still matters, because no later transfer has repaired the replica. */
-    public boolean refusedAt(long streamPosition) {
+    public boolean isRefusalRelevant(long streamPosition) {
         return receivesRecords() && streamPosition >= sentFrom;
     }
 
@@ -163,28 +163,28 @@ public final class Follower {
      * disk would otherwise get the same transfers all the time.
      */
     public void refused(long now, long pauseNanos) {
-        copied = null;
-        out(now + (pauseNanos << Math.min(refusals++, DOUBLED_MAX)));
+        syncedRange = null;
+        outOfSync(now + (pauseNanos << Math.min(refusals++, BACKOFF_DOUBLINGS_MAX)));
     }
 
     /**
      * Whether the replica has again refused the last chunk of a transfer, or a term bump. Returns true at the second
      * refusal, and then less and less often.
      */
-    public boolean refusesAllAgain(long streamPosition) {
+    public boolean keepsRefusingSync(long streamPosition) {
         return Integer.bitCount(refusals) == 1
                 && state == State.IN_SYNC
                 && streamPosition == validFrom;
     }
 
     /** Stops sending to the replica, and queries it again at the given time. */
-    public void out(long retryAtNanos) {
+    public void outOfSync(long retryAtNanos) {
         state = State.OUT;
-        listOut();
+        addToOutOfSyncList();
         validFrom = Long.MAX_VALUE;
         sentFrom = Long.MAX_VALUE;
-        copy = null;
-        heldSequence = -1;
+        transfer = null;
+        matchSequence = -1;
         retryAt = retryAtNanos;
     }
 
@@ -192,13 +192,13 @@ public final class Follower {
      * Marks the replica's rows as different from this node's. It stays out of sync until a transfer has replaced them,
      * whatever it reports.
      */
-    public void differ() {
-        differs = true;
-        out(0);
+    public void markDiverged() {
+        diverged = true;
+        outOfSync(0);
     }
 
-    public boolean differs() {
-        return differs;
+    public boolean diverged() {
+        return diverged;
     }
 
     /** Returns the time before which another request would only get the same refusal. */
@@ -208,21 +208,21 @@ public final class Follower {
 
     /** Handles an acknowledgement of a stream position that carried this sequence of the slot. */
     public void acknowledged(long streamPosition, long sequence) {
-        if (streamPosition >= validFrom && state == State.IN_SYNC || countsAsItIs()) {
-            differs = false;
-            held(sequence);
+        if (streamPosition >= validFrom && state == State.IN_SYNC || countsWithoutSync()) {
+            diverged = false;
+            recordMatch(sequence);
         }
     }
 
     /** Records that the replica has everything up to this sequence, like the match index of Raft. */
-    void held(long sequence) {
+    void recordMatch(long sequence) {
         refusals = 0;
-        copied = null;
-        if (heldSequence < 0 && !isVoter()) {
+        syncedRange = null;
+        if (matchSequence < 0 && !isVoter()) {
             peer.syncs().markNeeded();
         }
-        heldSequence = Math.max(heldSequence, sequence);
-        role.held(this, sequence);
+        matchSequence = Math.max(matchSequence, sequence);
+        role.replicatedThrough(this, sequence);
     }
 
     /** Whether the replica's data survives a power failure. A learner must first have fsynced its transfer. */
@@ -247,12 +247,12 @@ public final class Follower {
     }
 
     /** Whether the replica has every write of this term, as far as this node knows. */
-    public boolean holdsEverything() {
-        return heldSequence >= role.lastSequence();
+    public boolean isCaughtUp() {
+        return matchSequence >= role.lastSequence();
     }
 
     /** Returns the highest sequence of this term that the replica is known to have in sync; -1 for none. */
-    public long heldSequence() {
-        return heldSequence;
+    public long matchSequence() {
+        return matchSequence;
     }
 }

@@ -39,7 +39,7 @@ public final class FollowersOutOfSync {
         for (Follower follower : ofPeer) {
             if (!follower.keepListedIfOut()) {
                 anyEnded = true;
-            } else if (follower.retryAt() <= now && canBeAsked(follower)) {
+            } else if (follower.retryAt() <= now && canQuery(follower)) {
                 due.add(follower);
             }
         }
@@ -49,12 +49,12 @@ public final class FollowersOutOfSync {
         return due;
     }
 
-    private static boolean canBeAsked(Follower follower) {
-        return follower.role().holdsRecovered() && follower.reachable();
+    private static boolean canQuery(Follower follower) {
+        return follower.role().hasRecoveredState() && follower.reachable();
     }
 
     /** Drops the followers of ended roles. */
-    public void forgetEnded() {
+    public void removeEnded() {
         followers.values().forEach(FollowersOutOfSync::drop);
     }
 

@@ -28,7 +28,7 @@ final class PendingWrites {
     private final Operation.Level level;
     private @Nullable Link first;
     private @Nullable Link last;
-    private @Nullable PendingWrites others;
+    private @Nullable PendingWrites nextLevel;
 
     PendingWrites(Operation.Level level) {
         this.level = level;
@@ -40,23 +40,23 @@ final class PendingWrites {
 
     /** Returns the next queue in the chain; null if no other level was ever used. */
     @Nullable
-    PendingWrites others() {
-        return others;
+    PendingWrites nextLevel() {
+        return nextLevel;
     }
 
     boolean isEmpty() {
-        return first == null && (others == null || others.isEmpty());
+        return first == null && (nextLevel == null || nextLevel.isEmpty());
     }
 
     boolean anyAt(Operation.Level wanted) {
-        return wanted == level ? first != null : others != null && others.anyAt(wanted);
+        return wanted == level ? first != null : nextLevel != null && nextLevel.anyAt(wanted);
     }
 
     /** Adds a write of any level. A retried write may be older than others in the queue. */
     void add(PendingWrite write) {
         if (write.operation().level() != level) {
-            others = others == null ? new PendingWrites(write.operation().level()) : others;
-            others.add(write);
+            nextLevel = nextLevel == null ? new PendingWrites(write.operation().level()) : nextLevel;
+            nextLevel.add(write);
             return;
         }
         Link link = new Link(write);
@@ -98,9 +98,9 @@ final class PendingWrites {
         return oldest.write;
     }
 
-    void removeIf(Predicate<PendingWrite> ended) {
+    void removeIf(Predicate<PendingWrite> condition) {
         for (PendingWrite write : removeAll()) {
-            if (!ended.test(write)) {
+            if (!condition.test(write)) {
                 add(write);
             }
         }
@@ -108,7 +108,7 @@ final class PendingWrites {
 
     List<PendingWrite> removeAll() {
         List<PendingWrite> all = new ArrayList<>();
-        for (PendingWrites queue = this; queue != null; queue = queue.others) {
+        for (PendingWrites queue = this; queue != null; queue = queue.nextLevel) {
             for (Link at = queue.first; at != null; at = at.next) {
                 all.add(at.write);
             }

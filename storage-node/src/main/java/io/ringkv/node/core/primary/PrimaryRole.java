@@ -47,28 +47,28 @@ public final class PrimaryRole {
     private final QuorumTracker tracker;
     private final Answers answers;
     private final Rules rules;
-    private final Consumer<PrimaryRole> busy;
+    private final Consumer<PrimaryRole> onBusy;
     private final Promises promises = new Promises();
     private final PendingWrites pending = new PendingWrites(Operation.Level.QUORUM);
     /** Immutable, because {@code List.of} holds two followers without an array, which saves each write a cache miss. */
     private List<Follower> followers = List.of();
 
     private @Nullable KeptIds keptIds;
-    private boolean listedBusy;
+    private boolean inBusyList;
     private Phase phase = Phase.PROMISES;
     private @Nullable SlotReport recovered;
     private long lastSequence;
     private boolean isOnDisk;
     private boolean serves;
-    private boolean giving;
-    private boolean holding;
-    private boolean continues;
-    private long underWaySince = Long.MAX_VALUE;
-    private int openReads;
+    private boolean switchingTerm;
+    private boolean holdsRequests;
+    private boolean inheritsWrites;
+    private long oldestInheritedWriteAt = Long.MAX_VALUE;
+    private int pendingReads;
     private long committed = QuorumTracker.NOTHING;
 
     /**
-     * @param busy adds this role to the list of roles with pending writes, where it stays until {@link #expire} finds
+     * @param onBusy adds this role to the list of roles with pending writes, where it stays until {@link #expire} finds
      *     none
      */
     public PrimaryRole(
@@ -78,9 +78,9 @@ public final class PrimaryRole {
             Disk self,
             Answers answers,
             Rules rules,
-            Consumer<PrimaryRole> busy) {
+            Consumer<PrimaryRole> onBusy) {
         this.rules = rules;
-        this.busy = busy;
+        this.onBusy = onBusy;
         this.roles = roles;
         this.slot = slot;
         this.slotNumber = slot.number();
@@ -107,7 +107,7 @@ public final class PrimaryRole {
     }
 
     /** Whether the slot's next term has started, here or on another node. */
-    public boolean isOver() {
+    public boolean hasEnded() {
         return current() != this;
     }
 
@@ -143,26 +143,26 @@ public final class PrimaryRole {
     }
 
     /** Whether this node has requested the slot's next term. */
-    public boolean giving() {
-        return giving;
+    public boolean switchingTerm() {
+        return switchingTerm;
     }
 
     /**
      * Whether new requests are held because another node may become the primary, so that in-flight requests can drain.
      */
-    public boolean holding() {
-        return holding;
+    public boolean holdsRequests() {
+        return holdsRequests;
     }
 
-    public void give(boolean toAnother) {
-        giving = true;
-        holding = toAnother;
+    public void startTermSwitch(boolean primaryChanges) {
+        switchingTerm = true;
+        holdsRequests = primaryChanges;
     }
 
     /** Continues in this term after the request for the next one was abandoned. */
-    public void keep() {
-        giving = false;
-        holding = false;
+    public void abortTermSwitch() {
+        switchingTerm = false;
+        holdsRequests = false;
     }
 
     public void phase(Phase next) {
@@ -213,7 +213,7 @@ public final class PrimaryRole {
     }
 
     /** Whether this node has the recovered state, so that other replicas can copy it. */
-    boolean holdsRecovered() {
+    boolean hasRecoveredState() {
         return phase == Phase.SYNCING || phase == Phase.ACTIVE;
     }
 
@@ -249,23 +249,23 @@ public final class PrimaryRole {
     }
 
     /** A primary outside its replica set would be a bug. */
-    public boolean inOwnList() {
+    public boolean inOwnReplicaSet() {
         return selfIndex >= 0;
     }
 
     /** Adds a new write with its version. */
     public void add(PendingWrite write) {
-        if (!listedBusy) {
-            listedBusy = true;
-            busy.accept(this);
+        if (!inBusyList) {
+            inBusyList = true;
+            onBusy.accept(this);
         }
         answers.hold(write.success());
         pending.add(write);
     }
 
     /** Adds a retried write. If enough replicas already have it, the reply is sent at once. */
-    public void addRepeated(PendingWrite write) {
-        if (write.sequence() <= held(write.operation().level())) {
+    public void addRetried(PendingWrite write) {
+        if (write.sequence() <= replicatedThrough(write.operation().level())) {
             succeed(write);
         } else {
             add(write);
@@ -276,37 +276,37 @@ public final class PrimaryRole {
      * Inherits the pending writes of this node's previous term. This node's rows contain all of them. If the new term
      * starts with these rows, each write succeeds once a majority has them, and clients do not notice the new term.
      */
-    public void continueFrom(PrimaryRole before) {
-        continues = true;
+    public void inheritWritesFrom(PrimaryRole before) {
+        inheritsWrites = true;
         for (PendingWrite write : before.pending.removeAll()) {
-            underWaySince = Math.min(underWaySince, write.operation().arrivedAt());
+            oldestInheritedWriteAt = Math.min(oldestInheritedWriteAt, write.operation().arrivedAt());
             answers.release(write.success());
             add(write.inNextTerm());
         }
     }
 
     /** Whether this term has inherited the pending writes of the previous one. */
-    public boolean continues() {
-        return continues;
+    public boolean inheritsWrites() {
+        return inheritsWrites;
     }
 
     /** Returns the arrival time of the oldest inherited write; {@link Long#MAX_VALUE} for none. */
-    public long underWaySince() {
-        return underWaySince;
+    public long oldestInheritedWriteAt() {
+        return oldestInheritedWriteAt;
     }
 
     /** Fails the inherited writes, because this term starts with another replica's rows, which may lack them. */
-    public void endContinuedWrites() {
-        if (continues) {
-            continues = false;
-            endPending();
+    public void failInheritedWrites() {
+        if (inheritsWrites) {
+            inheritsWrites = false;
+            failPending();
         }
     }
 
     /** Returns the sequence up to which writes at this consistency level can be acknowledged. */
-    private long held(Operation.Level level) {
+    private long replicatedThrough(Operation.Level level) {
         return switch (level) {
-            case ONE -> tracker.held(selfIndex);
+            case ONE -> tracker.matchSequence(selfIndex);
             case QUORUM -> committed;
             case ALL -> tracker.all();
         };
@@ -322,19 +322,19 @@ public final class PrimaryRole {
     }
 
     /** Records that this node itself has everything up to this sequence. */
-    public void storedHere(long sequence) {
+    public void storedLocally(long sequence) {
         tracker.raise(selfIndex, sequence);
-        progress();
+        advanceCommit();
     }
 
     /** Returns the sequence of this term that every replica has, learners included; -1 while one is not in sync. */
-    public long heldByAll() {
-        long held = tracker.held(selfIndex);
+    public long replicatedToAll() {
+        long replicatedThrough = tracker.matchSequence(selfIndex);
         for (Follower follower : followers) {
             boolean inSync = follower.state() == Follower.State.IN_SYNC;
-            held = Math.min(held, inSync ? follower.heldSequence() : QuorumTracker.NOTHING);
+            replicatedThrough = Math.min(replicatedThrough, inSync ? follower.matchSequence() : QuorumTracker.NOTHING);
         }
-        return held;
+        return replicatedThrough;
     }
 
     /**
@@ -342,28 +342,28 @@ public final class PrimaryRole {
      * for all replicas. Tombstones up to there need not be kept for an unreachable replica, which gets the whole slot
      * when it returns.
      */
-    public long heldByAllThere() {
-        boolean settled = !pending.anyAt(Operation.Level.ALL);
+    public long replicatedToAllReachable() {
+        boolean allInSync = !pending.anyAt(Operation.Level.ALL);
         for (Follower follower : followers) {
-            settled &= follower.state() == Follower.State.IN_SYNC || !follower.reachable();
+            allInSync &= follower.state() == Follower.State.IN_SYNC || !follower.reachable();
         }
-        return settled ? committed : QuorumTracker.NOTHING;
+        return allInSync ? committed : QuorumTracker.NOTHING;
     }
 
     /** Records that a follower has everything up to this sequence. Learners never count (rules T4 and W2). */
-    void held(Follower follower, long sequence) {
+    void replicatedThrough(Follower follower, long sequence) {
         if (follower.isVoter() || !rules.isEnabled(Rule.T4)) {
             // Without rule T4, a learner counts instead of the last voter.
             tracker.raise(follower.isVoter() ? follower.index() : tracker.voters() - 1, sequence);
-            progress();
+            advanceCommit();
         }
     }
 
-    private void progress() {
-        long majority = rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.held(selfIndex);
+    private void advanceCommit() {
+        long majority = rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.matchSequence(selfIndex);
         committed = Math.max(committed, majority);
-        for (PendingWrites queue = pending; queue != null; queue = queue.others()) {
-            long through = held(queue.level());
+        for (PendingWrites queue = pending; queue != null; queue = queue.nextLevel()) {
+            long through = replicatedThrough(queue.level());
             for (PendingWrite next = queue.poll(through);
                     next != null;
                     next = queue.poll(through)) {
@@ -385,7 +385,7 @@ public final class PrimaryRole {
     private List<String> holders(long sequence) {
         List<String> holders = new ArrayList<>();
         for (int i = 0; i < tracker.voters(); i++) {
-            if (tracker.held(i) >= sequence) {
+            if (tracker.matchSequence(i) >= sequence) {
                 holders.add(assignment.voters().get(i).node());
             }
         }
@@ -398,17 +398,17 @@ public final class PrimaryRole {
      */
     public boolean expire(long now) {
         if (!idle()) {
-            pending.removeIf(write -> answerIfExpired(write, now));
+            pending.removeIf(write -> replyIfTimedOut(write, now));
         }
-        listedBusy = !idle();
-        return !listedBusy;
+        inBusyList = !idle();
+        return !inBusyList;
     }
 
-    private boolean answerIfExpired(PendingWrite write, long now) {
+    private boolean replyIfTimedOut(PendingWrite write, long now) {
         if (write.operation().deadline() > now) {
             return false;
         }
-        unknown(
+        failAsUnknown(
                 write,
                 ErrorCode.TIMEOUT,
                 "not acknowledged in time by enough replicas; it may still take effect."
@@ -416,7 +416,7 @@ public final class PrimaryRole {
         return true;
     }
 
-    private void unknown(PendingWrite write, ErrorCode code, String text) {
+    private void failAsUnknown(PendingWrite write, ErrorCode code, String text) {
         answers.release(write.success());
         int need = write.operation().level() == Operation.Level.ALL ? tracker.voters() : majority();
         answers.answer(
@@ -429,57 +429,57 @@ public final class PrimaryRole {
 
     /** Ends the term on this node. Pending writes fail with UNKNOWN (rule E5). */
     public void stepDown() {
-        endPending();
+        failPending();
         roles.end(this);
     }
 
-    private void endPending() {
+    private void failPending() {
         String text =
                 "this node is no longer the primary of the key; the write may have taken effect."
                         + " Read the key, or repeat the request with the same --request-id";
-        pending.removeAll().forEach(write -> unknown(write, ErrorCode.TERM_ENDED, text));
+        pending.removeAll().forEach(write -> failAsUnknown(write, ErrorCode.TERM_ENDED, text));
     }
 
     /** Returns false if so many followers have a backlog above the limit that the others are no majority. */
     public boolean followersKeepUp(long backlogBytesMax) {
         int slow = 0;
-        int quick = 1;
+        int fast = 1;
         for (Follower follower : followers) {
             if (follower.isVoter() && follower.receivesRecords()) {
                 boolean isSlow = follower.peer().inFlightBytes() > backlogBytesMax;
                 slow += isSlow ? 1 : 0;
-                quick += isSlow ? 0 : 1;
+                fast += isSlow ? 0 : 1;
             }
         }
-        return slow == 0 || quick >= majority();
+        return slow == 0 || fast >= majority();
     }
 
     /** Records that a read, or a reply that reports no change, waits for its read confirmation. */
-    public void readBegun() {
-        openReads++;
+    public void readStarted() {
+        pendingReads++;
     }
 
-    public void readEnded() {
-        openReads--;
+    public void readFinished() {
+        pendingReads--;
     }
 
     /** Loads the first and last fields of this object into the CPU cache. The result is meaningless. */
-    public long touch() {
+    public long prefetch() {
         return slotNumber + lastSequence + (serves ? 1 : 0) + followers.size();
     }
 
     /** Prefetches the other objects that a write needs. */
-    public long touchForWrite() {
-        long read = slot.touch() + touchForAnswer();
+    public long prefetchForWrite() {
+        long read = slot.touch() + prefetchForReply();
         for (int i = 0; i < followers.size(); i++) {
-            read += followers.get(i).heldSequence() + followers.get(i).state().ordinal();
+            read += followers.get(i).matchSequence() + followers.get(i).state().ordinal();
         }
         return read;
     }
 
     /** Prefetches the objects that the reply to a write needs. */
-    public long touchForAnswer() {
-        return committed + tracker.held(selfIndex) + (pending.isEmpty() ? 0 : 1);
+    public long prefetchForReply() {
+        return committed + tracker.matchSequence(selfIndex) + (pending.isEmpty() ? 0 : 1);
     }
 
     /** Whether no write waits for its replicas. */
@@ -488,7 +488,7 @@ public final class PrimaryRole {
     }
 
     /** Whether no request is in flight, so that the term can end without any effect on clients. */
-    public boolean atRest() {
-        return idle() && openReads == 0;
+    public boolean isDrained() {
+        return idle() && pendingReads == 0;
     }
 }

@@ -26,26 +26,26 @@ public final class Promises {
     /** Adds a promise. It replaces an earlier one of the same replica. */
     public void add(Disk voter, SlotReport report) {
         Promise promise = new Promise(voter, report);
-        int place = placeOf(voter);
-        if (place < 0) {
+        int index = indexOf(voter);
+        if (index < 0) {
             promises.add(promise);
         } else {
-            promises.set(place, promise);
+            promises.set(index, promise);
         }
     }
 
     /** Returns the replica's report; null before its promise. */
     public @Nullable SlotReport of(Disk voter) {
-        int place = placeOf(voter);
-        return place < 0 ? null : promises.get(place).report;
+        int index = indexOf(voter);
+        return index < 0 ? null : promises.get(index).report;
     }
 
     public boolean has(Disk voter) {
-        return placeOf(voter) >= 0;
+        return indexOf(voter) >= 0;
     }
 
-    public boolean hasMajorityOf(List<Disk> list) {
-        return promises.size() >= Majority.of(list.size()) && Majority.of(list, this::has);
+    public boolean hasMajorityOf(List<Disk> replicaSet) {
+        return promises.size() >= Majority.of(replicaSet.size()) && Majority.of(replicaSet, this::has);
     }
 
     public long newestSyncedTerm() {
@@ -57,9 +57,9 @@ public final class Promises {
     }
 
     public void remove(Disk voter) {
-        int place = placeOf(voter);
-        if (place >= 0) {
-            promises.remove(place);
+        int index = indexOf(voter);
+        if (index >= 0) {
+            promises.remove(index);
         }
     }
 
@@ -67,7 +67,7 @@ public final class Promises {
         promises.clear();
     }
 
-    private int placeOf(Disk voter) {
+    private int indexOf(Disk voter) {
         for (int i = 0; i < promises.size(); i++) {
             if (promises.get(i).voter.equals(voter)) {
                 return i;

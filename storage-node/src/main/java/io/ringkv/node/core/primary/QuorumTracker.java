@@ -14,24 +14,24 @@ final class QuorumTracker {
 
     private static final String[] OF_THREE = {"0/3", "1/3", "2/3", "3/3"};
 
-    private final long[] held;
+    private final long[] matchSequence;
 
     QuorumTracker(int voters) {
-        held = new long[voters];
-        Arrays.fill(held, NOTHING);
+        matchSequence = new long[voters];
+        Arrays.fill(matchSequence, NOTHING);
     }
 
     /** Notes that the voter has everything up to this sequence. */
     void raise(int voter, long sequence) {
-        held[voter] = Math.max(held[voter], sequence);
+        matchSequence[voter] = Math.max(matchSequence[voter], sequence);
     }
 
     /**
      * Returns the voter's sequence. It stays when the voter falls out of sync, because its acknowledgements remain
      * valid.
      */
-    long held(int voter) {
-        return held[voter];
+    long matchSequence(int voter) {
+        return matchSequence[voter];
     }
 
     /**
@@ -39,9 +39,9 @@ final class QuorumTracker {
      * small.
      */
     long majority() {
-        int needed = Majority.of(held.length);
+        int needed = Majority.of(matchSequence.length);
         long highest = NOTHING;
-        for (long sequence : held) {
+        for (long sequence : matchSequence) {
             if (sequence > highest && count(sequence) >= needed) {
                 highest = sequence;
             }
@@ -52,7 +52,7 @@ final class QuorumTracker {
     /** Returns the highest sequence that every voter has. */
     long all() {
         long lowest = Long.MAX_VALUE;
-        for (long sequence : held) {
+        for (long sequence : matchSequence) {
             lowest = Math.min(lowest, sequence);
         }
         return lowest;
@@ -61,7 +61,7 @@ final class QuorumTracker {
     /** Returns the number of voters that have this sequence. */
     int count(long sequence) {
         int count = 0;
-        for (long h : held) {
+        for (long h : matchSequence) {
             count += h >= sequence ? 1 : 0;
         }
         return count;
@@ -69,10 +69,10 @@ final class QuorumTracker {
 
     /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
     String acks(long sequence) {
-        return held.length == 3 ? OF_THREE[count(sequence)] : count(sequence) + "/" + held.length;
+        return matchSequence.length == 3 ? OF_THREE[count(sequence)] : count(sequence) + "/" + matchSequence.length;
     }
 
     int voters() {
-        return held.length;
+        return matchSequence.length;
     }
 }

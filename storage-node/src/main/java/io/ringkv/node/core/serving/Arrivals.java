@@ -56,14 +56,14 @@ final class Arrivals {
         for (int i = 0; i < gathered.size(); i++) {
             Operation operation = gathered.get(i);
             PrimaryRole role = roles.of(operation.slot());
-            read += role == null ? 0 : role.touch() + rows.touchPlace(operation.key());
+            read += role == null ? 0 : role.prefetch() + rows.touchPlace(operation.key());
         }
         for (int i = 0; i < gathered.size(); i++) {
             Operation operation = gathered.get(i);
             PrimaryRole role = roles.of(operation.slot());
             if (role != null) {
                 read += rows.touchRow(operation.key());
-                read += operation.isWrite() ? role.touchForWrite() : 0;
+                read += operation.isWrite() ? role.prefetchForWrite() : 0;
             }
         }
         sum += read;

@@ -327,7 +327,7 @@ public final class DataRequests implements StatsSource {
 
     private void executeOnceRecovered(long now, Operation operation, PrimaryRole role) {
         boolean waits = writesWait && (operation.isWrite() || held.isBehindAnother(operation));
-        if (role.serves() && !role.holding() && !waits && !writes.isTaken(role)) {
+        if (role.serves() && !role.holdsRequests() && !waits && !writes.isTaken(role)) {
             execute(now, operation, role);
         } else {
             held.add(now, operation);
@@ -418,8 +418,8 @@ public final class DataRequests implements StatsSource {
     /** Starts serving these slots, including the writes in flight that they inherited from the previous term. */
     public void serve(long now, List<PrimaryRole> serving) {
         for (PrimaryRole role : serving) {
-            if (role.underWaySince() != Long.MAX_VALUE) {
-                held.waited(now - role.underWaySince());
+            if (role.oldestInheritedWriteAt() != Long.MAX_VALUE) {
+                held.waited(now - role.oldestInheritedWriteAt());
             }
         }
         retryWaiting(now);

@@ -85,7 +85,7 @@ final class EvictionCandidates {
     }
 
     private boolean isServed(PrimaryRole role) {
-        return role.active() && !role.giving() && !role.isOver() && !writes.isTaken(role);
+        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isTaken(role);
     }
 
     private int read(long now, long nowMs, PrimaryRole role) {

@@ -95,7 +95,7 @@ public final class Expiries implements StatsSource {
             PrimaryRole role = due.iterator().next();
             waits = !role.followersKeepUp(backlogBytesMax);
             boolean serves =
-                    role.active() && !role.giving() && !role.isOver() && !writes.isTaken(role);
+                    role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isTaken(role);
             left -= serves ? read(clock.millis(now), role, left) : 0;
             if (!serves && readThrough != null) {
                 // The scan is incomplete, so make the slot's next primary role scan it from the

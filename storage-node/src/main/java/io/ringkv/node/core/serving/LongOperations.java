@@ -105,7 +105,7 @@ final class LongOperations {
             if (attempt != null) {
                 attempt.end();
                 attempt = null;
-                role.readEnded();
+                role.readFinished();
             }
         }
     }
@@ -188,7 +188,7 @@ final class LongOperations {
                 each.attempt = attempt;
                 // Counts as a pending read, which delays a handoff of the slot unless that is
                 // urgent.
-                each.role.readBegun();
+                each.role.readStarted();
                 attempt.begin();
             }
         }

@@ -85,7 +85,7 @@ public final class Purges implements StatsSource {
         int left = TOMBSTONES_IN_A_TICK;
         for (Iterator<PrimaryRole> all = begun.iterator(); left > 0 && all.hasNext(); ) {
             PrimaryRole role = all.next();
-            long held = rules.isEnabled(Rule.D1) ? role.heldByAll() : role.committed();
+            long held = rules.isEnabled(Rule.D1) ? role.replicatedToAll() : role.committed();
             int purged = purge(role, held);
             left -= Math.max(1, purged);
             if (purged < TOMBSTONES_IN_A_PURGE) {
@@ -94,10 +94,10 @@ public final class Purges implements StatsSource {
         }
         for (Iterator<PrimaryRole> urgent = soon.iterator(); left > 0 && urgent.hasNext(); ) {
             PrimaryRole role = urgent.next();
-            int purged = purge(role, Math.max(role.heldByAll(), role.heldByAllThere()));
+            int purged = purge(role, Math.max(role.replicatedToAll(), role.replicatedToAllReachable()));
             left -= Math.max(1, purged);
             if (purged > 0 && purged < TOMBSTONES_IN_A_PURGE
-                    || role.isOver()
+                    || role.hasEnded()
                     || !hasMany(role.slot().counts())) {
                 urgent.remove();
             }
@@ -110,7 +110,7 @@ public final class Purges implements StatsSource {
      */
     private int purge(PrimaryRole role, long held) {
         Version mark = new Version(role.term(), Math.max(0, held));
-        if (held < 0 || !role.active() || role.giving() || role.isOver() || writes.isTaken(role)) {
+        if (held < 0 || !role.active() || role.switchingTerm() || role.hasEnded() || writes.isTaken(role)) {
             return 0;
         }
         SlotMarks marks = role.slot().marks();

@@ -58,11 +58,11 @@ public final class ReadConfirmation {
         /** Moves the read to this node's next term if that term inherits the state that the reply shows. */
         void followTerm() {
             PrimaryRole next = role.current();
-            boolean stands = !continued || role.continues();
-            if (stands && next != null && next != role && next.continues()) {
+            boolean stands = !continued || role.inheritsWrites();
+            if (stands && next != null && next != role && next.inheritsWrites()) {
                 wasOvertaken = overtaken();
-                role.readEnded();
-                next.readBegun();
+                role.readFinished();
+                next.readStarted();
                 role = next;
                 sequence = 0;
                 lastWrite = 0;
@@ -72,7 +72,7 @@ public final class ReadConfirmation {
 
         /** Whether the read's term has ended without a successor that inherits its state. */
         boolean termIsOver() {
-            return role.isOver() || continued && !role.continues();
+            return role.hasEnded() || continued && !role.inheritsWrites();
         }
     }
 
@@ -122,7 +122,7 @@ public final class ReadConfirmation {
         } else {
             Read read = new Read(operation, role, sequence, reply);
             gathering.add(read);
-            role.readBegun();
+            role.readStarted();
             heldBytes += read.bytes;
         }
     }
@@ -130,7 +130,7 @@ public final class ReadConfirmation {
     /** Returns why this consistency level cannot be reached now, as far as this node knows; null if it can. */
     @Nullable
     String unreachable(long now, Operation.Level level, PrimaryRole role) {
-        int up = role.inOwnList() ? 1 : 0;
+        int up = role.inOwnReplicaSet() ? 1 : 0;
         for (Follower follower : role.followers()) {
             Peer peer = follower.peer();
             // Level one waits for no replica, so these peers must have confirmed the term recently
@@ -276,7 +276,7 @@ public final class ReadConfirmation {
     private boolean releaseIf(Read read, boolean ended) {
         if (ended) {
             heldBytes -= read.bytes;
-            read.role.readEnded();
+            read.role.readFinished();
         }
         return ended;
     }
@@ -304,7 +304,7 @@ public final class ReadConfirmation {
     }
 
     private boolean confirmed(long round, PrimaryRole role, boolean leased) {
-        int confirmed = role.inOwnList() ? 1 : 0;
+        int confirmed = role.inOwnReplicaSet() ? 1 : 0;
         for (Follower follower : role.followers()) {
             boolean counts = follower.isVoter()
                     && follower.peer().dataId().equals(follower.voter().dataId());

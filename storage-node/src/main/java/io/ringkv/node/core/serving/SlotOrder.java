@@ -31,7 +31,7 @@ final class SlotOrder {
 
     private record OwnWrite(PrimaryRole role, long sequence) {
         void stored() {
-            role.storedHere(sequence);
+            role.storedLocally(sequence);
         }
     }
 
@@ -44,7 +44,7 @@ final class SlotOrder {
 
         @Override
         public long prefetch() {
-            return follower.heldSequence() + follower.role().touchForAnswer();
+            return follower.matchSequence() + follower.role().prefetchForReply();
         }
     }
 

@@ -298,7 +298,7 @@ public final class Writes {
         long sequence = first.version().term() == role.term() ? first.version().sequence() : 0;
         Reply answer = requestIds.answer(operation, first, previous);
         if (operation.level() == Operation.Level.ALL) {
-            role.addRepeated(new PendingWrite(operation, first.version(), sequence, answer));
+            role.addRetried(new PendingWrite(operation, first.version(), sequence, answer));
         } else {
             reads.add(operation, role, sequence, answer);
         }

@@ -40,15 +40,15 @@ final class RowVerdicts {
      * enough.
      */
     void differs(Follower follower) {
-        if (follower.differs() && follower.state() != Follower.State.IN_SYNC) {
+        if (follower.diverged() && follower.state() != Follower.State.IN_SYNC) {
             return;
         }
         journal.event("slot " + follower.role().slot().number() + " on "
                 + follower.voter().node()
                 + " differs from the rows on this node's disk; a slot transfer replaces it");
-        follower.differ();
+        follower.markDiverged();
         differing++;
-        catchUp.lookSoon();
+        catchUp.recheckSoon();
     }
 
     /** Handles wrong rows on this node's own disk. They must not be transferred to other replicas. */

@@ -70,7 +70,7 @@ final class SlotCheck {
         boolean isFirst = outcomes.isEmpty();
         for (Follower follower : current.followers()) {
             Outcome known = outcomes.get(follower.voter());
-            if (known == Outcome.DIFFERS && !follower.differs()) {
+            if (known == Outcome.DIFFERS && !follower.diverged()) {
                 outcomes.put(follower.voter(), Outcome.REPAIRED);
             } else if (known == null && isInSync(follower)) {
                 asked.add(follower);

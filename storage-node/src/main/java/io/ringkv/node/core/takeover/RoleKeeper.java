@@ -108,8 +108,8 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
             ended += isOver ? 1 : 0;
         }
         if (ended > 0) {
-            roles.removeIf(PrimaryRole::isOver);
-            followersOutOfSync.forgetEnded();
+            roles.removeIf(PrimaryRole::hasEnded);
+            followersOutOfSync.removeEnded();
         }
         if (begun + ended > 0) {
             journal.event("epoch " + view.epoch() + ": primary of " + roles.size() + " slots, "
@@ -127,7 +127,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         Disk self = config.disk();
         PrimaryRole role =
                 new PrimaryRole(table, slot, assignment, self, answers, config.rules(), listBusy);
-        InvariantViolation.require(role.inOwnList(), "a primary is a voter of its own replica set");
+        InvariantViolation.require(role.inOwnReplicaSet(), "a primary is a voter of its own replica set");
         List<Follower> voters = new ArrayList<>();
         for (int i = 0; i < assignment.voters().size(); i++) {
             Disk voter = assignment.voters().get(i);
@@ -137,7 +137,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         }
         setFollowers(role, voters);
         if (before != null) {
-            role.continueFrom(before);
+            role.inheritWritesFrom(before);
         }
         table.begin(role);
         roles.add(role);
@@ -170,7 +170,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
 
     @Override
     public void opened(long now, Peer peer) {
-        catchUp.lookSoon();
+        catchUp.recheckSoon();
     }
 
     @Override
@@ -178,7 +178,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         for (PrimaryRole role : roles) {
             for (Follower follower : role.followers()) {
                 if (follower.peer() == peer) {
-                    follower.out(now);
+                    follower.outOfSync(now);
                 }
             }
         }
@@ -196,8 +196,8 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
             return;
         }
         for (Follower follower : role.followers()) {
-            if (follower.peer() == peer && follower.refusedAt(streamPosition)) {
-                if (follower.refusesAllAgain(streamPosition)) {
+            if (follower.peer() == peer && follower.isRefusalRelevant(streamPosition)) {
+                if (follower.keepsRefusingSync(streamPosition)) {
                     // This node's own rows may be corrupt, so that its transfers are wrong. A check
                     // will read them.
                     asked.ask(slot);

@@ -176,7 +176,7 @@ final class SlotFetch {
         }
 
         private boolean isOver() {
-            return role.isOver() || role.phase() != PrimaryRole.Phase.FETCHING;
+            return role.hasEnded() || role.phase() != PrimaryRole.Phase.FETCHING;
         }
 
         private void finish(boolean current, Consumer<PrimaryRole> outcome) {

@@ -141,7 +141,7 @@ public final class TakeOver implements StatsSource {
     public void lookAgain() {
         changed = true;
         for (PrimaryRole role : recovering) {
-            if (role.phase() == PrimaryRole.Phase.PROMISES && !role.isOver()) {
+            if (role.phase() == PrimaryRole.Phase.PROMISES && !role.hasEnded()) {
                 promiseHere(role);
             }
         }
@@ -201,7 +201,7 @@ public final class TakeOver implements StatsSource {
         boolean isHere = recoveredState.source().equals(self);
         Disk contradicts = recoveredState.contradicts();
         if (contradicts != null || !isHere) {
-            role.endContinuedWrites();
+            role.failInheritedWrites();
         }
         if (contradicts != null) {
             role.phase(PrimaryRole.Phase.FETCHING);
@@ -234,8 +234,8 @@ public final class TakeOver implements StatsSource {
     }
 
     private void storedHere(PrimaryRole role) {
-        if (!role.isOver()) {
-            role.storedHere(0);
+        if (!role.hasEnded()) {
+            role.storedLocally(0);
             changed = true;
         }
     }
@@ -295,7 +295,7 @@ public final class TakeOver implements StatsSource {
      * ended, so that no recovery is left to do.
      */
     private boolean activateIfSynced(PrimaryRole role) {
-        if (role.isOver()) {
+        if (role.hasEnded()) {
             return true;
         }
         boolean synced = role.phase() == PrimaryRole.Phase.SYNCING

@@ -22,7 +22,7 @@ class QuorumTrackerTest {
         QuorumTracker tracker = new QuorumTracker(2);
         tracker.raise(0, 9);
         tracker.raise(0, 4);
-        assertThat(tracker.held(0)).isEqualTo(9);
+        assertThat(tracker.matchSequence(0)).isEqualTo(9);
         assertThat(tracker.count(9)).isEqualTo(1);
         assertThat(tracker.count(0)).isEqualTo(1);
     }

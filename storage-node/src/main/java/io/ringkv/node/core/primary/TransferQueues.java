@@ -13,28 +13,28 @@ import java.util.Map;
  * The slot transfers that wait to be sent, queued by peer. Each peer's acknowledgements provide flow control. Transfers
  * to voters come first; {@link MoveThrottle} throttles those to learners.
  */
-final class Copies {
+final class TransferQueues {
     private static final class Queue {
-        final Deque<SlotCopy> ofVoters = new ArrayDeque<>();
-        final Deque<SlotCopy> ofLearners = new ArrayDeque<>();
+        final Deque<SlotTransfer> toVoters = new ArrayDeque<>();
+        final Deque<SlotTransfer> toLearners = new ArrayDeque<>();
     }
 
     /** Even a small chunk causes work, and the receiver also serves clients. */
-    private static final int PIECES_IN_FLIGHT = 4;
+    private static final int CHUNKS_IN_FLIGHT = 4;
 
     /** The budget of one event loop turn: other requests wait while keys are read. */
-    private static final int KEYS_IN_A_TURN = 4_000;
+    private static final int KEYS_PER_TURN = 4_000;
 
     private final NodeBounds bounds;
-    private final MoveThrottle pace;
+    private final MoveThrottle throttle;
     private final Map<Peer, Queue> queues = new LinkedHashMap<>();
-    private int keysLeft = KEYS_IN_A_TURN;
+    private int keysLeft = KEYS_PER_TURN;
     private long finished;
     private long bytes;
 
-    Copies(NodeBounds bounds, MoveThrottle pace) {
+    TransferQueues(NodeBounds bounds, MoveThrottle throttle) {
         this.bounds = bounds;
-        this.pace = pace;
+        this.throttle = throttle;
     }
 
     /** Returns the number of completely sent transfers. */
@@ -47,55 +47,55 @@ final class Copies {
         return bytes;
     }
 
-    void add(SlotCopy copy) {
-        Follower follower = copy.follower();
+    void add(SlotTransfer transfer) {
+        Follower follower = transfer.follower();
         Queue queue = queues.computeIfAbsent(follower.peer(), peer -> new Queue());
-        (follower.isVoter() ? queue.ofVoters : queue.ofLearners).add(copy);
+        (follower.isVoter() ? queue.toVoters : queue.toLearners).add(transfer);
     }
 
     /** Whether a chunk is partly read. */
-    boolean unfinished() {
+    boolean hasPendingWork() {
         return keysLeft == 0;
     }
 
     /** Sends as much as the limits of the peers and of this turn allow. */
     void endTurn(long now) {
-        keysLeft = KEYS_IN_A_TURN;
+        keysLeft = KEYS_PER_TURN;
         queues.forEach((peer, queue) -> {
-            boolean more = send(now, peer, queue.ofVoters, false);
+            boolean more = send(now, peer, queue.toVoters, false);
             if (!more) {
-                send(now, peer, queue.ofLearners, true);
+                send(now, peer, queue.toLearners, true);
             }
         });
     }
 
     private boolean isFull(Peer peer) {
-        return peer.transferChunks() >= PIECES_IN_FLIGHT
+        return peer.transferChunks() >= CHUNKS_IN_FLIGHT
                 || peer.transferBytes() >= bounds.transferInFlightBytes();
     }
 
     /** Reads within this turn's budget. Returns whether the transfer's next chunk is ready to send. */
-    private boolean isRead(SlotCopy copy) {
-        keysLeft -= copy.read(keysLeft);
-        return copy.isRead();
+    private boolean readNextChunk(SlotTransfer transfer) {
+        keysLeft -= transfer.read(keysLeft);
+        return transfer.isChunkReady();
     }
 
     /** Sends the transfers of one queue. Returns true if some are left that have to wait. */
-    private boolean send(long now, Peer peer, Deque<SlotCopy> waiting, boolean paced) {
+    private boolean send(long now, Peer peer, Deque<SlotTransfer> waiting, boolean throttled) {
         while (!waiting.isEmpty()) {
-            SlotCopy copy = waiting.element();
-            if (copy.isOver()) {
-                copy.end();
+            SlotTransfer transfer = waiting.element();
+            if (transfer.isObsolete()) {
+                transfer.discardChunk();
                 waiting.remove();
-            } else if (isFull(peer) || paced && !pace.allows(now) || !isRead(copy)) {
+            } else if (isFull(peer) || throttled && !throttle.allows(now) || !readNextChunk(transfer)) {
                 return true;
             } else {
-                int sent = copy.sendNext();
+                int sent = transfer.sendNext();
                 bytes += sent;
-                if (paced) {
-                    pace.sent(sent, copy.isSent());
+                if (throttled) {
+                    throttle.sent(sent, transfer.isSent());
                 }
-                if (copy.isSent()) {
+                if (transfer.isSent()) {
                     waiting.remove();
                     finished++;
                 }

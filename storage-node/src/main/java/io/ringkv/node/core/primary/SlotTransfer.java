@@ -21,26 +21,26 @@ import java.util.Objects;
  * One transfer of a slot from its primary to one follower, sent in chunks on the replication stream. New records of the
  * slot follow on the same stream, so the follower is in sync once it has applied the last chunk.
  */
-final class SlotCopy {
+final class SlotTransfer {
     private final Follower follower;
     private final TransferReader reader;
     private final long syncedTerm;
-    private final @Nullable SyncedRange has;
+    private final @Nullable SyncedRange synced;
     private byte @Nullable [] after;
-    private @Nullable ChunkReader reading;
-    private boolean isKept;
-    private boolean begun;
+    private @Nullable ChunkReader chunkReader;
+    private boolean isStaged;
+    private boolean started;
     private boolean sent;
 
     /**
      * @param syncedTerm the last term in which the follower was in sync
-     * @param has the range that the follower already has; null to send everything
+     * @param synced the range that the follower already has; null to send everything
      */
-    SlotCopy(Follower follower, long syncedTerm, TransferReader reader, @Nullable SyncedRange has) {
+    SlotTransfer(Follower follower, long syncedTerm, TransferReader reader, @Nullable SyncedRange synced) {
         this.syncedTerm = syncedTerm;
         this.follower = follower;
         this.reader = reader;
-        this.has = has;
+        this.synced = synced;
     }
 
     Follower follower() {
@@ -51,11 +51,11 @@ final class SlotCopy {
      * Whether the transfer is useless now. The role may have ended, the connection may be broken, the follower may have
      * refused a chunk and need a new transfer, or it may need the whole slot.
      */
-    boolean isOver() {
-        boolean tooLittle = follower.differs() && has != null;
-        boolean waiting = !begun && follower.state() == Follower.State.ASKED;
-        boolean sending = follower.state() == Follower.State.COPYING && follower.copy() == this;
-        return follower.role().isOver() || tooLittle || !(waiting || sending);
+    boolean isObsolete() {
+        boolean needsWholeSlot = follower.diverged() && synced != null;
+        boolean waiting = !started && follower.state() == Follower.State.ASKED;
+        boolean sending = follower.state() == Follower.State.COPYING && follower.transfer() == this;
+        return follower.role().hasEnded() || needsWholeSlot || !(waiting || sending);
     }
 
     /** Whether the last chunk was sent. */
@@ -65,35 +65,35 @@ final class SlotCopy {
 
     /** Reads up to {@code keysMax} keys of the next chunk. Returns the number read. */
     int read(int keysMax) {
-        ChunkReader open = reading;
-        if (open == null) {
-            open = begin();
-            reading = open;
+        ChunkReader current = chunkReader;
+        if (current == null) {
+            current = begin();
+            chunkReader = current;
         }
-        return open.read(keysMax);
+        return current.read(keysMax);
     }
 
     private ChunkReader begin() {
         Slot slot = follower.role().slot();
         if (after == null) {
-            isKept = !mayBeHalf();
+            isStaged = !mayApplyPartially();
         }
-        if (!isKept) {
-            return reader.begin(slot, after, has);
+        if (!isStaged) {
+            return reader.begin(slot, after, synced);
         }
-        SyncedRange tail = has == null || has.through() == null ? has : null;
+        SyncedRange tail = synced == null || synced.through() == null ? synced : null;
         return after == null ? reader.beginWhole(slot, tail) : reader.begin(slot, after, tail);
     }
 
-    boolean isRead() {
-        return reading != null && reading.done();
+    boolean isChunkReady() {
+        return chunkReader != null && chunkReader.done();
     }
 
     /** Closes the reader of the current chunk. */
-    void end() {
-        if (reading != null) {
-            reading.close();
-            reading = null;
+    void discardChunk() {
+        if (chunkReader != null) {
+            chunkReader.close();
+            chunkReader = null;
         }
     }
 
@@ -101,23 +101,23 @@ final class SlotCopy {
     int sendNext() {
         PrimaryRole role = follower.role();
         Peer peer = follower.peer();
-        TransferChunk chunk = Objects.requireNonNull(reading).chunk();
-        end();
+        TransferChunk chunk = Objects.requireNonNull(chunkReader).chunk();
+        discardChunk();
         if (chunk.first()) {
             peer.flush();
-            follower.copyingFrom(peer.nextPosition(), this);
-            begun = true;
+            follower.startTransferAt(peer.nextPosition(), this);
+            started = true;
         }
         byte[] block = chunk.encode();
         Request.Builder request = Request.builder(Verb.SYNC_SLOT)
                 .option(Option.SLOT, role.slot().number())
                 .option(Option.TERM, role.term())
                 .value(block);
-        if (isKept && !(chunk.first() && chunk.last())) {
+        if (isStaged && !(chunk.first() && chunk.last())) {
             request.option(Option.MODE, StagedTransfers.MODE);
         }
         peer.streamMessage(
-                request, block.length, new Piece(this, role.lastSequence(), chunk.through()));
+                request, block.length, new SentChunk(this, role.lastSequence(), chunk.through()));
         if (chunk.last()) {
             follower.inSyncFrom(peer.nextPosition() - 1);
             sent = true;
@@ -131,7 +131,7 @@ final class SlotCopy {
      * operation (rule G3). No term recovery may choose that state: a majority of the other voters must have this term
      * on their disks, and the follower must not.
      */
-    private boolean mayBeHalf() {
+    private boolean mayApplyPartially() {
         PrimaryRole role = follower.role();
         if (!follower.isVoter() || !role.rules().isEnabled(Rule.G3)) {
             return true;
@@ -148,8 +148,8 @@ final class SlotCopy {
      * there.
      */
     private void acknowledged(byte[] through, long sequence) {
-        if (!isOver() && (has == null || !has.continuesAfter(through))) {
-            follower.copied(new SyncedRange(through, new Version(follower.role().term(), sequence)));
+        if (!isObsolete() && (synced == null || !synced.continuesAfter(through))) {
+            follower.syncedRange(new SyncedRange(through, new Version(follower.role().term(), sequence)));
         }
     }
 
@@ -157,14 +157,14 @@ final class SlotCopy {
      * One chunk on the stream. Only the last chunk has no end key, and only its acknowledgement makes the follower
      * count for quorums.
      */
-    private record Piece(SlotCopy copy, long sequence, byte @Nullable [] through)
+    private record SentChunk(SlotTransfer transfer, long sequence, byte @Nullable [] through)
             implements Peer.StreamEntry {
         @Override
         public void acknowledged(long streamPosition) {
             if (through == null) {
-                copy.follower.acknowledged(streamPosition, sequence);
+                transfer.follower.acknowledged(streamPosition, sequence);
             } else {
-                copy.acknowledged(through, sequence);
+                transfer.acknowledged(through, sequence);
             }
         }
 
