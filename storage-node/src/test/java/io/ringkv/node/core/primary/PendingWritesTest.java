@@ -26,7 +26,7 @@ class PendingWritesTest {
     }
 
     @Test
-    void repeated_writes_take_their_places_among_newer_ones() {
+    void retried_writes_are_sorted_in_among_newer_ones() {
         add(Level.ALL, 3, 5, 1, 4, 5, 6);
 
         assertThat(pending.removeAll())
@@ -36,7 +36,7 @@ class PendingWritesTest {
     }
 
     @Test
-    void a_write_that_waits_for_all_holds_up_none_that_waits_for_a_majority() {
+    void a_write_at_level_all_does_not_block_writes_at_quorum() {
         add(Level.ALL, 1);
         add(Level.QUORUM, 2, 3);
 

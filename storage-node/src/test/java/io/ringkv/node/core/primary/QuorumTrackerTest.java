@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class QuorumTrackerTest {
     @Test
-    void nothing_is_held_before_a_majority_holds_the_term() {
+    void nothing_is_committed_before_a_majority_is_in_the_term() {
         QuorumTracker tracker = new QuorumTracker(3);
         tracker.raise(0, 5);
         assertThat(tracker.majority()).isEqualTo(QuorumTracker.NOTHING);
@@ -18,7 +18,7 @@ class QuorumTrackerTest {
     }
 
     @Test
-    void what_a_voter_holds_never_falls() {
+    void the_match_sequence_of_a_voter_never_decreases() {
         QuorumTracker tracker = new QuorumTracker(2);
         tracker.raise(0, 9);
         tracker.raise(0, 4);
