@@ -32,7 +32,7 @@ class DoubtfulSlotsTest {
     private final ScriptedNode node = new ScriptedNode(StoreHealth.DOUBTFUL);
 
     /** Returns the view with the slot's term forced, so that suspect stores count. */
-    private static View accepting(View view, MemberState stateOfN3) {
+    private static View forced(View view, MemberState stateOfN3) {
         Assignment accepted = view.assignment(SLOT).withForced(true);
         List<View.Share> shares = List.of(new View.Share(accepted, SlotSet.parse("" + SLOT)));
         List<Member> members = List.of(
@@ -42,16 +42,16 @@ class DoubtfulSlotsTest {
         return new View("c", "", view.epoch(), 3, 100, members, shares, EpochGaps.NONE);
     }
 
-    private static View accepting(View view) {
-        return accepting(view, MemberState.UP);
+    private static View forced(View view) {
+        return forced(view, MemberState.UP);
     }
 
-    private String saidOfTheStore() {
+    private String reportedStoreState() {
         node.seconds(0.6);
         return node.toCoordinator(Verb.HEARTBEAT).option(Option.STORE);
     }
 
-    private String saidToBeBehind() {
+    private String reportedLaggingSlots() {
         byte[] behind = node.toCoordinator(Verb.HEARTBEAT).value();
         return behind == null ? "-" : new String(behind, StandardCharsets.US_ASCII);
     }
@@ -61,54 +61,54 @@ class DoubtfulSlotsTest {
     }
 
     @Test
-    void a_node_that_has_no_view_yet_does_not_call_its_store_whole() {
+    void a_node_without_a_view_reports_its_store_as_suspect() {
         node.register(5);
-        assertThat(saidOfTheStore()).isEqualTo("doubtful");
+        assertThat(reportedStoreState()).isEqualTo("doubtful");
     }
 
     @Test
     void a_slot_counts_again_once_its_primary_has_brought_it_in_sync() {
         node.joined(view(5, 5, "n2", "n2"));
         assertThat(node.core.suspectSlotCount()).isEqualTo(1);
-        assertThat(saidOfTheStore()).isEqualTo("doubtful");
-        assertThat(saidToBeBehind()).isEqualTo(Integer.toString(SLOT));
+        assertThat(reportedStoreState()).isEqualTo("doubtful");
+        assertThat(reportedLaggingSlots()).isEqualTo(Integer.toString(SLOT));
         assertThat(node.requestFrom("n2", termBump(0, 5, 0, 0)).items()).isEmpty();
         assertThat(node.core.suspectSlotCount()).isZero();
-        assertThat(saidOfTheStore()).isEqualTo("whole");
-        assertThat(saidToBeBehind()).isEqualTo("-");
+        assertThat(reportedStoreState()).isEqualTo("whole");
+        assertThat(reportedLaggingSlots()).isEqualTo("-");
     }
 
     /** A confirmation only states that the term is current according to the view; it says nothing about rows. */
     @Test
-    void a_store_in_doubt_confirms_like_any_other() {
+    void a_suspect_store_confirms_reads_like_any_other() {
         node.joined(view(5, 5, "n2", "n2"));
         assertThat(node.core.suspectSlotCount()).isEqualTo(1);
         assertThat(confirms()).isTrue();
     }
 
     @Test
-    void a_slot_counts_in_a_term_that_accepts_the_doubt() {
-        node.joined(accepting(view(5, 5, "n2", "n2")));
+    void a_slot_counts_in_a_term_that_accepts_suspect_stores() {
+        node.joined(forced(view(5, 5, "n2", "n2")));
         assertThat(node.core.suspectSlotCount()).isZero();
         assertThat(confirms()).isTrue();
     }
 
     @Test
-    void a_slot_that_an_earlier_list_alone_names_is_doubted_and_hinders_no_confirmation() {
+    void a_slot_only_in_a_prior_replica_set_is_suspect_and_blocks_no_confirmation() {
         View view = view(5, 5, "n2", voters("n2", "n3"), List.of(list(4, "n1", "n2")));
         node.joined(view);
         assertThat(node.core.suspectSlotCount()).isEqualTo(1);
-        assertThat(saidOfTheStore()).isEqualTo("doubtful-before");
+        assertThat(reportedStoreState()).isEqualTo("doubtful-before");
         assertThat(confirms()).isTrue();
-        node.push(accepting(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2")))));
+        node.push(forced(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2")))));
         assertThat(node.core.suspectSlotCount()).isZero();
-        assertThat(saidOfTheStore()).isEqualTo("whole");
+        assertThat(reportedStoreState()).isEqualTo("whole");
     }
 
     @Test
-    void a_view_from_before_this_start_settles_nothing() {
+    void a_view_from_before_this_start_clears_no_suspicion() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
-        node.push(accepting(view(4, 4, "n2", "n2")));
+        node.push(forced(view(4, 4, "n2", "n2")));
         assertThat(node.core.suspectSlotCount()).isEqualTo(SlotSet.SLOTS);
         assertThat(confirms()).as("of an epoch that it may have seen before").isFalse();
         node.joined(view(5, 5, "n2", "n2"));
@@ -116,25 +116,25 @@ class DoubtfulSlotsTest {
     }
 
     @Test
-    void a_view_that_came_before_the_answer_to_the_registration_settles_it_then() {
+    void a_view_that_arrives_before_the_registration_reply_takes_effect_with_that_reply() {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
-        node.push(accepting(view(5, 5, "n1", "n1")));
+        node.push(forced(view(5, 5, "n1", "n1")));
         node.register(5);
         node.connectPeer("n2");
         node.connectPeer("n3");
         assertThat(node.core.suspectSlotCount()).isZero();
         node.seconds(0.2);
-        node.promiseFrom("n2", holds(4, 7));
-        node.promiseFrom("n3", holds(4, 7));
+        node.promiseFrom("n2", report(4, 7));
+        node.promiseFrom("n3", report(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 
-    private static SlotReport holds(long syncedTerm, long position) {
+    private static SlotReport report(long syncedTerm, long position) {
         return new SlotReport(SLOT, syncedTerm, position, false, false, 77);
     }
 
     @Test
-    void an_older_copy_of_a_disk_is_doubtful_from_the_moment_it_is_told() {
+    void an_older_copy_of_a_disk_is_suspect_as_soon_as_the_coordinator_says_so() {
         ScriptedNode copy = new ScriptedNode(StoreHealth.WHOLE);
         assertThat(copy.core.suspectSlotCount()).isZero();
         copy.registerAs("doubtful", 5);
@@ -152,28 +152,28 @@ class DoubtfulSlotsTest {
     }
 
     @Test
-    void where_doubtful_stores_count_a_new_primary_takes_the_best_of_all_that_are_up() {
-        node.joined(accepting(view(5, 5, "n1", "n1")));
-        node.promiseFrom("n2", holds(4, 7));
+    void in_a_forced_term_a_new_primary_recovers_from_the_best_of_all_live_voters() {
+        node.joined(forced(view(5, 5, "n1", "n1")));
+        node.promiseFrom("n2", report(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("n3 may have more").isEmpty();
-        node.promiseFrom("n3", holds(4, 9));
+        node.promiseFrom("n3", report(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
-    void where_doubtful_stores_count_those_of_earlier_lists_are_waited_for_as_well() {
-        node.joined(accepting(view(5, 5, "n1", voters("n1"), List.of(list(4, "n1", "n2", "n3")))));
-        node.promiseFrom("n2", holds(4, 7));
+    void in_a_forced_term_voters_of_prior_replica_sets_are_waited_for_too() {
+        node.joined(forced(view(5, 5, "n1", voters("n1"), List.of(list(4, "n1", "n2", "n3")))));
+        node.promiseFrom("n2", report(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("n3 may have more").isEmpty();
-        node.promiseFrom("n3", holds(4, 9));
+        node.promiseFrom("n3", report(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
-    void where_doubtful_stores_count_nobody_waits_for_a_node_that_is_down() {
-        node.joined(accepting(view(5, 5, "n1", "n1")));
-        node.promiseFrom("n2", holds(4, 7));
-        node.push(accepting(view(6, 5, "n1", "n1"), MemberState.DOWN));
+    void in_a_forced_term_a_down_node_is_not_waited_for() {
+        node.joined(forced(view(5, 5, "n1", "n1")));
+        node.promiseFrom("n2", report(4, 7));
+        node.push(forced(view(6, 5, "n1", "n1"), MemberState.DOWN));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class EarlyRequestsTest {
     private final EarlyRequests early = new EarlyRequests();
 
-    private static EarlyRequests.Question question(long connection, Verb verb, int bytes) {
+    private static EarlyRequests.Question earlyRequest(long connection, Verb verb, int bytes) {
         return new EarlyRequests.Question(
                 0,
                 new InboundPeer("n" + connection, connection, connection),
@@ -20,10 +20,10 @@ class EarlyRequestsTest {
     }
 
     @Test
-    void of_each_kind_and_connection_the_newest_waits() {
-        EarlyRequests.Question older = question(1, Verb.TAKE_OVER, 10);
-        EarlyRequests.Question newer = question(1, Verb.TAKE_OVER, 20);
-        EarlyRequests.Question other = question(2, Verb.TAKE_OVER, 10);
+    void only_the_newest_request_per_verb_and_connection_is_kept() {
+        EarlyRequests.Question older = earlyRequest(1, Verb.TAKE_OVER, 10);
+        EarlyRequests.Question newer = earlyRequest(1, Verb.TAKE_OVER, 20);
+        EarlyRequests.Question other = earlyRequest(2, Verb.TAKE_OVER, 10);
         assertThat(early.keep(older)).isEmpty();
         assertThat(early.keep(other)).isEmpty();
         assertThat(early.keep(newer)).containsExactly(older);
@@ -34,20 +34,20 @@ class EarlyRequestsTest {
     @Test
     void no_more_bytes_wait_than_the_bound_however_many_connections_there_are() {
         int kept = 0;
-        while (early.keep(question(kept, Verb.TAKE_OVER, 1_000_000)).isEmpty()) {
+        while (early.keep(earlyRequest(kept, Verb.TAKE_OVER, 1_000_000)).isEmpty()) {
             kept++;
         }
         assertThat(kept * 1_000_000L).isLessThan(EarlyRequests.BYTES_MAX);
         early.forget(0);
-        assertThat(early.keep(question(99, Verb.TAKE_OVER, 1_000_000))).isEmpty();
+        assertThat(early.keep(earlyRequest(99, Verb.TAKE_OVER, 1_000_000))).isEmpty();
         assertThat(early.takeAll()).hasSize(kept);
-        assertThat(early.keep(question(1, Verb.TAKE_OVER, 1_000_000))).isEmpty();
+        assertThat(early.keep(earlyRequest(1, Verb.TAKE_OVER, 1_000_000))).isEmpty();
     }
 
     @Test
-    void one_that_has_no_room_is_answered_and_so_is_the_one_it_stands_for() {
-        EarlyRequests.Question small = question(1, Verb.TAKE_OVER, 10);
-        EarlyRequests.Question large = question(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
+    void a_request_that_does_not_fit_is_returned_with_the_one_that_it_replaces() {
+        EarlyRequests.Question small = earlyRequest(1, Verb.TAKE_OVER, 10);
+        EarlyRequests.Question large = earlyRequest(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
         assertThat(early.keep(small)).isEmpty();
         assertThat(early.keep(large)).containsExactly(small, large);
         assertThat(early.takeAll()).isEmpty();
