@@ -259,7 +259,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.unfinished()
-                || parts.chunkRequests.unfinished()
+                || parts.chunkRequests.hasPendingWork()
                 || parts.transferInstaller.hasPendingWork()
                 || parts.catchUp.hasPendingWork();
     }

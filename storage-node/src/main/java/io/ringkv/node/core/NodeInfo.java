@@ -10,7 +10,7 @@ import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.replica.DoubtfulSlots;
+import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.DataRequests;
@@ -40,7 +40,7 @@ final class NodeInfo {
     private final Rows rows;
     private final ViewKeeper views;
     private final DataRequests data;
-    private final DoubtfulSlots suspectSlots;
+    private final SuspectSlots suspectSlots;
     private final SlotsBehind laggingSlots;
     private final NodeDisk disk;
     private final List<StatsSource> statsSources;
@@ -53,7 +53,7 @@ final class NodeInfo {
             Rows rows,
             ViewKeeper views,
             DataRequests data,
-            DoubtfulSlots suspectSlots,
+            SuspectSlots suspectSlots,
             NodeDisk disk,
             List<StatsSource> statsSources) {
         this.config = config;
@@ -181,7 +181,7 @@ final class NodeInfo {
                 lagging.isEmpty() ? new byte[0] : lagging.toString().getBytes(StandardCharsets.US_ASCII);
         return new CoordinatorLink.Health(
                 data.writes().count(),
-                suspectSlots.ofStore(),
+                suspectSlots.storeState(),
                 data.writes().refusals().full(),
                 laggingText);
     }

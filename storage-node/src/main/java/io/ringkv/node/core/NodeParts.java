@@ -28,11 +28,11 @@ import io.ringkv.node.core.move.SizeReport;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.replica.DoubtfulSlots;
+import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.replica.Fence;
 import io.ringkv.node.core.replica.GrantedLeases;
 import io.ringkv.node.core.replica.PeerRequests;
-import io.ringkv.node.core.replica.PieceRequests;
+import io.ringkv.node.core.replica.ChunkRequests;
 import io.ringkv.node.core.replica.ReplicaReports;
 import io.ringkv.node.core.replica.ReplicaStream;
 import io.ringkv.node.core.replica.RowDigests;
@@ -85,7 +85,7 @@ final class NodeParts {
     final PeerRequests peerRequests;
     final PeerReplies peerReplies;
     final ReplicaReports reports;
-    final PieceRequests chunkRequests;
+    final ChunkRequests chunkRequests;
     final DataRequests data;
     final ScriptKill scriptKill;
     final SessionFloors sessionFloors;
@@ -97,7 +97,7 @@ final class NodeParts {
     final MovedSlotCleanup movedSlotCleanup;
     final SizeReport sizeReport;
     final GracefulShutdown shutdown;
-    final DoubtfulSlots suspectSlots;
+    final SuspectSlots suspectSlots;
     final Repair repair;
     final NodeInfo info;
     final NodeStatus status;
@@ -165,7 +165,7 @@ final class NodeParts {
                 durableEffects,
                 catchUp,
                 this::activated);
-        leases.whenFree(termRecovery::lookAgain);
+        leases.whenExpired(termRecovery::lookAgain);
         roleKeeper.takeOverBy(termRecovery);
         Fence fence = new Fence(views, config.rules());
         stream = new ReplicaStream(
@@ -179,11 +179,11 @@ final class NodeParts {
                 capacity,
                 network,
                 config.rules());
-        suspectSlots = new DoubtfulSlots(config, slots, views, ports.disk(), ports.journal());
+        suspectSlots = new SuspectSlots(config, slots, views, ports.disk(), ports.journal());
         RowDigests rowDigests = new RowDigests(slots, rows, fence, views, network);
         reports = new ReplicaReports(
                 slots, fence, leases, views, rowDigests, durableEffects, capacity, network);
-        chunkRequests = new PieceRequests(slots, writer, catchUp.reader(), fence, network);
+        chunkRequests = new ChunkRequests(slots, writer, catchUp.reader(), fence, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
         handshakes = new Handshakes(
                 config,
@@ -299,7 +299,7 @@ final class NodeParts {
      * replicas that were replaced.
      */
     private void registered() {
-        suspectSlots.settle();
+        suspectSlots.clearForced();
         termRecovery.lookAgain();
         for (PrimaryRole role : roleKeeper.all()) {
             if (role.active()) {

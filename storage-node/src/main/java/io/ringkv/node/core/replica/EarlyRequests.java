@@ -20,54 +20,54 @@ final class EarlyRequests {
     static final long BYTES_MAX = NodeBounds.EARLY_REQUEST_BYTES;
 
     /** The estimated size of a request besides its block. */
-    private static final long QUESTION_BYTES = 256;
+    private static final long REQUEST_OVERHEAD_BYTES = 256;
 
     /** A request and its time of arrival. */
-    record Question(long at, InboundPeer from, long sequence, Request request) {
-        private Place place() {
-            return new Place(from.connection(), request.verb());
+    record EarlyRequest(long at, InboundPeer from, long sequence, Request request) {
+        private RequestKey key() {
+            return new RequestKey(from.connection(), request.verb());
         }
 
         private long bytes() {
             byte[] block = request.value();
-            return QUESTION_BYTES + (block == null ? 0 : block.length);
+            return REQUEST_OVERHEAD_BYTES + (block == null ? 0 : block.length);
         }
     }
 
-    private record Place(long connection, Verb verb) {}
+    private record RequestKey(long connection, Verb verb) {}
 
-    private final Map<Place, Question> waiting = new LinkedHashMap<>();
+    private final Map<RequestKey, EarlyRequest> waiting = new LinkedHashMap<>();
     private long bytes;
 
     /**
      * Defers a request. Returns the requests to reply to now: the one that it replaces, and the request itself if the
      * buffer is full.
      */
-    List<Question> keep(Question question) {
-        List<Question> due = new ArrayList<>(2);
-        Question before = takeReplaced(question);
+    List<EarlyRequest> defer(EarlyRequest early) {
+        List<EarlyRequest> due = new ArrayList<>(2);
+        EarlyRequest before = takeReplaced(early);
         if (before != null) {
             due.add(before);
         }
-        if (bytes + question.bytes() > BYTES_MAX) {
-            due.add(question);
+        if (bytes + early.bytes() > BYTES_MAX) {
+            due.add(early);
         } else {
-            bytes += question.bytes();
-            waiting.put(question.place(), question);
+            bytes += early.bytes();
+            waiting.put(early.key(), early);
         }
         return due;
     }
 
     /** Removes and returns the waiting request that this one replaces. */
     @Nullable
-    Question takeReplaced(Question question) {
-        Question before = waiting.remove(question.place());
+    EarlyRequest takeReplaced(EarlyRequest early) {
+        EarlyRequest before = waiting.remove(early.key());
         bytes -= before == null ? 0 : before.bytes();
         return before;
     }
 
-    List<Question> takeAll() {
-        List<Question> all = List.copyOf(waiting.values());
+    List<EarlyRequest> takeAll() {
+        List<EarlyRequest> all = List.copyOf(waiting.values());
         waiting.clear();
         bytes = 0;
         return all;
@@ -78,10 +78,10 @@ final class EarlyRequests {
     }
 
     void forget(long connection) {
-        waiting.values().removeIf(question -> {
-            boolean gone = question.from().connection() == connection;
-            bytes -= gone ? question.bytes() : 0;
-            return gone;
+        waiting.values().removeIf(early -> {
+            boolean closed = early.from().connection() == connection;
+            bytes -= closed ? early.bytes() : 0;
+            return closed;
         });
     }
 }

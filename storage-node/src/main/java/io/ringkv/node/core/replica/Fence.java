@@ -42,9 +42,9 @@ public final class Fence {
         if (from.superseded() || !views.accepting() || views.epoch() < epoch) {
             return false;
         }
-        Member asker = views.view().member(from.node());
-        return asker != null
-                && asker.incarnation() == from.incarnation()
-                && (asker.lostEpoch() <= epoch || !rules.isEnabled(Rule.Q1_LEFT));
+        Member sender = views.view().member(from.node());
+        return sender != null
+                && sender.incarnation() == from.incarnation()
+                && (sender.lostEpoch() <= epoch || !rules.isEnabled(Rule.Q1_LEFT));
     }
 }

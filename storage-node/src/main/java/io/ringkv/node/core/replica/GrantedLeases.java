@@ -29,7 +29,7 @@ public final class GrantedLeases implements ViewKeeper.Listener {
     private final long nanos;
     private final boolean enforced;
     private final Map<String, Lease> leases = new TreeMap<>();
-    private Runnable whenFree = () -> {};
+    private Runnable whenExpired = () -> {};
     private boolean waiting;
     private long waitsUntil;
 
@@ -39,8 +39,8 @@ public final class GrantedLeases implements ViewKeeper.Listener {
     }
 
     /** Sets the callback that runs on the event loop when promises are allowed again. */
-    public void whenFree(Runnable action) {
-        whenFree = action;
+    public void whenExpired(Runnable action) {
+        whenExpired = action;
     }
 
     /** @param grantedBefore earlier incarnations of this node may have granted leases */
@@ -57,8 +57,8 @@ public final class GrantedLeases implements ViewKeeper.Listener {
      * @param at when the request arrived, which is never before it was sent
      * @param epoch the epoch of this node's view
      */
-    void confirmed(long at, InboundPeer to, boolean asked, long epoch) {
-        if (asked) {
+    void confirmed(long at, InboundPeer to, boolean leaseRequested, long epoch) {
+        if (leaseRequested) {
             leases.put(to.node(), new Lease(to.incarnation(), epoch, at + nanos));
         } else {
             leases.remove(to.node());
@@ -97,7 +97,7 @@ public final class GrantedLeases implements ViewKeeper.Listener {
     public void tick(long now) {
         if (waiting && now >= waitsUntil) {
             waiting = false;
-            whenFree.run();
+            whenExpired.run();
         }
     }
 }

@@ -14,19 +14,19 @@ public final class PeerRequests {
     private final Handshakes handshakes;
     private final ReplicaStream stream;
     private final ReplicaReports reports;
-    private final PieceRequests pieces;
+    private final ChunkRequests chunks;
 
     public PeerRequests(
             Network network,
             Handshakes handshakes,
             ReplicaStream stream,
             ReplicaReports reports,
-            PieceRequests pieces) {
+            ChunkRequests chunks) {
         this.network = network;
         this.handshakes = handshakes;
         this.stream = stream;
         this.reports = reports;
-        this.pieces = pieces;
+        this.chunks = chunks;
     }
 
     public void request(long now, long connection, long sequence, Request request) {
@@ -41,7 +41,7 @@ public final class PeerRequests {
             case CONFIRM -> reports.confirm(now, from, sequence, request);
             case TAKE_OVER -> reports.promise(now, from, sequence, request);
             case DIGEST -> reports.digest(from, sequence, request);
-            default -> pieces.ask(from, sequence, request);
+            default -> chunks.handle(from, sequence, request);
         }
     }
 }

@@ -29,7 +29,7 @@ public final class ReplicaReports {
     private final ViewKeeper views;
     private final RowDigests rowDigests;
     private final DurableEffects durableEffects;
-    private final StoreRoom room;
+    private final StoreRoom capacity;
     private final Network network;
     private final EarlyRequests early = new EarlyRequests();
 
@@ -40,7 +40,7 @@ public final class ReplicaReports {
             ViewKeeper views,
             RowDigests rowDigests,
             DurableEffects durableEffects,
-            StoreRoom room,
+            StoreRoom capacity,
             Network network) {
         this.slots = slots;
         this.fence = fence;
@@ -48,7 +48,7 @@ public final class ReplicaReports {
         this.views = views;
         this.rowDigests = rowDigests;
         this.durableEffects = durableEffects;
-        this.room = room;
+        this.capacity = capacity;
         this.network = network;
     }
 
@@ -57,7 +57,7 @@ public final class ReplicaReports {
         // Decode now, while an error can still be returned. The request may have to wait for its
         // view.
         List<SlotTerms.Entry> unused = SlotTerms.decode(request.requiredValue());
-        ask(new EarlyRequests.Question(now, from, sequence, request));
+        handleOrDefer(new EarlyRequests.EarlyRequest(now, from, sequence, request));
     }
 
     /**
@@ -68,7 +68,7 @@ public final class ReplicaReports {
     void digest(InboundPeer from, long sequence, Request request) {
         String mode = request.option(Option.MODE);
         if (RowDigests.MODE.equals(mode)) {
-            rowDigests.ask(from, sequence, request);
+            rowDigests.handle(from, sequence, request);
         } else if (PeerSyncs.MODE.equals(mode)) {
             durableEffects.afterSync(() -> network.sendReply(from.connection(), sequence, Reply.ok()));
         } else {
@@ -98,33 +98,33 @@ public final class ReplicaReports {
      * writes therefore confirms like any other. A request that refers to a later view waits for it.
      */
     void confirm(long now, InboundPeer from, long sequence, Request request) {
-        ask(new EarlyRequests.Question(now, from, sequence, request));
+        handleOrDefer(new EarlyRequests.EarlyRequest(now, from, sequence, request));
     }
 
-    private void ask(EarlyRequests.Question question) {
-        boolean isEarly = question.request().longOption(Option.EPOCH, 0) > views.epoch();
+    private void handleOrDefer(EarlyRequests.EarlyRequest pending) {
+        boolean isEarly = pending.request().longOption(Option.EPOCH, 0) > views.epoch();
         if (isEarly) {
-            early.keep(question).forEach(this::answer);
+            early.defer(pending).forEach(this::respond);
             return;
         }
-        EarlyRequests.Question before = early.takeReplaced(question);
+        EarlyRequests.EarlyRequest before = early.takeReplaced(pending);
         if (before != null) {
-            answer(before);
+            respond(before);
         }
-        answer(question);
+        respond(pending);
     }
 
-    private void answer(EarlyRequests.Question question) {
-        if (question.request().verb() == Verb.CONFIRM) {
-            judge(question);
+    private void respond(EarlyRequests.EarlyRequest pending) {
+        if (pending.request().verb() == Verb.CONFIRM) {
+            replyToConfirm(pending);
         } else {
             // The primary soon retries for the promises that it did not get.
             report(
-                    question.from(),
-                    question.sequence(),
+                    pending.from(),
+                    pending.sequence(),
                     leases.holdBackPromises()
                             ? List.of()
-                            : SlotTerms.decode(question.request().requiredValue()));
+                            : SlotTerms.decode(pending.request().requiredValue()));
         }
     }
 
@@ -137,7 +137,7 @@ public final class ReplicaReports {
     }
 
     public void viewAdopted() {
-        early.takeAll().forEach(this::ask);
+        early.takeAll().forEach(this::handleOrDefer);
     }
 
     public void disconnected(long connection) {
@@ -145,19 +145,19 @@ public final class ReplicaReports {
         rowDigests.disconnected(connection);
     }
 
-    private void judge(EarlyRequests.Question question) {
-        InboundPeer from = question.from();
-        long epoch = question.request().longOption(Option.EPOCH, Long.MAX_VALUE);
+    private void replyToConfirm(EarlyRequests.EarlyRequest pending) {
+        InboundPeer from = pending.from();
+        long epoch = pending.request().longOption(Option.EPOCH, Long.MAX_VALUE);
         Reply reply;
         if (fence.confirms(from, epoch)) {
-            boolean lasts = GrantedLeases.MODE.equals(question.request().option(Option.MODE));
-            leases.confirmed(question.at(), from, lasts, views.epoch());
-            reply = room.tell(lasts ? Reply.ok().with("lease", epoch) : Reply.ok());
+            boolean wantsLease = GrantedLeases.MODE.equals(pending.request().option(Option.MODE));
+            leases.confirmed(pending.at(), from, wantsLease, views.epoch());
+            reply = capacity.tell(wantsLease ? Reply.ok().with("lease", epoch) : Reply.ok());
         } else {
             reply = Reply.error(ErrorCode.STALE_EPOCH, "this replica cannot confirm that epoch")
                     .with("epoch", views.epoch());
         }
-        long round = question.request().longOption(Option.ROUND, 0);
-        network.sendReply(from.connection(), question.sequence(), reply.with("round", round));
+        long round = pending.request().longOption(Option.ROUND, 0);
+        network.sendReply(from.connection(), pending.sequence(), reply.with("round", round));
     }
 }

@@ -34,18 +34,18 @@ import java.util.List;
  * individually. The refusal comes before the acknowledgement that covers its position (rule W0).
  */
 public final class ReplicaStream implements StatsSource {
-    private static final Reply TYPED_COMES_LATER = Reply.error(
+    private static final Reply TEXT_RECORDS_UNSUPPORTED = Reply.error(
             ErrorCode.UNSUPPORTED,
             "this build does not support records in text form; a stream carries them in blocks: REPLICATE --pos= --count= --length=");
 
     private final SlotTable slots;
     private final Rows rows;
     private final TransferWriter writer;
-    private final StagedTransfers kept;
-    private final TransferInstaller replacements;
+    private final StagedTransfers staged;
+    private final TransferInstaller installer;
     private final Fence fence;
     private final DurableEffects durableEffects;
-    private final StoreRoom room;
+    private final StoreRoom capacity;
     private final Network network;
     private final Rules rules;
     private long applied;
@@ -54,27 +54,27 @@ public final class ReplicaStream implements StatsSource {
 
     /** Keeps the JIT compiler from eliminating the prefetch reads. */
     @SuppressWarnings("UnusedVariable")
-    private long touched;
+    private long prefetchSink;
 
     public ReplicaStream(
             SlotTable slots,
             Rows rows,
             TransferWriter writer,
-            StagedTransfers kept,
-            TransferInstaller replacements,
+            StagedTransfers staged,
+            TransferInstaller installer,
             Fence fence,
             DurableEffects durableEffects,
-            StoreRoom room,
+            StoreRoom capacity,
             Network network,
             Rules rules) {
         this.slots = slots;
         this.rows = rows;
         this.writer = writer;
-        this.kept = kept;
-        this.replacements = replacements;
+        this.staged = staged;
+        this.installer = installer;
         this.fence = fence;
         this.durableEffects = durableEffects;
-        this.room = room;
+        this.capacity = capacity;
         this.network = network;
         this.rules = rules;
     }
@@ -97,7 +97,7 @@ public final class ReplicaStream implements StatsSource {
     /** Handles {@code REPLICATE}. */
     void replicate(InboundPeer from, long sequence, Request request) {
         if (request.has(Option.SLOT)) {
-            network.sendReply(from.connection(), sequence, TYPED_COMES_LATER);
+            network.sendReply(from.connection(), sequence, TEXT_RECORDS_UNSUPPORTED);
             return;
         }
         if (refuseIfOutOfOrder(from, sequence, request)) {
@@ -114,10 +114,10 @@ public final class ReplicaStream implements StatsSource {
             ReplicatedRecord record = records.get(i);
             long position = from.nextPosition() + i;
             if (record.joined() && rules.isEnabled(Rule.G1)) {
-                i += applyGroup(from, group(records, i), position, refusals);
+                i += applyOperation(from, operationRecords(records, i), position, refusals);
                 continue;
             }
-            if (accepts(from, record, bytesThatStay(record))) {
+            if (accepts(from, record, permanentBytes(record))) {
                 apply(slots.get(record.slot()), record);
                 applied++;
             } else {
@@ -132,12 +132,12 @@ public final class ReplicaStream implements StatsSource {
     /** In this short loop the cache misses of many slots overlap. */
     private void prefetch(List<ReplicatedRecord> records) {
         for (int i = 0; i < records.size(); i++) {
-            touched += slots.get(records.get(i).slot()).touch();
+            prefetchSink += slots.get(records.get(i).slot()).touch();
         }
     }
 
     /** Returns the records of the multi-key operation that starts at this index. */
-    private static List<ReplicatedRecord> group(List<ReplicatedRecord> records, int first) {
+    private static List<ReplicatedRecord> operationRecords(List<ReplicatedRecord> records, int first) {
         int last = first;
         while (records.get(last).joined()) {
             last++;
@@ -149,13 +149,13 @@ public final class ReplicaStream implements StatsSource {
      * Applies the records of one multi-key operation, or refuses all of them. Returns their number. Whether they can be
      * applied is decided before the first one is (rule G1).
      */
-    private int applyGroup(
-            InboundPeer from, List<ReplicatedRecord> group, long position, List<Item> refusals) {
-        ReplicatedRecord first = group.get(0);
+    private int applyOperation(
+            InboundPeer from, List<ReplicatedRecord> operationRecords, long position, List<Item> refusals) {
+        ReplicatedRecord first = operationRecords.get(0);
         long bytes = 0;
-        for (int i = 0; i < group.size(); i++) {
-            ReplicatedRecord record = group.get(i);
-            bytes += bytesThatStay(record);
+        for (int i = 0; i < operationRecords.size(); i++) {
+            ReplicatedRecord record = operationRecords.get(i);
+            bytes += permanentBytes(record);
             if (record.slot() != first.slot()
                     || record.term() != first.term()
                     || record.row().sequence() != first.row().sequence() + i) {
@@ -165,27 +165,27 @@ public final class ReplicaStream implements StatsSource {
         }
         if (accepts(from, first, bytes)) {
             Slot slot = slots.get(first.slot());
-            group.forEach(record -> apply(slot, record));
-            applied += group.size();
+            operationRecords.forEach(record -> apply(slot, record));
+            applied += operationRecords.size();
         } else {
             refusals.add(refuse(first.slot(), first.term(), position));
         }
-        return group.size();
+        return operationRecords.size();
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {
-        boolean isKept = slot.copyTerm() != 0 && kept.add(slot, record);
-        if (!isKept && !slot.isToBeCopied(record.key())) {
+        boolean isStaged = slot.copyTerm() != 0 && staged.add(slot, record);
+        if (!isStaged && !slot.isToBeCopied(record.key())) {
             AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
         }
     }
 
-    private boolean hasRoomFor(long bytes) {
+    private boolean hasSpaceFor(long bytes) {
         return !diskExhausted && rows.bytesLeft() >= bytes;
     }
 
     /** Deletes count as 0 bytes, since a purge removes their tombstones. */
-    private static int bytesThatStay(ReplicatedRecord record) {
+    private static int permanentBytes(ReplicatedRecord record) {
         Row row = record.row();
         return row.isPut() || row.isNote() ? row.bytes().length : 0;
     }
@@ -195,7 +195,7 @@ public final class ReplicaStream implements StatsSource {
         if (!fence.isCurrent(from, record.slot(), record.term())) {
             return false;
         }
-        if (bytes > 0 && !hasRoomFor(bytes)) {
+        if (bytes > 0 && !hasSpaceFor(bytes)) {
             return false;
         }
         Slot slot = slots.get(record.slot());
@@ -222,16 +222,16 @@ public final class ReplicaStream implements StatsSource {
         long position = from.nextPosition();
         byte[] block = request.requiredValue();
         if (!request.has(Option.SLOT)) {
-            for (SlotReport raised : SlotReport.decode(block)) {
-                if (!raise(from, raised)) {
-                    refusals.add(refuse(raised.slot(), raised.syncedTerm(), position));
+            for (SlotReport bumped : SlotReport.decode(block)) {
+                if (!bumpTerm(from, bumped)) {
+                    refusals.add(refuse(bumped.slot(), bumped.syncedTerm(), position));
                 }
             }
         } else {
             int slot = (int) request.longOption(Option.SLOT, -1);
             long term = request.longOption(Option.TERM, 0);
-            if (!hasRoomFor(block.length)
-                    || !copy(
+            if (!hasSpaceFor(block.length)
+                    || !applyChunk(
                             from,
                             slots.get(slot),
                             term,
@@ -244,26 +244,26 @@ public final class ReplicaStream implements StatsSource {
         acknowledge(from, sequence, refusals);
     }
 
-    private boolean raise(InboundPeer from, SlotReport raised) {
-        Slot slot = slots.get(raised.slot());
-        if (!fence.isCurrent(from, raised.slot(), raised.syncedTerm())
+    private boolean bumpTerm(InboundPeer from, SlotReport bumped) {
+        Slot slot = slots.get(bumped.slot());
+        if (!fence.isCurrent(from, bumped.slot(), bumped.syncedTerm())
                 || slot.copying()
-                || slot.digest() != raised.digest()
-                || slot.syncedTerm() > raised.syncedTerm()) {
+                || slot.digest() != bumped.digest()
+                || slot.syncedTerm() > bumped.syncedTerm()) {
             return false;
         }
-        label(slot, raised.syncedTerm(), raised.position());
+        markSynced(slot, bumped.syncedTerm(), bumped.position());
         return true;
     }
 
-    private boolean copy(InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isKept) {
+    private boolean applyChunk(InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isStaged) {
         if (!fence.isCurrent(from, slot.number(), term)
                 || slot.syncedTerm() > term
                 || slot.isReplaced()) {
             return false;
         }
-        if (isKept) {
-            return keep(slot, term, chunk);
+        if (isStaged) {
+            return stage(slot, term, chunk);
         }
         if (!chunk.first() && (slot.copyTerm() != term || !slot.isCopiedThrough(chunk.after()))) {
             return false;
@@ -272,7 +272,7 @@ public final class ReplicaStream implements StatsSource {
             return false;
         }
         if (chunk.last()) {
-            label(slot, term, chunk.position());
+            markSynced(slot, term, chunk.position());
         }
         return true;
     }
@@ -281,15 +281,15 @@ public final class ReplicaStream implements StatsSource {
      * Returns false for the last chunk. The primary then queries the slot again, and gets no report until the transfer
      * has replaced the slot's content.
      */
-    private boolean keep(Slot slot, long term, TransferChunk chunk) {
-        boolean hasAll = kept.add(slot, term, chunk);
-        if (hasAll && chunk.last()) {
-            replacements.begin(slot, asPromised -> {});
+    private boolean stage(Slot slot, long term, TransferChunk chunk) {
+        boolean accepted = staged.add(slot, term, chunk);
+        if (accepted && chunk.last()) {
+            installer.begin(slot, digestMatches -> {});
         }
-        return hasAll && !chunk.last();
+        return accepted && !chunk.last();
     }
 
-    private void label(Slot slot, long term, long position) {
+    private void markSynced(Slot slot, long term, long position) {
         slot.label(term, position);
         rows.putLabel(slot.number(), slot.encodeLabel());
     }
@@ -319,7 +319,7 @@ public final class ReplicaStream implements StatsSource {
     private void acknowledge(InboundPeer from, long sequence, List<Item> refusals) {
         long position = from.nextPosition();
         durableEffects.afterTurn(() -> {
-            Reply reply = room.tell(Reply.ok().with("pos", position));
+            Reply reply = capacity.tell(Reply.ok().with("pos", position));
             network.sendReply(from.connection(), sequence, reply.withItems(refusals));
         });
     }

@@ -26,9 +26,9 @@ public final class RowDigests {
     /** The value of {@code --mode}. */
     public static final String MODE = "rows";
 
-    private static final int STEPS_IN_A_TICK = 2_000;
+    private static final int STEPS_PER_TICK = 2_000;
 
-    private record Question(InboundPeer from, long sequence, List<SlotScan> scans) {
+    private record PendingDigest(InboundPeer from, long sequence, List<SlotScan> scans) {
         boolean isDone() {
             return scans.stream().allMatch(SlotScan::done);
         }
@@ -39,8 +39,8 @@ public final class RowDigests {
     private final Fence fence;
     private final ViewKeeper views;
     private final Network network;
-    private final Deque<Question> open = new ArrayDeque<>();
-    private int left = STEPS_IN_A_TICK;
+    private final Deque<PendingDigest> pending = new ArrayDeque<>();
+    private int stepBudget = STEPS_PER_TICK;
 
     public RowDigests(SlotTable slots, Rows rows, Fence fence, ViewKeeper views, Network network) {
         this.slots = slots;
@@ -51,15 +51,15 @@ public final class RowDigests {
     }
 
     /** Handles a request. The reply omits slots that are not in the primary's term. */
-    void ask(InboundPeer from, long sequence, Request request) {
+    void handle(InboundPeer from, long sequence, Request request) {
         List<SlotScan> scans = new ArrayList<>();
-        open.add(new Question(from, sequence, scans));
+        pending.add(new PendingDigest(from, sequence, scans));
         for (SlotTerms.Entry entry : SlotTerms.decode(request.requiredValue())) {
             entry.slots().forEach(slot -> {
                 if (fence.isCurrent(from, slot, entry.term())) {
                     SlotScan scan = new SlotScan(rows, slots.get(slot));
                     scans.add(scan);
-                    left -= open.size() == 1 ? scan.read(left) : 0;
+                    stepBudget -= pending.size() == 1 ? scan.read(stepBudget) : 0;
                 }
             });
         }
@@ -67,39 +67,39 @@ public final class RowDigests {
     }
 
     void tick() {
-        left = STEPS_IN_A_TICK;
+        stepBudget = STEPS_PER_TICK;
         work();
     }
 
     private void work() {
-        while (!open.isEmpty()) {
-            Question question = open.element();
-            for (SlotScan scan : question.scans) {
-                left -= scan.read(left);
+        while (!pending.isEmpty()) {
+            PendingDigest digestRequest = pending.element();
+            for (SlotScan scan : digestRequest.scans) {
+                stepBudget -= scan.read(stepBudget);
             }
-            if (!question.isDone()) {
+            if (!digestRequest.isDone()) {
                 return;
             }
-            open.remove();
-            answer(question);
+            pending.remove();
+            sendDigests(digestRequest);
         }
     }
 
-    private void answer(Question question) {
-        List<SlotReport> reports = question.scans.stream().map(SlotScan::report).toList();
+    private void sendDigests(PendingDigest digestRequest) {
+        List<SlotReport> reports = digestRequest.scans.stream().map(SlotScan::report).toList();
         network.sendReply(
-                question.from.connection(),
-                question.sequence,
+                digestRequest.from.connection(),
+                digestRequest.sequence,
                 Reply.ok().with("epoch", views.epoch()).withBlock(SlotReport.encode(reports)));
     }
 
     void disconnected(long connection) {
-        open.removeIf(question -> {
-            boolean gone = question.from.connection() == connection;
-            if (gone) {
-                question.scans.forEach(SlotScan::close);
+        pending.removeIf(digestRequest -> {
+            boolean closed = digestRequest.from.connection() == connection;
+            if (closed) {
+                digestRequest.scans.forEach(SlotScan::close);
             }
-            return gone;
+            return closed;
         });
     }
 }

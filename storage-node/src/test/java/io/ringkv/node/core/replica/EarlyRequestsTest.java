@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class EarlyRequestsTest {
     private final EarlyRequests early = new EarlyRequests();
 
-    private static EarlyRequests.Question earlyRequest(long connection, Verb verb, int bytes) {
-        return new EarlyRequests.Question(
+    private static EarlyRequests.EarlyRequest earlyRequest(long connection, Verb verb, int bytes) {
+        return new EarlyRequests.EarlyRequest(
                 0,
                 new InboundPeer("n" + connection, connection, connection),
                 1,
@@ -21,12 +21,12 @@ class EarlyRequestsTest {
 
     @Test
     void only_the_newest_request_per_verb_and_connection_is_kept() {
-        EarlyRequests.Question older = earlyRequest(1, Verb.TAKE_OVER, 10);
-        EarlyRequests.Question newer = earlyRequest(1, Verb.TAKE_OVER, 20);
-        EarlyRequests.Question other = earlyRequest(2, Verb.TAKE_OVER, 10);
-        assertThat(early.keep(older)).isEmpty();
-        assertThat(early.keep(other)).isEmpty();
-        assertThat(early.keep(newer)).containsExactly(older);
+        EarlyRequests.EarlyRequest older = earlyRequest(1, Verb.TAKE_OVER, 10);
+        EarlyRequests.EarlyRequest newer = earlyRequest(1, Verb.TAKE_OVER, 20);
+        EarlyRequests.EarlyRequest other = earlyRequest(2, Verb.TAKE_OVER, 10);
+        assertThat(early.defer(older)).isEmpty();
+        assertThat(early.defer(other)).isEmpty();
+        assertThat(early.defer(newer)).containsExactly(older);
         assertThat(early.takeAll()).containsExactlyInAnyOrder(other, newer);
         assertThat(early.takeAll()).isEmpty();
     }
@@ -34,22 +34,22 @@ class EarlyRequestsTest {
     @Test
     void no_more_bytes_wait_than_the_bound_however_many_connections_there_are() {
         int kept = 0;
-        while (early.keep(earlyRequest(kept, Verb.TAKE_OVER, 1_000_000)).isEmpty()) {
+        while (early.defer(earlyRequest(kept, Verb.TAKE_OVER, 1_000_000)).isEmpty()) {
             kept++;
         }
         assertThat(kept * 1_000_000L).isLessThan(EarlyRequests.BYTES_MAX);
         early.forget(0);
-        assertThat(early.keep(earlyRequest(99, Verb.TAKE_OVER, 1_000_000))).isEmpty();
+        assertThat(early.defer(earlyRequest(99, Verb.TAKE_OVER, 1_000_000))).isEmpty();
         assertThat(early.takeAll()).hasSize(kept);
-        assertThat(early.keep(earlyRequest(1, Verb.TAKE_OVER, 1_000_000))).isEmpty();
+        assertThat(early.defer(earlyRequest(1, Verb.TAKE_OVER, 1_000_000))).isEmpty();
     }
 
     @Test
     void a_request_that_does_not_fit_is_returned_with_the_one_that_it_replaces() {
-        EarlyRequests.Question small = earlyRequest(1, Verb.TAKE_OVER, 10);
-        EarlyRequests.Question large = earlyRequest(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
-        assertThat(early.keep(small)).isEmpty();
-        assertThat(early.keep(large)).containsExactly(small, large);
+        EarlyRequests.EarlyRequest small = earlyRequest(1, Verb.TAKE_OVER, 10);
+        EarlyRequests.EarlyRequest large = earlyRequest(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
+        assertThat(early.defer(small)).isEmpty();
+        assertThat(early.defer(large)).containsExactly(small, large);
         assertThat(early.takeAll()).isEmpty();
     }
 }

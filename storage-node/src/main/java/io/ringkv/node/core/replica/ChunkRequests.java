@@ -23,22 +23,22 @@ import java.util.Map;
  * Handles {@code FETCH_SLOT}: sends a chunk of a slot to a new primary that recovers its state from this replica. If
  * the request names a version, only newer keys are sent. All requests share a budget of keys in each event loop turn.
  */
-public final class PieceRequests {
-    private static final int KEYS_IN_A_TURN = 4_000;
+public final class ChunkRequests {
+    private static final int KEYS_PER_TURN = 4_000;
 
-    private record Question(
-            InboundPeer from, long sequence, Slot slot, long term, ChunkReader reading) {}
+    private record PendingFetch(
+            InboundPeer from, long sequence, Slot slot, long term, ChunkReader chunkReader) {}
 
     private final SlotTable slots;
     private final TransferWriter writer;
     private final TransferReader reader;
     private final Fence fence;
     private final Network network;
-    private final Deque<Question> open = new ArrayDeque<>();
+    private final Deque<PendingFetch> pending = new ArrayDeque<>();
     /** For each slot, the term of the last primary that started to fetch all of it. */
-    private final Map<Integer, Long> begun = new LinkedHashMap<>();
+    private final Map<Integer, Long> fullFetchTerms = new LinkedHashMap<>();
 
-    public PieceRequests(
+    public ChunkRequests(
             SlotTable slots, TransferWriter writer, TransferReader reader, Fence fence, Network network) {
         this.slots = slots;
         this.writer = writer;
@@ -47,7 +47,7 @@ public final class PieceRequests {
         this.network = network;
     }
 
-    void ask(InboundPeer from, long sequence, Request request) {
+    void handle(InboundPeer from, long sequence, Request request) {
         Slot slot = slots.get((int) request.longOption(Option.SLOT, -1));
         long term = request.longOption(Option.TERM, 0);
         if (!isValid(from, slot, term)) {
@@ -57,14 +57,14 @@ public final class PieceRequests {
         byte[] after = request.value();
         String newerThan = request.option(Option.VERSION);
         if (after == null && newerThan == null) {
-            countIfRepeated(slot, term);
+            recountIfRetried(slot, term);
         }
         Version held = newerThan == null ? null : Version.parse(newerThan);
-        SyncedRange has = held == null ? null : new SyncedRange(null, held);
+        SyncedRange synced = held == null ? null : new SyncedRange(null, held);
         boolean isWhole = after == null && TransferReader.WHOLE.equals(request.option(Option.MODE));
-        ChunkReader reading =
-                isWhole ? reader.beginWhole(slot, has) : reader.begin(slot, after, has);
-        open.add(new Question(from, sequence, slot, term, reading));
+        ChunkReader chunkReader =
+                isWhole ? reader.beginWhole(slot, synced) : reader.begin(slot, after, synced);
+        pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));
     }
 
     private boolean isValid(InboundPeer from, Slot slot, long term) {
@@ -75,8 +75,8 @@ public final class PieceRequests {
      * A primary that restarts its fetch has not reached the slot's digest. Then the digest in memory does not match the
      * rows on disk, and is recomputed.
      */
-    private void countIfRepeated(Slot slot, long term) {
-        Long before = begun.put(slot.number(), term);
+    private void recountIfRetried(Slot slot, long term) {
+        Long before = fullFetchTerms.put(slot.number(), term);
         if (before != null && before == term) {
             writer.recount(slot);
         }
@@ -93,42 +93,42 @@ public final class PieceRequests {
     }
 
     public void endTurn() {
-        int left = KEYS_IN_A_TURN;
-        while (left > 0 && !open.isEmpty()) {
-            Question question = open.element();
-            left -= question.reading.read(left);
-            if (question.reading.done()) {
-                open.remove();
-                answer(question);
+        int keyBudget = KEYS_PER_TURN;
+        while (keyBudget > 0 && !pending.isEmpty()) {
+            PendingFetch fetch = pending.element();
+            keyBudget -= fetch.chunkReader.read(keyBudget);
+            if (fetch.chunkReader.done()) {
+                pending.remove();
+                sendChunk(fetch);
             }
         }
     }
 
-    private void answer(Question question) {
-        try (ChunkReader reading = question.reading) {
-            if (isValid(question.from, question.slot, question.term)) {
+    private void sendChunk(PendingFetch fetch) {
+        try (ChunkReader chunkReader = fetch.chunkReader) {
+            if (isValid(fetch.from, fetch.slot, fetch.term)) {
                 network.sendReply(
-                        question.from.connection(),
-                        question.sequence,
-                        Reply.ok().withBlock(reading.chunk().encode()));
+                        fetch.from.connection(),
+                        fetch.sequence,
+                        Reply.ok().withBlock(chunkReader.chunk().encode()));
             } else {
-                refuse(question.from, question.sequence, question.slot);
+                refuse(fetch.from, fetch.sequence, fetch.slot);
             }
         }
     }
 
     /** Whether the next turn should start at once. */
-    public boolean unfinished() {
-        return !open.isEmpty();
+    public boolean hasPendingWork() {
+        return !pending.isEmpty();
     }
 
     public void disconnected(long connection) {
-        open.removeIf(question -> {
-            boolean gone = question.from.connection() == connection;
-            if (gone) {
-                question.reading.close();
+        pending.removeIf(fetch -> {
+            boolean closed = fetch.from.connection() == connection;
+            if (closed) {
+                fetch.chunkReader.close();
             }
-            return gone;
+            return closed;
         });
     }
 }

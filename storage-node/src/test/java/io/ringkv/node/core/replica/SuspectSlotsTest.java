@@ -28,7 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** n1 restarts after a power cut, with a suspect store that may have lost its newest writes. */
-class DoubtfulSlotsTest {
+class SuspectSlotsTest {
     private final ScriptedNode node = new ScriptedNode(StoreHealth.DOUBTFUL);
 
     /** Returns the view with the slot's term forced, so that suspect stores count. */

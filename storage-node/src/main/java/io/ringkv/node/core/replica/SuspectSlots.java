@@ -25,7 +25,7 @@ import java.util.Arrays;
  * counts again when its primary has brought it in sync, or when a forced term accepts it as it is. Views from before
  * this incarnation are ignored, because they may have accepted an earlier loss.
  */
-public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
+public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
     private final NodeConfig config;
     private final Disk self;
     private final SlotTable slots;
@@ -33,11 +33,11 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
     private final NodeDisk disk;
     private final Journal journal;
     private boolean admitted;
-    private boolean noneIsLeft;
-    private long judgedEpoch;
-    private int undoubted;
+    private boolean allCleared;
+    private long checkedEpoch;
+    private int firstSuspectCandidate;
 
-    public DoubtfulSlots(
+    public SuspectSlots(
             NodeConfig config, SlotTable slots, ViewKeeper views, NodeDisk disk, Journal journal) {
         this.config = config;
         this.self = config.disk();
@@ -49,28 +49,28 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
 
     @Override
     public void adopted(long now, View before, View view) {
-        settle();
+        clearForced();
     }
 
     /**
      * Handles the first registration of this incarnation, before it has taken part in anything. The cluster may know
      * that the disk is an old copy.
      */
-    public void admitted(boolean doubtful) {
+    public void admitted(boolean suspect) {
         if (!admitted) {
             admitted = true;
-            boolean isNews = doubtful
+            boolean newlySuspect = suspect
                     && config.health() == StoreHealth.WHOLE
                     && config.rules().isEnabled(Rule.DOUBT);
-            if (isNews) {
+            if (newlySuspect) {
                 journal.event(
                         "this disk has no record of its last start, so it is an older copy: it is excluded from quorums until it is brought in sync");
                 for (Slot slot : slots.all()) {
                     slot.doubt();
                 }
-                noneIsLeft = false;
+                allCleared = false;
             }
-            disk.registered(config.incarnation(), isNews);
+            disk.registered(config.incarnation(), newlySuspect);
         }
     }
 
@@ -78,8 +78,8 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
      * Clears the suspect flag of slots with a forced term: one that was committed although this store was known to be
      * suspect.
      */
-    public void settle() {
-        if (noneIsLeft || !views.accepting()) {
+    public void clearForced() {
+        if (allCleared || !views.accepting()) {
             return;
         }
         for (View.Share share : views.view().shares()) {
@@ -88,7 +88,7 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
                 share.slots().forEach(number -> slots.get(number).doubtAccepted());
             }
         }
-        noneIsLeft = Arrays.stream(slots.all()).noneMatch(Slot::doubtful);
+        allCleared = Arrays.stream(slots.all()).noneMatch(Slot::doubtful);
     }
 
     /** Returns the assignment of a suspect slot; null for any other slot. */
@@ -96,7 +96,7 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
         return slot.doubtful() ? views.view().assignment(slot.number()) : null;
     }
 
-    private boolean isDoubted(Slot slot) {
+    private boolean isSuspectVoter(Slot slot) {
         Assignment assignment = assignmentOf(slot);
         return assignment != null && assignment.voters().contains(self);
     }
@@ -112,22 +112,22 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
      * returns (rule T6).
      */
     public int slots() {
-        if (noneIsLeft) {
+        if (allCleared) {
             return 0;
         }
         return views.accepting()
                 ? views.view().shares().stream()
                         .filter(share -> share.assignment().counts(self))
-                        .mapToInt(share -> doubtful(share.slots()))
+                        .mapToInt(share -> suspect(share.slots()))
                         .sum()
-                : doubtful(SlotSet.ALL);
+                : suspect(SlotSet.ALL);
     }
 
-    private int doubtful(SlotSet some) {
-        return some.count(number -> slots.get(number).doubtful());
+    private int suspect(SlotSet slotSet) {
+        return slotSet.count(number -> slots.get(number).doubtful());
     }
 
-    public StoreDoubt ofStore() {
+    public StoreDoubt storeState() {
         if (!views.accepting() || any()) {
             return slots() > 0 ? StoreDoubt.IN_PRESENT_LISTS : StoreDoubt.NONE;
         }
@@ -139,17 +139,17 @@ public final class DoubtfulSlots implements ViewKeeper.Listener, StatsSource {
      * suspect, so the search resumes where it left off.
      */
     boolean any() {
-        if (noneIsLeft) {
+        if (allCleared) {
             return false;
         }
-        if (judgedEpoch != views.epoch()) {
-            judgedEpoch = views.epoch();
-            undoubted = 0;
+        if (checkedEpoch != views.epoch()) {
+            checkedEpoch = views.epoch();
+            firstSuspectCandidate = 0;
         }
         Slot[] all = slots.all();
-        while (undoubted < all.length && !isDoubted(all[undoubted])) {
-            undoubted++;
+        while (firstSuspectCandidate < all.length && !isSuspectVoter(all[firstSuspectCandidate])) {
+            firstSuspectCandidate++;
         }
-        return undoubted < all.length;
+        return firstSuspectCandidate < all.length;
     }
 }
