@@ -13,7 +13,7 @@ class ConditionTest {
     private static final Row DELETED = Row.tombstone(1, KEY, new Version(3, 5), null);
 
     @Test
-    void without_a_condition_every_write_goes() {
+    void without_a_condition_every_write_is_allowed() {
         assertThat(Condition.holds(null, null)).isTrue();
         assertThat(Condition.holds(null, LIVE)).isTrue();
     }
@@ -29,7 +29,7 @@ class ConditionTest {
     }
 
     @Test
-    void a_version_must_be_the_one_that_is_there() {
+    void a_version_must_match_the_current_one() {
         assertThat(Condition.holds("3.4", LIVE)).isTrue();
         assertThat(Condition.holds("3.3", LIVE)).isFalse();
         assertThat(Condition.holds("3.5", DELETED)).isFalse();
@@ -37,7 +37,7 @@ class ConditionTest {
     }
 
     @Test
-    void a_conflict_names_the_version_that_is_there() {
+    void a_conflict_names_the_current_version() {
         assertThat(Condition.conflict(Condition.present(LIVE)).field("v")).isEqualTo("3.4");
         assertThat(Condition.conflict(Condition.present(DELETED)).field("v")).isNull();
         assertThat(Condition.conflict(Condition.present(null)).field("v")).isNull();

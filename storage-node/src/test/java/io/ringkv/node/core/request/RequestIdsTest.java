@@ -33,12 +33,12 @@ class RequestIdsTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
     @BeforeEach
-    void leads() {
+    void becomePrimary() {
         node.becomesPrimary();
     }
 
     @Test
-    void an_id_of_a_session_that_has_not_begun_is_refused() {
+    void an_id_of_a_session_in_the_far_future_is_refused() {
         long tomorrow = 1_700_000_000_000L + node.now() / 1_000_000 + 86_400_000L;
         node.client(put("a").option(Option.REQUEST_ID, tomorrow + 1_000 + "-a-1"));
         assertThat(node.lastClientReply().errorCode()).isEqualTo("BAD_ARGUMENT");
@@ -49,8 +49,8 @@ class RequestIdsTest {
 
     @Test
     void a_repeated_id_gets_the_first_version_once_that_is_committed() {
-        node.client(identified("a", 5));
-        node.client(identified("a", 5));
+        node.client(putWithId("a", 5));
+        node.client(putWithId("a", 5));
         node.confirms("n2");
         assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 2);
@@ -60,12 +60,12 @@ class RequestIdsTest {
     }
 
     @Test
-    void a_repeated_id_waits_for_all_replicas_where_it_is_to() {
+    void a_retry_at_level_all_waits_for_all_replicas() {
         ScriptedNode inSync = SweepTest.primary();
         int before = inSync.clientReplies().size();
-        inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
+        inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
-        inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
+        inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         assertThat(inSync.clientReplies()).hasSize(before);
         inSync.acknowledges("n3", 3);
         assertThat(inSync.clientReplies().subList(before, before + 2))
@@ -76,19 +76,19 @@ class RequestIdsTest {
     @Test
     void a_repeated_write_that_all_hold_does_not_wait_for_a_later_one() {
         ScriptedNode inSync = SweepTest.primary();
-        inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
+        inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
         inSync.acknowledges("n3", 3);
         int before = inSync.clientReplies().size();
         inSync.client(put("c").option(Option.LEVEL, "all"));
-        inSync.client(identified("b", 5).option(Option.LEVEL, "all"));
+        inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         assertThat(inSync.clientReplies()).hasSize(before + 1);
         assertThat(inSync.lastClientReply().field("acks")).isEqualTo("3/3");
     }
 
     @Test
-    void an_id_that_its_client_has_settled_is_not_kept_when_its_record_is_overwritten() {
-        node.client(identified("a", 1_700_000_000_000L));
+    void an_acknowledged_id_is_not_kept_when_its_record_is_overwritten() {
+        node.client(putWithId("a", 1_700_000_000_000L));
         node.client(
                 put("b").option(Option.REQUEST_ID, "1700000000000-a-2").option(Option.SETTLED, 1));
         node.client(put("c"));
@@ -98,8 +98,8 @@ class RequestIdsTest {
     }
 
     @Test
-    void settled_requests_are_named_with_a_later_one_of_their_session() {
-        node.client(identified("a", 1_700_000_000_000L).option(Option.SETTLED, 1));
+    void the_settled_option_needs_a_later_request_id_of_the_same_session() {
+        node.client(putWithId("a", 1_700_000_000_000L).option(Option.SETTLED, 1));
         assertThat(node.lastClientReply().errorCode()).isEqualTo("BAD_ARGUMENT");
         node.client(put("a").option(Option.SETTLED, 0));
         assertThat(node.lastClientReply().errorCode()).isEqualTo("BAD_ARGUMENT");
@@ -137,7 +137,7 @@ class RequestIdsTest {
     }
 
     @Test
-    void more_ids_than_can_be_copied_with_their_key_are_not_taken() {
+    void the_number_of_ids_per_slot_is_limited() {
         NodeBounds few = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2);
         ScriptedNode bounded = new ScriptedNode(TestConfigs.of(
                         List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, few))
@@ -163,33 +163,33 @@ class RequestIdsTest {
     }
 
     @Test
-    void nobody_waits_for_longer_than_a_minute() {
+    void a_timeout_is_capped_at_a_minute() {
         node.client(put("a").option(Option.TIMEOUT, "1000h"));
-        livesFor(60, 0);
+        runFor(60, 0);
         assertThat(node.lastClientReply().errorCode()).isEqualTo(ErrorCode.TIMEOUT.name());
     }
 
     @Test
-    void the_floor_rises_by_two_clocks_and_ids_below_it_are_too_old() {
-        node.client(identified("a", 1_700_000_000_000L));
+    void the_session_floor_rises_when_both_clocks_agree_and_older_ids_are_refused() {
+        node.client(putWithId("a", 1_700_000_000_000L));
         node.client(put("b"));
         node.acknowledges("n2", 3);
-        livesFor(200, 0);
+        runFor(200, 0);
         assertThat(node.store.get(RowSpace.REQUEST, SLOT, rowKey(1))).isNull();
-        node.client(identified("a", 1_700_000_000_000L));
+        node.client(putWithId("a", 1_700_000_000_000L));
         assertThat(node.lastClientReply().errorCode()).isEqualTo(ErrorCode.TOO_OLD.name());
     }
 
     @Test
-    void no_floor_rises_while_the_coordinator_says_that_it_is_early() {
-        node.client(identified("a", 1_700_000_000_000L));
+    void the_session_floor_does_not_rise_while_the_coordinators_clock_is_behind() {
+        node.client(putWithId("a", 1_700_000_000_000L));
         node.client(put("b"));
         node.acknowledges("n2", 3);
-        livesFor(200, -2_000_000);
+        runFor(200, -2_000_000);
         assertThat(node.store.get(RowSpace.REQUEST, SLOT, rowKey(1))).isNotNull();
     }
 
-    private static Request.Builder identified(String value, long sessionMs) {
+    private static Request.Builder putWithId(String value, long sessionMs) {
         return put(value).option(Option.REQUEST_ID, sessionMs + "-a-1");
     }
 
@@ -200,8 +200,8 @@ class RequestIdsTest {
     }
 
     /** Lets time pass with all nodes alive, and the coordinator's clock ahead of the node's by this much. */
-    private void livesFor(int seconds, long coordinatorAheadMs) {
-        for (int half = 0; half < 2 * seconds; half++) {
+    private void runFor(int seconds, long coordinatorAheadMs) {
+        for (int halfSeconds = 0; halfSeconds < 2 * seconds; halfSeconds++) {
             node.seconds(0.6);
             long clock = 1_700_000_000_000L + node.now() / 1_000_000 + coordinatorAheadMs;
             node.coordinatorReplies(

@@ -7,29 +7,29 @@ import io.ringkv.protocol.record.RequestId;
 import org.junit.jupiter.api.Test;
 
 class SettledRequestsTest {
-    private final SettledRequests settled = new SettledRequests();
+    private final SettledRequests acknowledged = new SettledRequests();
 
     private static RequestId id(long session, long number) {
         return new RequestId(1000, session, number);
     }
 
     @Test
-    void everything_up_to_the_highest_number_that_a_session_named_is_settled() {
-        settled.heard(id(7, 6), 5);
-        settled.heard(id(7, 4), 3);
-        assertThat(settled.has(id(7, 5))).isTrue();
-        assertThat(settled.has(id(7, 6))).isFalse();
-        assertThat(settled.has(id(8, 1))).isFalse();
+    void all_ids_up_to_the_highest_settled_number_of_a_session_are_acknowledged() {
+        acknowledged.heard(id(7, 6), 5);
+        acknowledged.heard(id(7, 4), 3);
+        assertThat(acknowledged.has(id(7, 5))).isTrue();
+        assertThat(acknowledged.has(id(7, 6))).isFalse();
+        assertThat(acknowledged.has(id(8, 1))).isFalse();
     }
 
     @Test
-    void the_session_that_was_silent_for_longest_is_forgotten_when_there_are_too_many() {
-        settled.heard(id(-1, 2), 1);
-        settled.heard(id(-2, 2), 1);
+    void the_least_recently_used_session_is_evicted() {
+        acknowledged.heard(id(-1, 2), 1);
+        acknowledged.heard(id(-2, 2), 1);
         for (int session = 1; session < SettledRequests.SESSIONS_MAX; session++) {
-            settled.heard(id(session, 2), 1);
-            assertThat(settled.has(id(-1, 1))).isTrue();
+            acknowledged.heard(id(session, 2), 1);
+            assertThat(acknowledged.has(id(-1, 1))).isTrue();
         }
-        assertThat(settled.has(id(-2, 1))).isFalse();
+        assertThat(acknowledged.has(id(-2, 1))).isFalse();
     }
 }

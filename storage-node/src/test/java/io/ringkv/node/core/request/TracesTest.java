@@ -32,7 +32,7 @@ class TracesTest {
     }
 
     @Test
-    void aPrimaryTellsTheWayOfAWrite() {
+    void aPrimaryLogsThePathOfAWrite() {
         ScriptedNode node = activePrimary();
         node.client(put("a").option(Option.TRACE, "t.1"));
         assertThat(traced(node)).containsExactly(PUT + "received", PUT + "is version 5.1");
@@ -43,7 +43,7 @@ class TracesTest {
     }
 
     @Test
-    void aWriteThatEndsBadlySaysHow() {
+    void aFailedWriteLogsItsError() {
         ScriptedNode node = activePrimary();
         node.client(put("a").option(Option.TRACE, "t.1").option(Option.TIMEOUT, "300ms"));
         node.seconds(0.4);
@@ -51,7 +51,7 @@ class TracesTest {
     }
 
     @Test
-    void theTraceGoesAlongToThePrimary() {
+    void theTraceIdIsForwardedToThePrimary() {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
         node.client(put("a").option(Option.TRACE, "t.1"));
         Request forwarded = node.newestTo("n2", Verb.PUT);
@@ -62,7 +62,7 @@ class TracesTest {
     }
 
     @Test
-    void aPrimaryKnowsAForwardedRequest() {
+    void aPrimaryLogsThatARequestWasForwarded() {
         ScriptedNode node = activePrimary();
         node.client(put("a").option(Option.TRACE, "t.1")
                 .option(Option.FORWARDED)
@@ -71,7 +71,7 @@ class TracesTest {
     }
 
     @Test
-    void nothingIsToldOfARequestWithoutATrace() {
+    void aRequestWithoutATraceIdIsNotLogged() {
         ScriptedNode node = activePrimary();
         List<String> before = List.copyOf(node.journal);
         node.client(put("a"));
