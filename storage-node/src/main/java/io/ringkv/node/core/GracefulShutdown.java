@@ -3,7 +3,7 @@ package io.ringkv.node.core;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.move.PrimaryHandoff;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.serving.DataRequests;
 
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ final class GracefulShutdown {
 
     private final PrimaryHandoff handoff;
     private final DataRequests data;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final Subscriptions subscriptions;
     private final CoordinatorLink coordinator;
     private @Nullable Runnable onFinished;
@@ -38,7 +38,7 @@ final class GracefulShutdown {
     GracefulShutdown(
             PrimaryHandoff handoff,
             DataRequests data,
-            Answers answers,
+            OperationReplies answers,
             Subscriptions subscriptions,
             CoordinatorLink coordinator) {
         this.handoff = handoff;
@@ -73,7 +73,7 @@ final class GracefulShutdown {
             case FINISHING -> {
                 boolean registrationResolved =
                         !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
-                if (registrationResolved && (answers.open() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
+                if (registrationResolved && (answers.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
                     unregister(now);
                 }
             }

@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.replica.ReplicaReports;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.serving.ReadConfirmation;
 
 /**
@@ -24,7 +24,7 @@ public record NodeBacklog(
         long transferBytes) {
 
     static NodeBacklog of(
-            Answers answers, ReadConfirmation reads, ReplicaReports reports, Peers peers) {
+            OperationReplies answers, ReadConfirmation reads, ReplicaReports reports, Peers peers) {
         long peerBytes = 0;
         long transferBytes = 0;
         for (Peer peer : peers.all()) {
@@ -32,7 +32,7 @@ public record NodeBacklog(
             transferBytes = Math.max(transferBytes, peer.transferBytes());
         }
         return new NodeBacklog(
-                answers.open(), reads.heldBytes(), reports.earlyBytes(), peerBytes, transferBytes);
+                answers.inFlight(), reads.heldBytes(), reports.earlyBytes(), peerBytes, transferBytes);
     }
 
     public boolean isEmpty() {

@@ -36,7 +36,7 @@ import io.ringkv.node.core.replica.ChunkRequests;
 import io.ringkv.node.core.replica.ReplicaReports;
 import io.ringkv.node.core.replica.ReplicaStream;
 import io.ringkv.node.core.replica.RowDigests;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.LastUses;
@@ -103,7 +103,7 @@ final class NodeParts {
     final NodeStatus status;
     final SlotTable slots;
     final GrantedLeases leases;
-    final Answers replies;
+    final OperationReplies replies;
     final FrameSender frameSender;
     final FrameReceiver frameReceiver;
     final Scans scans;
@@ -124,7 +124,7 @@ final class NodeParts {
         peers = new Peers(config, network, views, ports.journal());
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
-        replies = new Answers(network, frameReceiver, new Traces(ports.journal()));
+        replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()));
         AgreedClock clock = new AgreedClock(ports.clock());
         AskedSlots readRepairQueue = new AskedSlots();
         RoleTable roleTable = new RoleTable();

@@ -203,7 +203,7 @@ class RandomCopiesTest {
             }
             RememberedId displaced = previous == null || acknowledged.contains(previous.requestId())
                     ? null
-                    : RequestIds.kept(previous, primary.slot.marks().floorMs());
+                    : RequestIds.rowForOverwrittenOnReplica(previous, primary.slot.marks().floorMs());
             return new ReplicatedRecord(
                     SLOT,
                     term,

@@ -3,8 +3,8 @@ package io.ringkv.node.core.primary;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.request.Answers;
-import io.ringkv.node.core.request.KeptIds;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.StoredRequestIds;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.slot.Slot;
@@ -45,7 +45,7 @@ public final class PrimaryRole {
     private Assignment assignment;
     private final int selfIndex;
     private final QuorumTracker tracker;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final Rules rules;
     private final Consumer<PrimaryRole> onBusy;
     private final Promises promises = new Promises();
@@ -53,7 +53,7 @@ public final class PrimaryRole {
     /** Immutable, because {@code List.of} holds two followers without an array, which saves each write a cache miss. */
     private List<Follower> followers = List.of();
 
-    private @Nullable KeptIds keptIds;
+    private @Nullable StoredRequestIds keptIds;
     private boolean inBusyList;
     private Phase phase = Phase.PROMISES;
     private @Nullable SlotReport recovered;
@@ -76,7 +76,7 @@ public final class PrimaryRole {
             Slot slot,
             Assignment assignment,
             Disk self,
-            Answers answers,
+            OperationReplies answers,
             Rules rules,
             Consumer<PrimaryRole> onBusy) {
         this.rules = rules;
@@ -177,8 +177,8 @@ public final class PrimaryRole {
         followers = List.copyOf(all);
     }
 
-    public KeptIds keptIds() {
-        keptIds = keptIds == null ? new KeptIds() : keptIds;
+    public StoredRequestIds keptIds() {
+        keptIds = keptIds == null ? new StoredRequestIds() : keptIds;
         return keptIds;
     }
 
@@ -379,7 +379,7 @@ public final class PrimaryRole {
             answers.traces().acknowledged(write.operation(), holders(write.sequence()));
         }
         Reply reply = write.success();
-        answers.answer(write.operation(), reply.isOk() ? reply.with("acks", acks) : reply);
+        answers.complete(write.operation(), reply.isOk() ? reply.with("acks", acks) : reply);
     }
 
     private List<String> holders(long sequence) {
@@ -419,7 +419,7 @@ public final class PrimaryRole {
     private void failAsUnknown(PendingWrite write, ErrorCode code, String text) {
         answers.release(write.success());
         int need = write.operation().level() == Operation.Level.ALL ? tracker.voters() : majority();
-        answers.answer(
+        answers.complete(
                 write.operation(),
                 Reply.error(rules.isEnabled(Rule.W3) ? code : ErrorCode.UNAVAILABLE, text)
                         .with("v", write.version())

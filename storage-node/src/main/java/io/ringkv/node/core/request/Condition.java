@@ -19,27 +19,27 @@ public final class Condition {
         if (condition == null) {
             return true;
         }
-        Version present = present(newest);
+        Version currentVersion = currentVersion(newest);
         return switch (condition.toLowerCase(Locale.ROOT)) {
-            case "absent" -> present == null;
-            case "present" -> present != null;
-            default -> present != null && present.equals(Version.parse(condition));
+            case "absent" -> currentVersion == null;
+            case "present" -> currentVersion != null;
+            default -> currentVersion != null && currentVersion.equals(Version.parse(condition));
         };
     }
 
     /** Returns the version of the current value; null if there is none. */
-    public static @Nullable Version present(@Nullable Row newest) {
+    public static @Nullable Version currentVersion(@Nullable Row newest) {
         return newest == null || newest.isTombstone() ? null : newest.version();
     }
 
     /** Returns the reply to a write whose condition failed. It includes the current version, if there is one. */
-    public static Reply conflict(@Nullable Version present) {
-        return present == null ? Reply.conflict() : Reply.conflict().with("v", present);
+    public static Reply conflict(@Nullable Version currentVersion) {
+        return currentVersion == null ? Reply.conflict() : Reply.conflict().with("v", currentVersion);
     }
 
     /** Returns the conflict for a request, with the current value if the request has {@code --get}. */
     public static Reply conflict(Request request, @Nullable Row newest) {
-        Version present = present(newest);
-        return newest != null && present != null && request.has(Option.GET) ? conflict(present).withBlock(newest.value()) : conflict(present);
+        Version currentVersion = currentVersion(newest);
+        return newest != null && currentVersion != null && request.has(Option.GET) ? conflict(currentVersion).withBlock(newest.value()) : conflict(currentVersion);
     }
 }

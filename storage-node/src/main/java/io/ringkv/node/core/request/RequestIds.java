@@ -25,11 +25,11 @@ import java.nio.charset.StandardCharsets;
  * --settled}. Both are part of the slot's content, so every later primary recognises the request too.
  */
 public final class RequestIds {
-    private static final String NO_REQUEST_ID =
+    private static final String MALFORMED_ID =
             "a request id is a session from HELLO, a dash and a number,"
                     + " such as 1700000000000-9f3c-1; nothing was written";
 
-    private static final String NOT_BEGUN =
+    private static final String SESSION_IN_FUTURE =
             "the session of this request id was created more than a day in the future; nothing was written."
                     + " Use the session that HELLO returns";
 
@@ -38,13 +38,13 @@ public final class RequestIds {
                     + " request may have been applied before. Read the key; for a new write take a new"
                     + " session with HELLO";
 
-    private static final String NOT_SETTLED =
+    private static final String INVALID_SETTLED =
             "--settled needs a number below that of this request's --request-id;"
                     + " nothing was written";
 
     private final Rows rows;
     private final AgreedClock clock;
-    private final SettledRequests settled = new SettledRequests();
+    private final AcknowledgedRequests settled = new AcknowledgedRequests();
 
     public RequestIds(Rows rows, AgreedClock clock) {
         this.rows = rows;
@@ -60,11 +60,11 @@ public final class RequestIds {
     /** Validates a request's id and {@code --settled}. Returns the error, or null if the request is valid. */
     public @Nullable Reply refusal(Request request, @Nullable RequestId id, long floorMs) {
         if (id == null && request.has(Option.REQUEST_ID)) {
-            return refused(NO_REQUEST_ID);
+            return refused(MALFORMED_ID);
         }
         long settledNumber = request.longOption(Option.SETTLED, -1);
         if (settledNumber >= (id == null ? 0 : id.number())) {
-            return refused(NOT_SETTLED);
+            return refused(INVALID_SETTLED);
         }
         if (id == null) {
             return null;
@@ -73,7 +73,7 @@ public final class RequestIds {
             return Reply.error(ErrorCode.TOO_OLD, TOO_OLD);
         }
         if (settledNumber > 0) {
-            settled.heard(id, settledNumber);
+            settled.acknowledgeUpTo(id, settledNumber);
         }
         return null;
     }
@@ -82,8 +82,8 @@ public final class RequestIds {
      * Validates an id that is not stored yet. Returns the error, or null if the id is valid. The id of a session in the
      * far future would never fall below the session floor, and so would never expire.
      */
-    public @Nullable Reply refusalOfNew(long now, RequestId id) {
-        return clock.isFarAhead(now, id.sessionCreatedMs()) ? refused(NOT_BEGUN) : null;
+    public @Nullable Reply validateNew(long now, RequestId id) {
+        return clock.isFarAhead(now, id.sessionCreatedMs()) ? refused(SESSION_IN_FUTURE) : null;
     }
 
     private static Reply refused(String why) {
@@ -99,16 +99,16 @@ public final class RequestIds {
     }
 
     /** Returns the row that preserves the id of a record about to be overwritten; null if no retry can arrive. */
-    public @Nullable RememberedId displaced(Row overwritten, long floorMs) {
+    public @Nullable RememberedId rowForOverwritten(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
-        return id == null || settled.has(id) ? null : kept(overwritten, floorMs);
+        return id == null || settled.has(id) ? null : rowForOverwrittenOnReplica(overwritten, floorMs);
     }
 
     /**
      * Returns the same row on a replica, which does not know which requests clients have acknowledged; null if the
      * record has no id, or its session has expired.
      */
-    public static @Nullable RememberedId kept(Row overwritten, long floorMs) {
+    public static @Nullable RememberedId rowForOverwrittenOnReplica(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
         return id == null || id.sessionCreatedMs() < floorMs
                 ? null
@@ -116,7 +116,7 @@ public final class RequestIds {
     }
 
     /** Whether the client has acknowledged the request, so that no retry can arrive and its id need not be kept. */
-    public boolean isSettled(RememberedId remembered) {
+    public boolean isAcknowledged(RememberedId remembered) {
         RequestId id = remembered.id();
         return settled.has(id.number() < 0 ? id.ofRefusal() : id);
     }
@@ -126,37 +126,37 @@ public final class RequestIds {
     }
 
     /** Returns the row with the version that made the request's condition fail; null if there is none. */
-    public @Nullable RememberedId refusalOf(int slot, Key key, RequestId id) {
+    public @Nullable RememberedId findConflictRow(int slot, Key key, RequestId id) {
         return rows.findRemembered(slot, key, id.ofRefusal());
     }
 
     /** Builds the reply to a retry from the original result. */
-    public Reply answer(Operation operation, RememberedId first, @Nullable Row newest) {
+    public Reply replayReply(Operation operation, RememberedId original, @Nullable Row newest) {
         Reply ok = Reply.ok();
-        String version = first.version().toString();
-        return switch (first.result()) {
-            case WRITTEN -> withResult(operation, first, newest, ok.with("v", version));
+        String version = original.version().toString();
+        return switch (original.result()) {
+            case WRITTEN -> withResult(operation, original, newest, ok.with("v", version));
             case DELETED -> ok.with("v", version).with("existed", "1");
             case NOTHING_TO_DELETE -> ok.with("existed", "0");
-            case CONFLICT -> refused(operation, refusedBy(operation, first, newest));
-            case REPLIED -> RememberedReply.decode(first);
+            case CONFLICT -> refused(operation, conflictingVersion(operation, original, newest));
+            case REPLIED -> RememberedReply.decode(original);
         };
     }
 
     /** Builds the reply to a retry of a request that changed nothing. */
-    private static Reply refused(Operation operation, @Nullable Version by) {
+    private static Reply refused(Operation operation, @Nullable Version conflicting) {
         boolean persists = operation.verb() == Verb.PERSIST;
         boolean unconditional = !operation.request().has(Option.IF);
-        if (by == null && unconditional && (persists || operation.verb() == Verb.EXPIRE)) {
+        if (conflicting == null && unconditional && (persists || operation.verb() == Verb.EXPIRE)) {
             return Reply.notFound();
         }
-        return persists && unconditional ? Reply.ok().with("changed", "0") : Condition.conflict(by);
+        return persists && unconditional ? Reply.ok().with("changed", "0") : Condition.conflict(conflicting);
     }
 
     /** Adds the result of INCR or APPEND, which is known only while the row that the request wrote is the newest. */
     private static Reply withResult(
-            Operation operation, RememberedId first, @Nullable Row newest, Reply reply) {
-        if (newest == null || !newest.version().equals(first.version())) {
+            Operation operation, RememberedId original, @Nullable Row newest, Reply reply) {
+        if (newest == null || !newest.version().equals(original.version())) {
             return reply;
         }
         return switch (operation.verb()) {
@@ -170,13 +170,13 @@ public final class RequestIds {
      * Returns the version that made the request's condition fail. Format 1 did not store it; there, the newest row must
      * be the cause if it is older than the record of the failure.
      */
-    private @Nullable Version refusedBy(
-            Operation operation, RememberedId first, @Nullable Row newest) {
-        RememberedId refusal = refusalOf(operation.slot(), operation.key(), first.id());
+    private @Nullable Version conflictingVersion(
+            Operation operation, RememberedId original, @Nullable Row newest) {
+        RememberedId refusal = findConflictRow(operation.slot(), operation.key(), original.id());
         if (refusal != null) {
             return refusal.version();
         }
-        Version present = Condition.present(newest);
-        return present != null && present.compareTo(first.version()) < 0 ? present : null;
+        Version current = Condition.currentVersion(newest);
+        return current != null && current.compareTo(original.version()) < 0 ? current : null;
     }
 }

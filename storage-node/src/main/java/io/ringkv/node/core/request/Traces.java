@@ -21,21 +21,21 @@ public final class Traces {
     void received(Operation operation) {
         String trace = traceOf(operation);
         if (trace != null) {
-            tell(trace, operation, operation.forwarded() ? "received, forwarded" : "received");
+            log(trace, operation, operation.forwarded() ? "received, forwarded" : "received");
         }
     }
 
     public void forwarded(Operation operation, String node) {
         String trace = traceOf(operation);
         if (trace != null) {
-            tell(trace, operation, "forwarded to " + node);
+            log(trace, operation, "forwarded to " + node);
         }
     }
 
     public void assigned(Operation operation, Version version) {
         String trace = traceOf(operation);
         if (trace != null) {
-            tell(trace, operation, "is version " + version);
+            log(trace, operation, "is version " + version);
         }
     }
 
@@ -43,15 +43,15 @@ public final class Traces {
     public void acknowledged(Operation operation, Iterable<String> holders) {
         String trace = traceOf(operation);
         if (trace != null) {
-            tell(trace, operation, "acknowledged by " + String.join(", ", holders));
+            log(trace, operation, "acknowledged by " + String.join(", ", holders));
         }
     }
 
-    void answered(Operation operation, Reply reply) {
+    void replied(Operation operation, Reply reply) {
         String trace = traceOf(operation);
         if (trace != null) {
             String code = reply.errorCode();
-            tell(trace, operation, "answered " + reply.status() + (code == null ? "" : " " + code));
+            log(trace, operation, "answered " + reply.status() + (code == null ? "" : " " + code));
         }
     }
 
@@ -64,8 +64,8 @@ public final class Traces {
     }
 
     /** Logs an event without the key, which may be confidential. The slot suffices to follow the path. */
-    private void tell(String trace, Operation operation, String what) {
+    private void log(String trace, Operation operation, String event) {
         journal.event("trace=" + trace + " " + operation.verb() + " slot=" + operation.slot() + " "
-                + what);
+                + event);
     }
 }

@@ -14,7 +14,7 @@ import io.ringkv.node.core.group.ReadReply;
 import io.ringkv.node.core.group.WatchPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.LastUses;
@@ -73,7 +73,7 @@ public final class DataRequests implements StatsSource {
     private final LastUses uses;
     private final ViewKeeper views;
     private final Peers peers;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final AskedSlots asked;
     private final AgreedClock clock;
     private final Forwarding forwarding;
@@ -106,7 +106,7 @@ public final class DataRequests implements StatsSource {
             ViewKeeper views,
             Peers peers,
             FrameSender frames,
-            Answers answers,
+            OperationReplies answers,
             AgreedClock clock,
             AskedSlots asked) {
         this.config = config;
@@ -208,25 +208,25 @@ public final class DataRequests implements StatsSource {
                 now,
                 now + timeout,
                 request.has(Option.FORWARDED) && request.has(Option.EPOCH));
-        answers.opened(operation);
+        answers.admitted(operation);
         if (!admitting) {
             redirects.refuseAtTheEnd(operation);
             return;
         }
         if (Groups.isGroup(request) && !request.isIn(slot)) {
-            answers.answer(operation, CROSS_SLOT);
+            answers.complete(operation, CROSS_SLOT);
             return;
         }
         Reply refusal = refusalOfFormat(request);
         if (refusal != null) {
-            answers.answer(operation, refusal);
+            answers.complete(operation, refusal);
             return;
         }
-        if (answers.open() > config.bounds().openOperationsMax()) {
+        if (answers.inFlight() > config.bounds().openOperationsMax()) {
             overloaded(operation, "too many requests are in flight on this node");
             return;
         }
-        if (request.writes() && request.valueBytes() > 0 && answers.openBytes() > config.bounds().openValuesBytes()) {
+        if (request.writes() && request.valueBytes() > 0 && answers.inFlightBytes() > config.bounds().openValuesBytes()) {
             overloaded(operation, "too many values are waiting to be written on this node");
             return;
         }
@@ -306,7 +306,7 @@ public final class DataRequests implements StatsSource {
         if (operation.level() == Operation.Level.ONE
                 && !operation.isWrite()
                 && holdsCopy(slots.get(operation.slot()), assignment)) {
-            answers.answer(
+            answers.complete(
                     operation, operation.verb() == Verb.CALL ? writes.groups().readReplica(now, operation, config.rules()) : show(now, operation, rows.find(operation.slot(), operation.key())));
             return;
         }

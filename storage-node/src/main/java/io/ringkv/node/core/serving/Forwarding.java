@@ -5,7 +5,7 @@ import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.protocol.view.View;
 
 import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -52,7 +52,7 @@ final class Forwarding {
         long newestDone = -1;
     }
 
-    private final Answers answers;
+    private final OperationReplies answers;
     private final FrameSender frames;
     private final Consumer<Deque<Operation>> again;
     private final @Nullable Flight[] flights = new Flight[SlotSet.SLOTS];
@@ -62,7 +62,7 @@ final class Forwarding {
     /**
      * @param again receives the operations that the other node refused without executing them, in their original order
      */
-    Forwarding(Answers answers, FrameSender frames, Consumer<Deque<Operation>> again) {
+    Forwarding(OperationReplies answers, FrameSender frames, Consumer<Deque<Operation>> again) {
         this.answers = answers;
         this.frames = frames;
         this.again = again;
@@ -132,7 +132,7 @@ final class Forwarding {
                 tryAgain();
             } else {
                 giveUpOvertaken();
-                answers.answer(operation, wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
+                answers.complete(operation, wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
             }
             landed();
         }
@@ -141,7 +141,7 @@ final class Forwarding {
         public void lost() {
             if (operation.request().changes()) {
                 giveUpOvertaken();
-                answers.answer(
+                answers.complete(
                         operation,
                         Reply.error(
                                 ErrorCode.TIMEOUT,

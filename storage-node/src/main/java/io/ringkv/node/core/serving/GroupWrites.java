@@ -11,7 +11,7 @@ import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.SlotLogPosition;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.RememberedReply;
 import io.ringkv.node.core.request.RequestIds;
@@ -52,7 +52,7 @@ final class GroupWrites {
     private final SlotOrder order;
     private final Refusals refusals;
     private final ReadConfirmation reads;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final AgreedClock clock;
     private final NodeBounds bounds;
     private final Scripts scripts;
@@ -65,7 +65,7 @@ final class GroupWrites {
             RequestIds requestIds,
             SlotOrder order,
             ReadConfirmation reads,
-            Answers answers,
+            OperationReplies answers,
             AgreedClock clock,
             NodeBounds bounds,
             Scripts scripts,
@@ -177,7 +177,7 @@ final class GroupWrites {
         }
         byte[] kept = id == null ? null : RememberedReply.encode(reply);
         if (kept != null && kept.length > RememberedReply.BYTES_MAX) {
-            answers.answer(operation, REPLY_TOO_LONG);
+            answers.complete(operation, REPLY_TOO_LONG);
             return;
         }
         List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
@@ -201,7 +201,7 @@ final class GroupWrites {
      * its id for the life of the session, so each new id adds an empty record for one such key.
      */
     private void releaseSettledIds(PrimaryRole role, List<ReplicatedRecord> records) {
-        Key key = role.hasKeptIds() ? role.keptIds().nextSettled(requestIds::isSettled) : null;
+        Key key = role.hasKeptIds() ? role.keptIds().nextAcknowledgedKey(requestIds::isAcknowledged) : null;
         if (key != null && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
             int slot = role.slotNumber();
             Row note = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
@@ -219,7 +219,7 @@ final class GroupWrites {
                 row,
                 previous == null
                         ? null
-                        : requestIds.displaced(previous, role.slot().marks().floorMs()),
+                        : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs()),
                 order.bytesToTell(previous));
     }
 }

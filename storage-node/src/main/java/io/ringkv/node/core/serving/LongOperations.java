@@ -6,7 +6,7 @@ import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.NewestRows;
 import io.ringkv.node.core.group.SlotLogPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
@@ -56,7 +56,7 @@ final class LongOperations {
     private final NodeBounds bounds;
     private final Rows rows;
     private final ViewKeeper views;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final Listener listener;
     /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, Taken> taken = new LinkedHashMap<>();
@@ -74,7 +74,7 @@ final class LongOperations {
             NodeBounds bounds,
             Rows rows,
             ViewKeeper views,
-            Answers answers,
+            OperationReplies answers,
             Listener listener) {
         this.background = background;
         this.bounds = bounds;
@@ -203,7 +203,7 @@ final class LongOperations {
         if (!stands(one)) {
             listener.again(now, one.operation);
         } else if (decision == null) {
-            answers.answer(one.operation, TOO_LONG);
+            answers.complete(one.operation, TOO_LONG);
         } else {
             listener.decided(now, one.operation, one.role, decision);
         }
@@ -217,7 +217,7 @@ final class LongOperations {
     void look(long now) {
         for (Taken one : releaseIf(each -> each.operation.deadline() <= now || !stands(each))) {
             if (one.operation.deadline() <= now) {
-                answers.answer(one.operation, TOO_LONG);
+                answers.complete(one.operation, TOO_LONG);
             } else {
                 listener.again(now, one.operation);
             }
@@ -227,7 +227,7 @@ final class LongOperations {
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
         List<Taken> killed = releaseIf(each -> each.attempt != null);
-        killed.forEach(one -> answers.answer(one.operation, KILLED));
+        killed.forEach(one -> answers.complete(one.operation, KILLED));
         listener.freed(now);
         return killed.size();
     }

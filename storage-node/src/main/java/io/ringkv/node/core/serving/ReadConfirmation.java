@@ -7,7 +7,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.Reply;
 
@@ -79,7 +79,7 @@ public final class ReadConfirmation {
     private record Round(long number, List<Read> reads) {}
 
     private final Rounds rounds;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final NodeTiming timing;
     private final Leases leases;
     private final boolean enforced;
@@ -97,7 +97,7 @@ public final class ReadConfirmation {
     /** @param again receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     ReadConfirmation(
             Peers peers,
-            Answers answers,
+            OperationReplies answers,
             NodeConfig config,
             LongSupplier epoch,
             Consumer<Operation> again) {
@@ -118,7 +118,7 @@ public final class ReadConfirmation {
      */
     void add(Operation operation, PrimaryRole role, long sequence, Reply reply) {
         if (!enforced && sequence <= role.committed()) {
-            answers.answer(operation, reply);
+            answers.complete(operation, reply);
         } else {
             Read read = new Read(operation, role, sequence, reply);
             gathering.add(read);
@@ -289,7 +289,7 @@ public final class ReadConfirmation {
         if (role.committed() < read.sequence || enforced && !isConfirmedNow(round, role)) {
             return false;
         }
-        answers.answer(read.operation, read.reply);
+        answers.complete(read.operation, read.reply);
         return true;
     }
 

@@ -2,7 +2,7 @@ package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -13,9 +13,9 @@ import io.ringkv.protocol.view.Member;
 final class Redirects {
     private final NodeConfig config;
     private final ViewKeeper views;
-    private final Answers answers;
+    private final OperationReplies answers;
 
-    Redirects(NodeConfig config, ViewKeeper views, Answers answers) {
+    Redirects(NodeConfig config, ViewKeeper views, OperationReplies answers) {
         this.config = config;
         this.views = views;
         this.answers = answers;
@@ -50,7 +50,7 @@ final class Redirects {
                 .with("node", assignment.primary())
                 .with("addr", member == null ? "" : member.address())
                 .with("epoch", views.epoch());
-        answers.answer(
+        answers.complete(
                 operation,
                 member != null && canFollow(operation, assignment)
                         ? elsewhere

@@ -6,7 +6,7 @@ import io.ringkv.redis.command.Flag;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.StoreRoom;
@@ -24,12 +24,12 @@ public final class Refusals {
     private final Rows rows;
     private final StoreRoom room;
     private final ReadConfirmation reads;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final NodeBounds bounds;
     private boolean diskFull;
 
     Refusals(
-            Rows rows, StoreRoom room, ReadConfirmation reads, Answers answers, NodeBounds bounds) {
+            Rows rows, StoreRoom room, ReadConfirmation reads, OperationReplies answers, NodeBounds bounds) {
         this.rows = rows;
         this.room = room;
         this.reads = reads;
@@ -133,7 +133,7 @@ public final class Refusals {
     }
 
     private boolean refuseAsFull(Operation operation) {
-        answers.answer(
+        answers.complete(
                 operation,
                 Reply.error(
                         ErrorCode.DISK_FULL,

@@ -57,7 +57,7 @@ final class SlotOrder {
     SlotOrder(Rows rows, ViewKeeper views, RequestIds requestIds) {
         this.rows = rows;
         this.views = views;
-        this.isSettled = requestIds::isSettled;
+        this.isSettled = requestIds::isAcknowledged;
     }
 
     /** @param told null to remove the listener */
@@ -124,7 +124,7 @@ final class SlotOrder {
     private ReplicatedRecord withoutSettled(PrimaryRole role, Key key, ReplicatedRecord record) {
         List<RememberedId> settled = !role.hasKeptIds() || views.view().format() < FORMAT_OF_BOTH
                 ? List.of()
-                : role.keptIds().take(key, isSettled);
+                : role.keptIds().takeAcknowledged(key, isSettled);
         if (record.remembered() != null) {
             role.keptIds().add(key, record.remembered());
         }

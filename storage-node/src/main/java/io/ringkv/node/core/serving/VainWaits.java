@@ -3,7 +3,7 @@ package io.ringkv.node.core.serving;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.view.Assignment;
 
@@ -12,9 +12,9 @@ final class VainWaits {
     private final ViewKeeper views;
     private final RoleTable roles;
     private final LongOperations longOnes;
-    private final Answers answers;
+    private final OperationReplies answers;
 
-    VainWaits(ViewKeeper views, RoleTable roles, LongOperations longOnes, Answers answers) {
+    VainWaits(ViewKeeper views, RoleTable roles, LongOperations longOnes, OperationReplies answers) {
         this.views = views;
         this.roles = roles;
         this.longOnes = longOnes;

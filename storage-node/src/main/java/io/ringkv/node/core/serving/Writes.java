@@ -9,7 +9,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.group.Change;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Condition;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.RequestIds;
@@ -45,7 +45,7 @@ public final class Writes {
     private final Rows rows;
     private final ReadConfirmation reads;
     private final RequestIds requestIds;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final AgreedClock clock;
     private final SlotOrder order;
     private final NodeBounds bounds;
@@ -58,7 +58,7 @@ public final class Writes {
     Writes(
             Rows rows,
             ReadConfirmation reads,
-            Answers answers,
+            OperationReplies answers,
             ViewKeeper views,
             AgreedClock clock,
             StoreRoom room,
@@ -135,12 +135,12 @@ public final class Writes {
             if (answerIfRepeated(operation, role, previous, id)) {
                 return;
             }
-            refusal = requestIds.refusalOfNew(now, id);
+            refusal = requestIds.validateNew(now, id);
         }
         if (refusal == null) {
             decide(now, operation, role, previous, id);
         } else {
-            answers.answer(operation, refusal);
+            answers.complete(operation, refusal);
         }
     }
 
@@ -164,7 +164,7 @@ public final class Writes {
         int slot = role.slot().number();
         Version version = new Version(role.term(), role.nextSequence());
         Row tombstone = Row.tombstone(slot, key.bytes(), version, null);
-        RememberedId displaced = requestIds.displaced(value, role.slot().marks().floorMs());
+        RememberedId displaced = requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
         order.append(
                 role,
                 key,
@@ -219,7 +219,7 @@ public final class Writes {
      */
     private void refuse(
             Operation operation, PrimaryRole role, @Nullable Row previous, @Nullable RequestId id) {
-        Version refusedBy = Condition.present(previous);
+        Version refusedBy = Condition.currentVersion(previous);
         if (id == null || refusedBy == null) {
             changeNothing(operation, role, previous, id, RequestResult.CONFLICT, Condition.conflict(operation.request(), previous));
         } else if (refusals.admitsId(operation, role)) {
@@ -241,13 +241,13 @@ public final class Writes {
             RequestResult result,
             Reply reply) {
         if (id == null && !role.rules().isEnabled(Rule.I4)) {
-            answers.answer(operation, reply);
+            answers.complete(operation, reply);
             return;
         }
         if (id == null) {
             reads.add(operation, role, sequenceIn(role, decidedOn), reply);
         } else if (refusals.admitsId(operation, role)) {
-            Version refusedBy = Condition.present(decidedOn);
+            Version refusedBy = Condition.currentVersion(decidedOn);
             if (result == RequestResult.CONFLICT && refusedBy != null) {
                 refusedFirstBy(operation, role, id, refusedBy);
             }
@@ -272,7 +272,7 @@ public final class Writes {
      */
     private Version refusedFirstBy(
             Operation operation, PrimaryRole role, RequestId id, Version refusedBy) {
-        RememberedId first = requestIds.refusalOf(operation.slot(), operation.key(), id);
+        RememberedId first = requestIds.findConflictRow(operation.slot(), operation.key(), id);
         if (first != null) {
             return first.version();
         }
@@ -296,7 +296,7 @@ public final class Writes {
             return false;
         }
         long sequence = first.version().term() == role.term() ? first.version().sequence() : 0;
-        Reply answer = requestIds.answer(operation, first, previous);
+        Reply answer = requestIds.replayReply(operation, first, previous);
         if (operation.level() == Operation.Level.ALL) {
             role.addRetried(new PendingWrite(operation, first.version(), sequence, answer));
         } else {
@@ -318,7 +318,7 @@ public final class Writes {
             Change change) {
         RememberedId displaced = previous == null
                 ? null
-                : requestIds.displaced(previous, role.slot().marks().floorMs());
+                : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs());
         // When a value expires, its request id gets a separate row, and at that time there is no
         // request to refuse. The limit is therefore checked on the write that sets the expiry.
         boolean leavesId = id != null && change.expiryMs() != Row.NEVER;

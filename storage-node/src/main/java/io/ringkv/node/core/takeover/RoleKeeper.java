@@ -11,7 +11,7 @@ import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.FollowersOutOfSync;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.sweep.AskedSlots;
@@ -38,7 +38,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
     private final SlotTable slots;
     private final RoleTable table;
     private final Peers peers;
-    private final Answers answers;
+    private final OperationReplies answers;
     private final CatchUp catchUp;
     private final FollowersOutOfSync followersOutOfSync;
     private final AskedSlots asked;
@@ -58,7 +58,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
             SlotTable slots,
             RoleTable table,
             Peers peers,
-            Answers answers,
+            OperationReplies answers,
             CatchUp catchUp,
             AskedSlots asked,
             Journal journal) {

@@ -10,7 +10,7 @@ import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.request.Answers;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -45,7 +45,7 @@ class ChangeScanTest {
             slot,
             new Assignment(6, "n1", 1, voters, List.of(), false, List.of()),
             voters.get(0),
-            new Answers(new ScriptedNetwork(), new FrameReceiver(new ScriptedNetwork()), new Traces(what -> {})),
+            new OperationReplies(new ScriptedNetwork(), new FrameReceiver(new ScriptedNetwork()), new Traces(what -> {})),
             Rules.ALL,
             busy -> {});
 

@@ -20,57 +20,57 @@ import java.util.function.Predicate;
  * a request, the next record for the same key deletes its row. Otherwise, a key with concurrent writers would
  * accumulate ids until their sessions expire.
  */
-public final class KeptIds {
+public final class StoredRequestIds {
     /** Ids beyond this number are not tracked, and stay until their session expires. */
     private static final int IDS_MAX = 10_000;
 
-    private final Map<Key, Deque<RememberedId>> ofKeys = new LinkedHashMap<>(0);
-    private int ids;
+    private final Map<Key, Deque<RememberedId>> idsByKey = new LinkedHashMap<>(0);
+    private int count;
 
     public void add(Key key, RememberedId id) {
-        if (ids < IDS_MAX) {
-            ofKeys.computeIfAbsent(key, any -> new ArrayDeque<>(2)).add(id);
-            ids++;
+        if (count < IDS_MAX) {
+            idsByKey.computeIfAbsent(key, any -> new ArrayDeque<>(2)).add(id);
+            count++;
         }
     }
 
     /** Removes and returns some of the key's acknowledged ids, whose rows are no longer needed. */
-    public List<RememberedId> take(Key key, Predicate<RememberedId> isSettled) {
-        Deque<RememberedId> kept = ids == 0 ? null : ofKeys.get(key);
-        if (kept == null) {
+    public List<RememberedId> takeAcknowledged(Key key, Predicate<RememberedId> isAcknowledged) {
+        Deque<RememberedId> stored = count == 0 ? null : idsByKey.get(key);
+        if (stored == null) {
             return List.of();
         }
-        List<RememberedId> settled = new ArrayList<>(2);
-        for (int i = Math.min(kept.size(), ReplicatedRecord.FORGOTTEN_MAX); i > 0; i--) {
-            RememberedId id = kept.remove();
-            if (isSettled.test(id)) {
-                settled.add(id);
-                ids--;
+        List<RememberedId> acknowledged = new ArrayList<>(2);
+        for (int i = Math.min(stored.size(), ReplicatedRecord.FORGOTTEN_MAX); i > 0; i--) {
+            RememberedId id = stored.remove();
+            if (isAcknowledged.test(id)) {
+                acknowledged.add(id);
+                count--;
             } else {
-                kept.add(id);
+                stored.add(id);
             }
         }
-        if (kept.isEmpty()) {
-            ofKeys.remove(key);
+        if (stored.isEmpty()) {
+            idsByKey.remove(key);
         }
-        return settled;
+        return acknowledged;
     }
 
     /**
      * Returns the key that has waited longest, if its oldest id is acknowledged. Otherwise moves that key to the end of
      * the queue, and returns null.
      */
-    public @Nullable Key nextSettled(Predicate<RememberedId> isSettled) {
-        if (ids == 0) {
+    public @Nullable Key nextAcknowledgedKey(Predicate<RememberedId> isAcknowledged) {
+        if (count == 0) {
             return null;
         }
-        Key oldest = ofKeys.keySet().iterator().next();
-        Deque<RememberedId> kept = Objects.requireNonNull(ofKeys.get(oldest));
-        if (isSettled.test(kept.element())) {
+        Key oldest = idsByKey.keySet().iterator().next();
+        Deque<RememberedId> stored = Objects.requireNonNull(idsByKey.get(oldest));
+        if (isAcknowledged.test(stored.element())) {
             return oldest;
         }
-        ofKeys.remove(oldest);
-        ofKeys.put(oldest, kept);
+        idsByKey.remove(oldest);
+        idsByKey.put(oldest, stored);
         return null;
     }
 
@@ -79,11 +79,11 @@ public final class KeptIds {
      * deleted.
      */
     public void dropBelow(long floorMs) {
-        ofKeys.values().removeIf(kept -> {
-            int before = kept.size();
-            kept.removeIf(id -> id.id().sessionCreatedMs() < floorMs);
-            ids -= before - kept.size();
-            return kept.isEmpty();
+        idsByKey.values().removeIf(stored -> {
+            int before = stored.size();
+            stored.removeIf(id -> id.id().sessionCreatedMs() < floorMs);
+            count -= before - stored.size();
+            return stored.isEmpty();
         });
     }
 }

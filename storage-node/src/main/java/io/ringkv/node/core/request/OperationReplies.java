@@ -12,16 +12,16 @@ import io.ringkv.protocol.actor.Network;
  * Completes operations. Every reply passes through this class, so that each operation gets exactly one reply and is
  * counted. The reply to a client with an old epoch also carries the current epoch.
  */
-public final class Answers {
+public final class OperationReplies {
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;
     private long epoch;
-    private long open;
-    private long openBytes;
+    private long inFlight;
+    private long inFlightBytes;
     private long heldBytes;
 
-    public Answers(Network network, FrameReceiver frames, Traces traces) {
+    public OperationReplies(Network network, FrameReceiver frames, Traces traces) {
         this.frames = frames;
         this.network = network;
         this.traces = traces;
@@ -36,20 +36,20 @@ public final class Answers {
         epoch = newEpoch;
     }
 
-    public void opened(Operation operation) {
-        open++;
-        openBytes += operation.request().valueBytes();
+    public void admitted(Operation operation) {
+        inFlight++;
+        inFlightBytes += operation.request().valueBytes();
         traces.received(operation);
     }
 
     /** Returns the number of admitted operations that have no reply yet. */
-    public long open() {
-        return open;
+    public long inFlight() {
+        return inFlight;
     }
 
     /** Returns the total size of the values of the operations in flight. */
-    public long openBytes() {
-        return openBytes;
+    public long inFlightBytes() {
+        return inFlightBytes;
     }
 
     /** Accounts for the memory of the values in a write's reply, while the write waits for its replicas. */
@@ -65,17 +65,17 @@ public final class Answers {
         return heldBytes;
     }
 
-    public void answer(Operation operation, Reply reply) {
-        open--;
-        openBytes -= operation.request().valueBytes();
-        InvariantViolation.require(open >= 0, "every operation is answered once");
-        Reply full = reply;
+    public void complete(Operation operation, Reply reply) {
+        inFlight--;
+        inFlightBytes -= operation.request().valueBytes();
+        InvariantViolation.require(inFlight >= 0, "every operation is answered once");
+        Reply withEpoch = reply;
         if (operation.request().has(Option.EPOCH)
                 && operation.request().longOption(Option.EPOCH, 0) < epoch) {
-            full = reply.with("epoch", epoch);
+            withEpoch = reply.with("epoch", epoch);
         }
-        traces.answered(operation, full);
-        send(operation.connection(), operation.sequence(), full);
+        traces.replied(operation, withEpoch);
+        send(operation.connection(), operation.sequence(), withEpoch);
     }
 
     /** Replies to a request that is too malformed to become an operation. */
@@ -92,11 +92,11 @@ public final class Answers {
     }
 
     /** @param retryAfter how long the client should wait before retrying */
-    public void overloaded(Operation operation, String why, String retryAfter) {
-        answer(operation, Reply.error(ErrorCode.OVERLOADED, why).with("retry-after", retryAfter));
+    public void overloaded(Operation operation, String message, String retryAfter) {
+        complete(operation, Reply.error(ErrorCode.OVERLOADED, message).with("retry-after", retryAfter));
     }
 
-    public void unavailable(Operation operation, String why) {
-        answer(operation, Reply.error(ErrorCode.UNAVAILABLE, why).with("slot", operation.slot()));
+    public void unavailable(Operation operation, String message) {
+        complete(operation, Reply.error(ErrorCode.UNAVAILABLE, message).with("slot", operation.slot()));
     }
 }

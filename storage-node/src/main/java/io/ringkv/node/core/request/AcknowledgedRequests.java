@@ -11,7 +11,7 @@ import java.util.Map;
  * Acknowledged ids are not kept once their records are overwritten. After a restart, or if this cache has evicted the
  * session, the ids are simply kept.
  */
-final class SettledRequests {
+final class AcknowledgedRequests {
     static final int SESSIONS_MAX = 10_000;
 
     private record Session(long createdMs, long random) {
@@ -31,7 +31,7 @@ final class SettledRequests {
     };
 
     /** @param number the value of {@code --settled} in a request of this session */
-    void heard(RequestId id, long number) {
+    void acknowledgeUpTo(RequestId id, long number) {
         numbers.merge(Session.of(id), number, Math::max);
     }
 
