@@ -248,7 +248,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.promotion.termSwitch().tick(now);
         parts.movedSlotCleanup.tick(now);
         parts.sizeReport.tick(now);
-        parts.rows.tidy(parts.data.writes().refusals().diskIsFull());
+        parts.rows.runMaintenance(parts.data.writes().refusals().diskIsFull());
         parts.reports.tick();
         parts.repair.tick(now);
     }

@@ -39,7 +39,7 @@ import io.ringkv.node.core.replica.RowDigests;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.DurableEffects;
-import io.ringkv.node.core.rows.LastUses;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.serving.DataRequests;
@@ -129,7 +129,7 @@ final class NodeParts {
         AskedSlots readRepairQueue = new AskedSlots();
         RoleTable roleTable = new RoleTable();
         StoreRoom capacity = new StoreRoom(config, rows, slots.bytes());
-        LastUses accessTimes = new LastUses(config);
+        AccessTimes accessTimes = new AccessTimes(config);
         data = new DataRequests(
                 config,
                 ports.background(),

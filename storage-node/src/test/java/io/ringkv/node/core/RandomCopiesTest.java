@@ -14,7 +14,7 @@ import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.rows.Tombstones;
+import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotChanges;
@@ -92,9 +92,9 @@ class RandomCopiesTest {
 
         private Map<String, Version> indexedTombstones() {
             Map<String, Version> found = new TreeMap<>();
-            try (RowCursor index = Tombstones.after(rows, SLOT, Version.NONE)) {
+            try (RowCursor index = TombstoneIndex.after(rows, SLOT, Version.NONE)) {
                 while (index.next()) {
-                    found.put(HexFormat.of().formatHex(index.row()), Tombstones.version(index));
+                    found.put(HexFormat.of().formatHex(index.row()), TombstoneIndex.version(index));
                 }
             }
             return found;

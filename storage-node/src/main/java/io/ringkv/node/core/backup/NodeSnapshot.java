@@ -66,7 +66,7 @@ final class NodeSnapshot {
             database = rowDatabase;
             hasUnreadRow = false;
             byte[] key = rows.key();
-            Row row = Rows.trusted(rows.slot(), key, rows.row());
+            Row row = Rows.verified(rows.slot(), key, rows.row());
             if (row.isPut() && !row.hasExpiredAt(atMs)) {
                 ListedKey listed = ListedKey.of(key, row);
                 keys.add(listed);

@@ -175,14 +175,14 @@ public final class TransferWriter {
         Key key = new Key(slot.number(), local.key());
         CopiedRows.removed(slot, key, local);
         if (local.row() != null && Row.of(local.row()).isTombstone()) {
-            rows.note(slot.number(), key, Row.of(local.row()).version(), false);
+            rows.indexTombstone(slot.number(), key, Row.of(local.row()).version(), false);
         }
         if (local.row() != null && copiedRow != null) {
             requireSameContent(slot, local.key(), local.row(), copiedRow);
         } else if (local.row() != null) {
             rows.batch().delete(RowSpace.DATA, slot.number(), local.key());
-            rows.list(slot.number(), key, false);
-            rows.forget(key);
+            rows.setListed(slot.number(), key, false);
+            rows.invalidate(key);
             orphanRowsDropped++;
         }
         for (byte[] id : local.ids()) {
@@ -206,12 +206,12 @@ public final class TransferWriter {
     private void put(Slot slot, StoredKey incomingKey) {
         Key key = new Key(slot.number(), incomingKey.key());
         if (incomingKey.row() != null) {
-            rows.forget(key);
+            rows.invalidate(key);
             rows.batch().put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
             Row row = Row.of(incomingKey.row());
-            rows.list(slot.number(), key, row.isPut());
+            rows.setListed(slot.number(), key, row.isPut());
             if (row.isTombstone()) {
-                rows.note(slot.number(), key, row.version(), true);
+                rows.indexTombstone(slot.number(), key, row.version(), true);
             }
         }
         for (byte[] row : incomingKey.ids()) {

@@ -93,7 +93,7 @@ final class ChangeScan {
                 Row row = Row.of(cursor.row());
                 scannedBytes += row.length();
                 if (isWanted(row) && scope.contains(cursor.key())) {
-                    changes.add(cursor.key(), Rows.trusted(slot, cursor.key(), cursor.row()));
+                    changes.add(cursor.key(), Rows.verified(slot, cursor.key(), cursor.row()));
                 }
             }
         }

@@ -22,7 +22,7 @@ public final class DurableEffects {
     private final long syncIntervalNanos;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private List<Runnable> effects = new ArrayList<>();
-    private List<Runnable> behindSync = new ArrayList<>();
+    private List<Runnable> effectsAfterSync = new ArrayList<>();
     private long written;
     private long synced;
     private boolean syncing;
@@ -42,12 +42,12 @@ public final class DurableEffects {
 
     /** Runs the effect when everything that this turn writes is on the disk, whatever durability is configured. */
     public void afterSync(Runnable effect) {
-        behindSync.add(effect);
+        effectsAfterSync.add(effect);
     }
 
     public void endTurn(long now) {
         written = rows.flush();
-        behindSync = untilSynced(now, behindSync);
+        effectsAfterSync = untilSynced(now, effectsAfterSync);
         if (durability == Durability.FSYNC) {
             effects = untilSynced(now, effects);
             startSync(now);
@@ -60,15 +60,15 @@ public final class DurableEffects {
     }
 
     /** Runs the effects, or queues them until the next sync. Returns the list for further effects. */
-    private List<Runnable> untilSynced(long now, List<Runnable> gathered) {
+    private List<Runnable> untilSynced(long now, List<Runnable> collected) {
         if (written <= synced) {
-            run(gathered);
-            return gathered;
+            run(collected);
+            return collected;
         }
-        if (gathered.isEmpty()) {
-            return gathered;
+        if (collected.isEmpty()) {
+            return collected;
         }
-        waiting.add(new Waiting(written, gathered));
+        waiting.add(new Waiting(written, collected));
         startSync(now);
         return new ArrayList<>();
     }

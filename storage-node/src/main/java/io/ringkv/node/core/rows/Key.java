@@ -13,14 +13,14 @@ import java.util.Arrays;
  */
 public final class Key {
     private static final Hasher64 XXH3 = Hashing.xxh3_64();
-    private static final long OF_A_DATABASE = 0x9E3779B97F4A7C15L;
+    private static final long DATABASE_SALT = 0x9E3779B97F4A7C15L;
 
     private final byte[] bytes;
     private final long hash;
 
     public Key(int slot, byte[] bytes) {
         this.bytes = bytes;
-        this.hash = XXH3.hashBytesToLong(bytes) + Slots.databaseOf(slot) * OF_A_DATABASE;
+        this.hash = XXH3.hashBytesToLong(bytes) + Slots.databaseOf(slot) * DATABASE_SALT;
     }
 
     public byte[] bytes() {

@@ -26,13 +26,13 @@ final class RowCache {
      */
     private static final int BLOCK_BYTES_MAX = 3 << 20;
 
-    private static final int HEAD = 16;
-    private static final int LINE_BYTES = 64;
+    private static final int HEADER_BYTES = 16;
+    private static final int CACHE_LINE_BYTES = 64;
 
     /**
      * A key may be in this many consecutive buckets of the index. If all are taken, a newer key replaces the last one.
      */
-    private static final int PLACES = 4;
+    private static final int PROBES = 4;
 
     /** The index has more buckets than the cache has rows, as long as rows have at least this size. */
     private static final int ROW_BYTES_MIN = 128;
@@ -54,41 +54,41 @@ final class RowCache {
         this.blockBytes = Math.min(bytes / BLOCKS_MIN, BLOCK_BYTES_MAX);
         this.filled = new int[Math.max(BLOCKS_MIN, bytes / BLOCK_BYTES_MAX)];
         int rowsMax = filled.length * blockBytes / ROW_BYTES_MIN;
-        this.index = new long[Math.max(PLACES, 2 * Integer.highestOneBit(rowsMax))];
+        this.index = new long[Math.max(PROBES, 2 * Integer.highestOneBit(rowsMax))];
     }
 
     @Nullable
     Row find(Key key) {
-        int place = placeOf(key);
-        if (place < 0) {
+        int bucket = bucketOf(key);
+        if (bucket < 0) {
             return null;
         }
-        int position = position(index[place]);
+        int position = position(index[bucket]);
         byte[] block = blocks.get(position / blockBytes);
         int at = position % blockBytes;
-        int from = at + HEAD + key.bytes().length;
+        int from = at + HEADER_BYTES + key.bytes().length;
         Row row = Row.of(Arrays.copyOfRange(block, from, from + Bytes.getInt(block, at + 12)));
         if (isOld(position / blockBytes)) {
-            put(key, row, place);
+            put(key, row, bucket);
         }
         return row;
     }
 
-    long touchPlace(Key key) {
-        return index[place(key.hash(), 0)];
+    long prefetchBucket(Key key) {
+        return index[bucket(key.hash(), 0)];
     }
 
     /** Loads the first cache lines of the key's probable row into the CPU cache. */
-    int touchRow(Key key) {
-        for (int i = 0; i < PLACES; i++) {
-            long entry = index[place(key.hash(), i)];
+    int prefetchRow(Key key) {
+        for (int i = 0; i < PROBES; i++) {
+            long entry = index[bucket(key.hash(), i)];
             if (entry != 0 && entry >>> 32 == key.hash() >>> 32) {
                 byte[] block = blocks.get(position(entry) / blockBytes);
                 int at = position(entry) % blockBytes;
                 int last = blockBytes - 1;
                 return block[at]
-                        + block[Math.min(at + LINE_BYTES, last)]
-                        + block[Math.min(at + 2 * LINE_BYTES, last)];
+                        + block[Math.min(at + CACHE_LINE_BYTES, last)]
+                        + block[Math.min(at + 2 * CACHE_LINE_BYTES, last)];
             }
         }
         return 0;
@@ -96,27 +96,27 @@ final class RowCache {
 
     /** Replaces the row of this key. A row longer than a block is not kept. */
     void put(Key key, Row row) {
-        put(key, row, placeOf(key));
+        put(key, row, bucketOf(key));
     }
 
     /** Replaces the row only if the cache has an older row of this key. */
     void replace(Key key, Row row) {
-        int place = placeOf(key);
-        if (place >= 0) {
-            put(key, row, place);
+        int bucket = bucketOf(key);
+        if (bucket >= 0) {
+            put(key, row, bucket);
         }
     }
 
-    /** @param known the key's bucket in the index; -1 if it has none */
-    private void put(Key key, Row row, int known) {
+    /** @param existingBucket the key's bucket in the index; -1 if it has none */
+    private void put(Key key, Row row, int existingBucket) {
         byte[] keyBytes = key.bytes();
         byte[] rowBytes = row.bytes();
-        int length = HEAD + keyBytes.length + rowBytes.length;
+        int length = HEADER_BYTES + keyBytes.length + rowBytes.length;
         if (length > blockBytes) {
             remove(key);
             return;
         }
-        if (known >= 0 && overwrite(position(index[known]), keyBytes.length, rowBytes)) {
+        if (existingBucket >= 0 && overwrite(position(index[existingBucket]), keyBytes.length, rowBytes)) {
             return;
         }
         if (newest < 0 || filled[newest] + length > blockBytes) {
@@ -127,10 +127,10 @@ final class RowCache {
         Bytes.putLong(block, at, key.hash());
         Bytes.putInt(block, at + 8, keyBytes.length);
         Bytes.putInt(block, at + 12, rowBytes.length);
-        System.arraycopy(keyBytes, 0, block, at + HEAD, keyBytes.length);
-        System.arraycopy(rowBytes, 0, block, at + HEAD + keyBytes.length, rowBytes.length);
+        System.arraycopy(keyBytes, 0, block, at + HEADER_BYTES, keyBytes.length);
+        System.arraycopy(rowBytes, 0, block, at + HEADER_BYTES + keyBytes.length, rowBytes.length);
         filled[newest] += length;
-        index[known < 0 ? freePlace(key.hash()) : known] =
+        index[existingBucket < 0 ? freeBucket(key.hash()) : existingBucket] =
                 entry(key.hash(), newest * blockBytes + at);
     }
 
@@ -140,15 +140,15 @@ final class RowCache {
         int at = position % blockBytes;
         boolean fits = !isOld(position / blockBytes) && Bytes.getInt(block, at + 12) == row.length;
         if (fits) {
-            System.arraycopy(row, 0, block, at + HEAD + keyLength, row.length);
+            System.arraycopy(row, 0, block, at + HEADER_BYTES + keyLength, row.length);
         }
         return fits;
     }
 
     void remove(Key key) {
-        int place = placeOf(key);
-        if (place >= 0) {
-            index[place] = 0;
+        int bucket = bucketOf(key);
+        if (bucket >= 0) {
+            index[bucket] = 0;
         }
     }
 
@@ -162,12 +162,12 @@ final class RowCache {
         while (at < filled[newest]) {
             long hash = Bytes.getLong(block, at);
             long entry = entry(hash, newest * blockBytes + at);
-            for (int i = 0; i < PLACES; i++) {
-                if (index[place(hash, i)] == entry) {
-                    index[place(hash, i)] = 0;
+            for (int i = 0; i < PROBES; i++) {
+                if (index[bucket(hash, i)] == entry) {
+                    index[bucket(hash, i)] = 0;
                 }
             }
-            at += HEAD + Bytes.getInt(block, at + 8) + Bytes.getInt(block, at + 12);
+            at += HEADER_BYTES + Bytes.getInt(block, at + 8) + Bytes.getInt(block, at + 12);
         }
         filled[newest] = 0;
     }
@@ -177,35 +177,35 @@ final class RowCache {
         return Math.floorMod(newest - block, filled.length) >= filled.length / 2;
     }
 
-    private int placeOf(Key key) {
-        for (int i = 0; i < PLACES; i++) {
-            int place = place(key.hash(), i);
-            long entry = index[place];
-            if (entry != 0 && entry >>> 32 == key.hash() >>> 32 && isOf(key, position(entry))) {
-                return place;
+    private int bucketOf(Key key) {
+        for (int i = 0; i < PROBES; i++) {
+            int bucket = bucket(key.hash(), i);
+            long entry = index[bucket];
+            if (entry != 0 && entry >>> 32 == key.hash() >>> 32 && hasKeyAt(key, position(entry))) {
+                return bucket;
             }
         }
         return -1;
     }
 
-    private boolean isOf(Key key, int position) {
+    private boolean hasKeyAt(Key key, int position) {
         byte[] block = blocks.get(position / blockBytes);
         int at = position % blockBytes;
         int length = key.bytes().length;
-        int from = at + HEAD;
+        int from = at + HEADER_BYTES;
         return Bytes.getInt(block, at + 8) == length
                 && Arrays.equals(block, from, from + length, key.bytes(), 0, length);
     }
 
-    private int freePlace(long hash) {
+    private int freeBucket(long hash) {
         int i = 0;
-        while (i < PLACES - 1 && index[place(hash, i)] != 0) {
+        while (i < PROBES - 1 && index[bucket(hash, i)] != 0) {
             i++;
         }
-        return place(hash, i);
+        return bucket(hash, i);
     }
 
-    private int place(long hash, int i) {
+    private int bucket(long hash, int i) {
         return (int) (hash + i) & index.length - 1;
     }
 

@@ -77,12 +77,12 @@ public final class Rows {
         }
         Row row = stored(slot, key);
         if (row != null) {
-            keep(slot, key, row);
+            addToCache(slot, key, row);
         }
         return row;
     }
 
-    private void keep(int slot, Key key, Row row) {
+    private void addToCache(int slot, Key key, Row row) {
         cachedSlots.set(slot);
         cache.put(key, row);
     }
@@ -94,18 +94,18 @@ public final class Rows {
     }
 
     /** Loads the key's bucket of the row cache into the CPU cache. The result is meaningless. */
-    public long touchPlace(Key key) {
-        return cache.touchPlace(key);
+    public long prefetchBucket(Key key) {
+        return cache.prefetchBucket(key);
     }
 
     /** Loads the key's cached row into the CPU cache. The result is meaningless. */
-    public long touchRow(Key key) {
-        return cache.touchRow(key);
+    public long prefetchRow(Key key) {
+        return cache.prefetchRow(key);
     }
 
     private @Nullable Row stored(int slot, Key key) {
         byte[] stored = inStore(slot, key);
-        return stored == null ? null : trusted(slot, key.bytes(), stored);
+        return stored == null ? null : verified(slot, key.bytes(), stored);
     }
 
     private @Nullable Row inMemory(Key key) {
@@ -121,12 +121,12 @@ public final class Rows {
     }
 
     /** Returns the bytes of a row that this turn has not written, without verifying its checksum. */
-    byte @Nullable [] asStored(int slot, byte[] key) {
+    byte @Nullable [] rawStored(int slot, byte[] key) {
         return store.get(RowSpace.DATA, slot, key);
     }
 
     /** Verifies the checksum of a stored row. Throws a StoreException if it is corrupt. */
-    public static Row trusted(int slot, byte[] key, byte[] stored) {
+    public static Row verified(int slot, byte[] key, byte[] stored) {
         Row row = Row.of(stored);
         if (!row.intactFor(slot, key)) {
             throw new StoreException(
@@ -140,14 +140,14 @@ public final class Rows {
     /** Throws a StoreException if the row is damaged. */
     public static void requireIntact(int slot, StoredKey key) {
         if (key.row() != null) {
-            Row unused = trusted(slot, key.key(), key.row());
+            Row unused = verified(slot, key.key(), key.row());
         }
     }
 
     /** Writes a row as primary. It goes into the cache, because reads are likely to follow. */
     public void put(int slot, Key key, Row row) {
         write(slot, key, row);
-        keep(slot, key, row);
+        addToCache(slot, key, row);
     }
 
     /** Writes a row of another primary. It goes into the cache only if the older row is there. */
@@ -164,7 +164,7 @@ public final class Rows {
     }
 
     /** Adds the key to the store's ordered key list, or removes it. */
-    public void list(int slot, Key key, boolean hasValue) {
+    public void setListed(int slot, Key key, boolean hasValue) {
         if (hasValue) {
             batch.list(slot, key.bytes());
         } else {
@@ -173,11 +173,11 @@ public final class Rows {
     }
 
     /** Adds a tombstone to the index of tombstones by version, or removes it. */
-    public void note(int slot, Key key, Version tombstone, boolean isThere) {
-        if (isThere) {
-            batch.put(RowSpace.TOMBSTONE, slot, Tombstones.place(tombstone), key.bytes());
+    public void indexTombstone(int slot, Key key, Version tombstone, boolean exists) {
+        if (exists) {
+            batch.put(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone), key.bytes());
         } else {
-            batch.delete(RowSpace.TOMBSTONE, slot, Tombstones.place(tombstone));
+            batch.delete(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone));
         }
     }
 
@@ -225,14 +225,14 @@ public final class Rows {
     }
 
     /**
-     * Returns the batch for direct changes, as in slot transfers. After a change, the caller must call {@link #forget}.
+     * Returns the batch for direct changes, as in slot transfers. After a change, the caller must call {@link #invalidate}.
      */
     public StoreBatch batch() {
         return batch;
     }
 
     /** Drops the cached row of a key whose new state is only in the batch. */
-    public void forget(Key key) {
+    public void invalidate(Key key) {
         writtenThisTurn.remove(key);
         cache.remove(key);
         onlyInBatch.add(key);
@@ -250,7 +250,7 @@ public final class Rows {
                     batch.delete(space, slot, cursor.key());
                     if (space == RowSpace.DATA) {
                         batch.unlist(slot, cursor.key());
-                        forget(new Key(slot, cursor.key()));
+                        invalidate(new Key(slot, cursor.key()));
                     }
                     deleted++;
                 }
@@ -306,7 +306,7 @@ public final class Rows {
     }
 
     /** Lets the store do a small step of maintenance. */
-    public void tidy(boolean diskIsFull) {
+    public void runMaintenance(boolean diskIsFull) {
         store.tidy(diskIsFull);
     }
 

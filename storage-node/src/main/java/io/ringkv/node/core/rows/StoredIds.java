@@ -32,15 +32,15 @@ final class StoredIds implements AutoCloseable {
     }
 
     /** Returns the id rows of a key, and advances past that key. Keys must be passed in ascending order. */
-    List<byte[]> of(byte[] asked) {
-        while (key != null && Arrays.compareUnsigned(key, asked) < 0) {
+    List<byte[]> of(byte[] wanted) {
+        while (key != null && Arrays.compareUnsigned(key, wanted) < 0) {
             next();
         }
-        if (!Arrays.equals(asked, key)) {
+        if (!Arrays.equals(wanted, key)) {
             return List.of();
         }
         List<byte[]> found = new ArrayList<>();
-        while (Arrays.equals(asked, key)) {
+        while (Arrays.equals(wanted, key)) {
             found.add(rows.row());
             next();
         }

@@ -20,13 +20,13 @@ import java.util.Map;
 public record StoredKey(byte[] key, byte @Nullable [] row, List<byte[]> ids) {
     /** Combines two stored states of this key: the newer row, and the ids of both. A damaged row is ignored. */
     public StoredKey newestWith(int slot, StoredKey other) {
-        boolean isOthers = other.row != null
+        boolean otherIsNewer = other.row != null
                 && Row.of(other.row).intactFor(slot, key)
                 && (row == null
                         || Row.of(other.row).version().compareTo(Row.of(row).version()) > 0);
         Map<RequestId, byte[]> both = new LinkedHashMap<>();
         other.ids.forEach(id -> both.put(RememberedId.decode(id).id(), id));
         ids.forEach(id -> both.put(RememberedId.decode(id).id(), id));
-        return new StoredKey(key, isOthers ? other.row : row, List.copyOf(both.values()));
+        return new StoredKey(key, otherIsNewer ? other.row : row, List.copyOf(both.values()));
     }
 }

@@ -34,7 +34,7 @@ public final class StoredKeys implements AutoCloseable {
         List<StoredKey> found = new ArrayList<>(keys.size());
         try (StoredIds ids = new StoredIds(rows, slot, after)) {
             for (byte[] key : keys) {
-                found.add(new StoredKey(key, rows.asStored(slot, key), ids.of(key)));
+                found.add(new StoredKey(key, rows.rawStored(slot, key), ids.of(key)));
             }
         }
         return found;

@@ -56,13 +56,13 @@ final class Arrivals {
         for (int i = 0; i < gathered.size(); i++) {
             Operation operation = gathered.get(i);
             PrimaryRole role = roles.of(operation.slot());
-            read += role == null ? 0 : role.prefetch() + rows.touchPlace(operation.key());
+            read += role == null ? 0 : role.prefetch() + rows.prefetchBucket(operation.key());
         }
         for (int i = 0; i < gathered.size(); i++) {
             Operation operation = gathered.get(i);
             PrimaryRole role = roles.of(operation.slot());
             if (role != null) {
-                read += rows.touchRow(operation.key());
+                read += rows.prefetchRow(operation.key());
                 read += operation.isWrite() ? role.prefetchForWrite() : 0;
             }
         }

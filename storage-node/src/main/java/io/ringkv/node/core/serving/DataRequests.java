@@ -17,7 +17,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.LastUses;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.script.Scripts;
@@ -70,7 +70,7 @@ public final class DataRequests implements StatsSource {
     private final SlotTable slots;
     private final RoleTable roles;
     private final Rows rows;
-    private final LastUses uses;
+    private final AccessTimes uses;
     private final ViewKeeper views;
     private final Peers peers;
     private final OperationReplies answers;
@@ -102,7 +102,7 @@ public final class DataRequests implements StatsSource {
             RoleTable roles,
             Rows rows,
             StoreRoom room,
-            LastUses uses,
+            AccessTimes uses,
             ViewKeeper views,
             Peers peers,
             FrameSender frames,
@@ -359,7 +359,7 @@ public final class DataRequests implements StatsSource {
     }
 
     private void execute(long now, Operation operation, PrimaryRole role) {
-        uses.use(now, operation.key());
+        uses.recordAccess(now, operation.key());
         if (operation.isWrite()) {
             writes.execute(now, operation, role);
             return;

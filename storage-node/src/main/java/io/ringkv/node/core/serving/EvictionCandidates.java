@@ -4,7 +4,7 @@ import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.LastUses;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -37,7 +37,7 @@ final class EvictionCandidates {
     private final Eviction policy;
     private final int slotRequestIdsMax;
     private final Rows rows;
-    private final LastUses uses;
+    private final AccessTimes uses;
     private final Writes writes;
     /** Sorted so that the best candidate is last. */
     private final List<Candidate> kept = new ArrayList<>(KEPT + 1);
@@ -45,7 +45,7 @@ final class EvictionCandidates {
     private final byte[] @Nullable [] readThrough = new byte[SlotSet.SLOTS][];
     private final SampledSlots slots = new SampledSlots(this::mayHaveSome);
 
-    EvictionCandidates(NodeConfig config, Rows rows, LastUses uses, Writes writes) {
+    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes uses, Writes writes) {
         this.writes = writes;
         this.policy = config.storeLimit().eviction();
         this.slotRequestIdsMax = config.bounds().slotRequestIdsMax();

@@ -8,7 +8,7 @@ import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.rows.LastUses;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreRoom;
@@ -51,7 +51,7 @@ public final class Evictions implements StatsSource {
             StoreRoom room,
             SlotTable slots,
             Rows rows,
-            LastUses uses,
+            AccessTimes uses,
             RoleKeeper roleKeeper,
             Peers peers,
             Writes writes,

@@ -16,7 +16,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.RememberedReply;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.LastUses;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.PartOfTurn;
 import io.ringkv.node.core.script.Scripts;
@@ -57,7 +57,7 @@ final class GroupWrites {
     private final NodeBounds bounds;
     private final Scripts scripts;
     private final LongOperations longOnes;
-    private final LastUses uses;
+    private final AccessTimes uses;
 
     GroupWrites(
             Rows rows,
@@ -70,7 +70,7 @@ final class GroupWrites {
             NodeBounds bounds,
             Scripts scripts,
             LongOperations longOnes,
-            LastUses uses) {
+            AccessTimes uses) {
         this.rows = rows;
         this.writes = writes;
         this.requestIds = requestIds;
@@ -112,7 +112,7 @@ final class GroupWrites {
     void read(long now, Operation operation, PrimaryRole role) {
         OperationRows group = rowsAt(now, SlotLogPosition.of(role));
         Reply reply = scripts.call(operation.request(), group);
-        group.keys().forEach(key -> uses.use(now, key));
+        group.keys().forEach(key -> uses.recordAccess(now, key));
         reads.add(operation, role, deleteExpired(role, group), reply);
     }
 
@@ -144,7 +144,7 @@ final class GroupWrites {
 
     /** Writes the rows of the operation and the row of its request id atomically. */
     private void write(long now, Operation operation, PrimaryRole role, Groups.Decision decided) {
-        decided.rows().keys().forEach(key -> uses.use(now, key));
+        decided.rows().keys().forEach(key -> uses.recordAccess(now, key));
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decided.reply();
         List<OperationRows.Written> written = List.of();

@@ -6,7 +6,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.rows.Tombstones;
+import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotMarks;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -122,7 +122,7 @@ public final class Purges implements StatsSource {
         writes.raise(
                 role,
                 marks.withPurged(
-                        Tombstones.mark(rows, slot, marks.purged(), mark, TOMBSTONES_IN_A_PURGE)));
+                        TombstoneIndex.mark(rows, slot, marks.purged(), mark, TOMBSTONES_IN_A_PURGE)));
         purges++;
         return (int) (before - role.slot().counts().unpurged());
     }

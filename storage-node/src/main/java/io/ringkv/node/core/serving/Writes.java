@@ -15,7 +15,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.LastUses;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.slot.MarkCleanup;
@@ -65,7 +65,7 @@ public final class Writes {
             NodeBounds bounds,
             Scripts scripts,
             LongOperations longOnes,
-            LastUses uses) {
+            AccessTimes uses) {
         this.bounds = bounds;
         this.rows = rows;
         this.reads = reads;

@@ -52,13 +52,13 @@ public final class AppliedRecord {
             rows.apply(slot.number(), key, row);
         }
         if (row.isPut() != record.replacesLive()) {
-            rows.list(slot.number(), key, row.isPut());
+            rows.setListed(slot.number(), key, row.isPut());
         }
         if (!record.previous().isNone() && !record.replacesLive()) {
-            rows.note(slot.number(), key, record.previous(), false);
+            rows.indexTombstone(slot.number(), key, record.previous(), false);
         }
         if (row.isTombstone()) {
-            rows.note(slot.number(), key, row.version(), true);
+            rows.indexTombstone(slot.number(), key, row.version(), true);
         }
         slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
         long added = (long) key.bytes().length + row.bytes().length;

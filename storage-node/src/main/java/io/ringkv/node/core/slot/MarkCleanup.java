@@ -2,7 +2,7 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.rows.Tombstones;
+import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.RememberedId;
@@ -31,7 +31,7 @@ public final class MarkCleanup {
 
     /** Drops the tombstones between the previous purge watermark and the current one. */
     private static void purge(Rows rows, Slot slot, Version before) {
-        try (RowCursor tombstones = Tombstones.after(rows, slot.number(), before)) {
+        try (RowCursor tombstones = TombstoneIndex.after(rows, slot.number(), before)) {
             rows.putLabel(slot.number(), slot.encodeLabel());
             dropTombstones(rows, slot, tombstones, before);
         }
@@ -75,7 +75,7 @@ public final class MarkCleanup {
 
     private static void dropTombstones(Rows rows, Slot slot, RowCursor tombstones, Version before) {
         while (tombstones.next()) {
-            Version version = Tombstones.version(tombstones);
+            Version version = TombstoneIndex.version(tombstones);
             if (version.compareTo(slot.marks().purged()) > 0) {
                 return;
             }
@@ -83,7 +83,7 @@ public final class MarkCleanup {
             Row row = rows.peek(slot.number(), key);
             // A disk may have lost the row.
             if (row == null || !row.isTombstone() || !row.version().equals(version)) {
-                rows.note(slot.number(), key, version, false);
+                rows.indexTombstone(slot.number(), key, version, false);
                 continue;
             }
             RequestId id = row.requestId();
@@ -100,7 +100,7 @@ public final class MarkCleanup {
         slot.changeDigest(SlotDigest.of(key, tombstone.version()), 0);
         slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
         rows.batch().delete(RowSpace.DATA, slot.number(), key.bytes());
-        rows.forget(key);
-        rows.note(slot.number(), key, tombstone.version(), false);
+        rows.invalidate(key);
+        rows.indexTombstone(slot.number(), key, tombstone.version(), false);
     }
 }

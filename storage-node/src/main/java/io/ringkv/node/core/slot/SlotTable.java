@@ -1,9 +1,9 @@
 package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.KeyList;
+import io.ringkv.node.core.rows.KeyListCheck;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.rows.Tombstones;
+import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -55,8 +55,8 @@ public final class SlotTable {
                 }
             }
         }
-        KeyList list = new KeyList(store);
-        Tombstones tombstones = new Tombstones(store);
+        KeyListCheck list = new KeyListCheck(store);
+        TombstoneIndex tombstones = new TombstoneIndex(store);
         try (RowCursor rows = store.scanAll(RowSpace.DATA)) {
             while (rows.next()) {
                 Key key = new Key(rows.slot(), rows.key());
@@ -69,8 +69,8 @@ public final class SlotTable {
                 }
             }
         }
-        list.correct();
-        tombstones.correct();
+        list.rebuildIfDifferent();
+        tombstones.rebuildIfDifferent();
         try (RowCursor ids = store.scanAll(RowSpace.REQUEST)) {
             while (ids.next()) {
                 addRemembered(

@@ -12,41 +12,41 @@ import io.ringkv.protocol.record.Row;
  * Checks at startup that the store's key list (its ordered index of keys) has exactly the keys with a value, and
  * rebuilds it otherwise. It differs after an older version without a key list has written to the store.
  */
-public final class KeyList {
-    private static final int KEYS_IN_A_BATCH = 1_000;
+public final class KeyListCheck {
+    private static final int KEYS_PER_BATCH = 1_000;
 
     private final KeyValueStore store;
-    private long sum;
+    private long expectedChecksum;
 
-    public KeyList(KeyValueStore store) {
+    public KeyListCheck(KeyValueStore store) {
         this.store = store;
     }
 
     /** Notes a key that has a value. */
     public void expect(int slot, Key key) {
-        sum += sumOf(slot, key);
+        expectedChecksum += checksumOf(slot, key);
     }
 
-    private static long sumOf(int slot, Key key) {
+    private static long checksumOf(int slot, Key key) {
         return key.hash() * (2L * slot + 1);
     }
 
     /** Call this method after {@link #expect} for each key with a value. */
-    public void correct() {
+    public void rebuildIfDifferent() {
         long listed = 0;
         for (int database = 0; database < Slots.DATABASES; database++) {
             try (KeyCursor keys = store.listed(database, null, false)) {
                 while (keys.next()) {
-                    listed += sumOf(keys.slot(), new Key(keys.slot(), keys.key()));
+                    listed += checksumOf(keys.slot(), new Key(keys.slot(), keys.key()));
                 }
             }
         }
-        if (listed != sum) {
-            listAgain();
+        if (listed != expectedChecksum) {
+            rebuild();
         }
     }
 
-    private void listAgain() {
+    private void rebuild() {
         try (StoreBatch batch = store.newBatch()) {
             Writer writer = new Writer(batch);
             // A write invalidates the cursor over the key list, so each batch opens a new one.
@@ -77,7 +77,7 @@ public final class KeyList {
 
         boolean unlistSome(int database) {
             try (KeyCursor listed = store.listed(database, null, false)) {
-                while (keys < KEYS_IN_A_BATCH && listed.next()) {
+                while (keys < KEYS_PER_BATCH && listed.next()) {
                     batch.unlist(listed.slot(), listed.key());
                     keys++;
                 }
@@ -86,7 +86,7 @@ public final class KeyList {
         }
 
         void added() {
-            if (++keys == KEYS_IN_A_BATCH) {
+            if (++keys == KEYS_PER_BATCH) {
                 write();
             }
         }

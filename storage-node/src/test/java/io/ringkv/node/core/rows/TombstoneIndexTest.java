@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The tombstone index orders tombstones by version for purges, including those that an older release wrote. */
-class TombstonesTest {
+class TombstoneIndexTest {
     private static final int SLOT = 7;
 
     private final MemoryStore store = new MemoryStore();
@@ -38,10 +38,10 @@ class TombstonesTest {
 
     private static List<String> after(Rows rows, Version version) {
         List<String> found = new ArrayList<>();
-        try (RowCursor tombstones = Tombstones.after(rows, SLOT, version)) {
+        try (RowCursor tombstones = TombstoneIndex.after(rows, SLOT, version)) {
             while (tombstones.next()) {
                 String key = new String(tombstones.row(), StandardCharsets.UTF_8);
-                assertThat(key).isEqualTo("key" + Tombstones.version(tombstones));
+                assertThat(key).isEqualTo("key" + TombstoneIndex.version(tombstones));
                 found.add(key);
             }
         }
@@ -70,11 +70,11 @@ class TombstonesTest {
         }
         Rows rows = started();
         Version held = new Version(5, 15);
-        assertThat(Tombstones.mark(rows, SLOT, Version.NONE, held, 3)).isEqualTo(new Version(5, 6));
-        assertThat(Tombstones.mark(rows, SLOT, new Version(5, 6), held, 3))
+        assertThat(TombstoneIndex.mark(rows, SLOT, Version.NONE, held, 3)).isEqualTo(new Version(5, 6));
+        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 6), held, 3))
                 .isEqualTo(new Version(5, 12));
-        assertThat(Tombstones.mark(rows, SLOT, new Version(5, 12), held, 3)).isEqualTo(held);
-        assertThat(Tombstones.mark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
+        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), held, 3)).isEqualTo(held);
+        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
                 .as("none is left above")
                 .isEqualTo(new Version(6, 1));
     }

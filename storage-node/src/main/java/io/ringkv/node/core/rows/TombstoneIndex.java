@@ -12,86 +12,86 @@ import io.ringkv.protocol.record.Version;
  * The index of tombstones by version, which lets a purge find the oldest ones without scanning the slot. At startup
  * this class checks that the index has exactly the stored tombstones, since older versions did not maintain it.
  */
-public final class Tombstones {
-    private static final int NOTES_IN_A_BATCH = 1_000;
+public final class TombstoneIndex {
+    private static final int ENTRIES_PER_BATCH = 1_000;
 
     private final KeyValueStore store;
-    private long sum;
+    private long expectedChecksum;
 
-    public Tombstones(KeyValueStore store) {
+    public TombstoneIndex(KeyValueStore store) {
         this.store = store;
     }
 
-    static byte[] place(Version version) {
-        byte[] place = new byte[2 * Long.BYTES];
-        Bytes.putLong(place, 0, version.term());
-        Bytes.putLong(place, Long.BYTES, version.sequence());
-        return place;
+    static byte[] indexKey(Version version) {
+        byte[] indexKey = new byte[2 * Long.BYTES];
+        Bytes.putLong(indexKey, 0, version.term());
+        Bytes.putLong(indexKey, Long.BYTES, version.sequence());
+        return indexKey;
     }
 
     /** Returns the version at the current position of a cursor over {@link RowSpace#TOMBSTONE}. */
-    public static Version version(RowCursor noted) {
-        byte[] place = noted.key();
-        return new Version(Bytes.getLong(place, 0), Bytes.getLong(place, Long.BYTES));
+    public static Version version(RowCursor indexed) {
+        byte[] indexKey = indexed.key();
+        return new Version(Bytes.getLong(indexKey, 0), Bytes.getLong(indexKey, Long.BYTES));
     }
 
     /** Returns the tombstones of a slot above a version, the oldest first. */
     public static RowCursor after(Rows rows, int slot, Version version) {
-        return rows.scan(RowSpace.TOMBSTONE, slot, place(version));
+        return rows.scan(RowSpace.TOMBSTONE, slot, indexKey(version));
     }
 
     /**
      * Returns a purge watermark that is not above the wanted one, and that limits the work of the next purge.
      *
-     * @param most the maximum number of tombstones between the last watermark and the result
+     * @param tombstonesMax the maximum number of tombstones between the last watermark and the result
      */
-    public static Version mark(Rows rows, int slot, Version last, Version given, int most) {
+    public static Version mark(Rows rows, int slot, Version last, Version wanted, int tombstonesMax) {
         try (RowCursor tombstones = after(rows, slot, last)) {
-            Version mark = given;
-            for (int i = 0; i < most && tombstones.next(); i++) {
+            Version mark = wanted;
+            for (int i = 0; i < tombstonesMax && tombstones.next(); i++) {
                 mark = version(tombstones);
             }
-            return tombstones.next() && mark.compareTo(given) < 0 ? mark : given;
+            return tombstones.next() && mark.compareTo(wanted) < 0 ? mark : wanted;
         }
     }
 
     /** Records a tombstone that the store has. */
     public void expect(int slot, Version version) {
-        sum += sumOf(slot, version);
+        expectedChecksum += checksumOf(slot, version);
     }
 
-    private static long sumOf(int slot, Version version) {
+    private static long checksumOf(int slot, Version version) {
         long mixed = (version.term() * 0x9E3779B97F4A7C15L + version.sequence()) * (2L * slot + 1);
         return (mixed ^ mixed >>> 29) * 0xBF58476D1CE4E5B9L;
     }
 
     /** Call this method after {@link #expect} for each tombstone. */
-    public void correct() {
-        long noted = 0;
+    public void rebuildIfDifferent() {
+        long indexed = 0;
         try (RowCursor all = store.scanAll(RowSpace.TOMBSTONE)) {
             while (all.next()) {
-                noted += sumOf(all.slot(), version(all));
+                indexed += checksumOf(all.slot(), version(all));
             }
         }
-        if (noted != sum) {
-            noteAgain();
+        if (indexed != expectedChecksum) {
+            rebuild();
         }
     }
 
-    private void noteAgain() {
+    private void rebuild() {
         try (StoreBatch batch = store.newBatch();
-                RowCursor noted = store.scanAll(RowSpace.TOMBSTONE);
+                RowCursor indexed = store.scanAll(RowSpace.TOMBSTONE);
                 RowCursor rows = store.scanAll(RowSpace.DATA)) {
             int changes = 0;
-            while (noted.next()) {
-                batch.delete(RowSpace.TOMBSTONE, noted.slot(), noted.key());
-                changes = written(batch, changes + 1);
+            while (indexed.next()) {
+                batch.delete(RowSpace.TOMBSTONE, indexed.slot(), indexed.key());
+                changes = flushIfFull(batch, changes + 1);
             }
             while (rows.next()) {
                 Row row = Row.of(rows.row());
                 if (row.isTombstone()) {
-                    batch.put(RowSpace.TOMBSTONE, rows.slot(), place(row.version()), rows.key());
-                    changes = written(batch, changes + 1);
+                    batch.put(RowSpace.TOMBSTONE, rows.slot(), indexKey(row.version()), rows.key());
+                    changes = flushIfFull(batch, changes + 1);
                 }
             }
             store.write(batch);
@@ -99,8 +99,8 @@ public final class Tombstones {
     }
 
     /** Writes a full batch. Returns the number of changes in it afterwards. */
-    private int written(StoreBatch batch, int changes) {
-        if (changes < NOTES_IN_A_BATCH) {
+    private int flushIfFull(StoreBatch batch, int changes) {
+        if (changes < ENTRIES_PER_BATCH) {
             return changes;
         }
         store.write(batch);

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Startup rebuilds the key list of a store that was written by a version without key lists. */
-class KeyListTest {
+class KeyListCheckTest {
     private final MemoryStore store = new MemoryStore();
 
     private void write(boolean listed, int slot, String... keys) {

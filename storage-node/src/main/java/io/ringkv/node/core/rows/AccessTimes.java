@@ -15,32 +15,32 @@ import org.jspecify.annotations.Nullable;
  * access costs one array write. This node did not see the accesses while another node was a slot's primary, so all keys
  * of a slot count as accessed when this node became its primary.
  */
-public final class LastUses {
+public final class AccessTimes {
     /** A key with its value is seldom smaller, so most keys have a bucket of their own. */
-    private static final int BYTES_OF_A_KEY = 128;
+    private static final int BYTES_PER_KEY = 128;
 
-    private static final int PLACES_MAX = 1 << 22;
+    private static final int BUCKETS_MAX = 1 << 22;
     private static final int UNIT_SHIFT = 20;
 
     private final NodeConfig config;
-    private final boolean matters;
+    private final boolean usesLru;
     private final int[] times;
-    private final long[] takenOver = new long[SlotSet.SLOTS];
+    private final long[] becamePrimaryAt = new long[SlotSet.SLOTS];
 
-    public LastUses(NodeConfig config) {
+    public AccessTimes(NodeConfig config) {
         this.config = config;
         StoreLimit limit = config.storeLimit();
-        matters = limit.eviction() == Eviction.ALLKEYS_LRU
+        usesLru = limit.eviction() == Eviction.ALLKEYS_LRU
                 || limit.eviction() == Eviction.VOLATILE_LRU;
-        long places = matters ? Math.min(limit.bytesMax() / BYTES_OF_A_KEY, PLACES_MAX) : 1;
-        times = new int[(int) Long.highestOneBit(Math.max(1, places))];
+        long buckets = usesLru ? Math.min(limit.bytesMax() / BYTES_PER_KEY, BUCKETS_MAX) : 1;
+        times = new int[(int) Long.highestOneBit(Math.max(1, buckets))];
     }
 
     public void adopted(long now, View before, View view) {
-        if (matters) {
+        if (usesLru) {
             view.changedSince(before).forEach(slot -> {
                 if (isOwn(view.assignment(slot)) && !isOwn(before.assignment(slot))) {
-                    takenOver[slot] = now;
+                    becamePrimaryAt[slot] = now;
                 }
             });
         }
@@ -52,22 +52,22 @@ public final class LastUses {
                 && assignment.primaryIncarnation() == config.incarnation();
     }
 
-    public void use(long now, Key key) {
+    public void recordAccess(long now, Key key) {
         // 0 is reserved for a bucket that was never used.
-        times[place(key)] = (int) (now >> UNIT_SHIFT) | 1;
+        times[bucket(key)] = (int) (now >> UNIT_SHIFT) | 1;
     }
 
     /** Returns the time of the last access, in internal units that are only good for comparisons. */
     public long of(long now, int slot, Key key) {
-        int time = times[place(key)];
-        long present = now >> UNIT_SHIFT | 1;
-        long since = takenOver[slot] >> UNIT_SHIFT;
+        int time = times[bucket(key)];
+        long current = now >> UNIT_SHIFT | 1;
+        long since = becamePrimaryAt[slot] >> UNIT_SHIFT;
         return time == 0
                 ? since
-                : Math.max(since, present - Integer.toUnsignedLong((int) present - time));
+                : Math.max(since, current - Integer.toUnsignedLong((int) current - time));
     }
 
-    private int place(Key key) {
+    private int bucket(Key key) {
         return (int) key.hash() & times.length - 1;
     }
 }
