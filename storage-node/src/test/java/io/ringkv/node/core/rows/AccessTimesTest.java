@@ -17,45 +17,45 @@ class AccessTimesTest {
     private static final Key KEY = new Key(SLOT, new byte[] {1});
     private static final Key OTHER = new Key(SLOT, new byte[] {2});
 
-    private final AccessTimes uses =
+    private final AccessTimes accessTimes =
             new AccessTimes(TestConfigs.limited(new StoreLimit(1 << 20, Eviction.ALLKEYS_LRU)));
 
     @Test
     void the_key_that_was_used_later_has_the_higher_time() {
         for (long start : new long[] {-SECOND, 0, SECOND << 21, Long.MAX_VALUE / 2}) {
-            uses.recordAccess(start, KEY);
-            uses.recordAccess(start + SECOND, OTHER);
+            accessTimes.recordAccess(start, KEY);
+            accessTimes.recordAccess(start + SECOND, OTHER);
             long now = start + 2 * SECOND;
-            assertThat(uses.of(now, SLOT, KEY))
+            assertThat(accessTimes.of(now, SLOT, KEY))
                     .as("from " + start)
-                    .isLessThan(uses.of(now, SLOT, OTHER));
-            uses.recordAccess(now, KEY);
-            assertThat(uses.of(now, SLOT, KEY))
+                    .isLessThan(accessTimes.of(now, SLOT, OTHER));
+            accessTimes.recordAccess(now, KEY);
+            assertThat(accessTimes.of(now, SLOT, KEY))
                     .as("from " + start)
-                    .isGreaterThan(uses.of(now, SLOT, OTHER));
+                    .isGreaterThan(accessTimes.of(now, SLOT, OTHER));
         }
     }
 
     @Test
     void a_time_does_not_change_until_the_next_use() {
-        uses.recordAccess(5 * SECOND, KEY);
-        long time = uses.of(5 * SECOND, SLOT, KEY);
+        accessTimes.recordAccess(5 * SECOND, KEY);
+        long time = accessTimes.of(5 * SECOND, SLOT, KEY);
         for (int millis = 0; millis < 10; millis++) {
             long now = 3_000 * SECOND + millis * 1_000_000;
-            assertThat(uses.of(now, SLOT, KEY)).as("after " + millis).isEqualTo(time);
+            assertThat(accessTimes.of(now, SLOT, KEY)).as("after " + millis).isEqualTo(time);
         }
     }
 
     /** Otherwise a key that is read all the time would be evicted as soon as its slot returns to this node. */
     @Test
-    void what_another_node_led_counts_as_used_when_this_one_took_it_over() {
-        uses.recordAccess(SECOND, KEY);
-        uses.recordAccess(3 * SECOND, OTHER);
+    void the_keys_of_a_slot_count_as_accessed_when_this_node_becomes_its_primary() {
+        accessTimes.recordAccess(SECOND, KEY);
+        accessTimes.recordAccess(3 * SECOND, OTHER);
         View led = TestViews.view(5, 5, "n1", "n1");
         View lost = TestViews.view(6, 6, "n2", "n1");
-        uses.adopted(2 * SECOND, led, lost);
-        assertThat(uses.of(4 * SECOND, SLOT, KEY)).isLessThan(uses.of(4 * SECOND, SLOT, OTHER));
-        uses.adopted(4 * SECOND, lost, TestViews.view(7, 7, "n1", "n1"));
-        assertThat(uses.of(4 * SECOND, SLOT, KEY)).isEqualTo(uses.of(4 * SECOND, SLOT, OTHER));
+        accessTimes.adopted(2 * SECOND, led, lost);
+        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY)).isLessThan(accessTimes.of(4 * SECOND, SLOT, OTHER));
+        accessTimes.adopted(4 * SECOND, lost, TestViews.view(7, 7, "n1", "n1"));
+        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY)).isEqualTo(accessTimes.of(4 * SECOND, SLOT, OTHER));
     }
 }

@@ -20,7 +20,7 @@ class DurableEffectsTest {
 
     private final Rows rows = new Rows(new MemoryStore(), 1 << 20);
     private final List<Long> syncs = new ArrayList<>();
-    private final List<String> out = new ArrayList<>();
+    private final List<String> released = new ArrayList<>();
 
     private DurableEffects durableEffects(Durability durability) {
         NodeDisk disk = new NodeDisk() {
@@ -50,36 +50,36 @@ class DurableEffectsTest {
         return new DurableEffects(rows, disk, TestConfigs.of(List.of(), "", durability));
     }
 
-    private void writes(DurableEffects durableEffects, String what) {
+    private void write(DurableEffects durableEffects, String effect) {
         rows.putLabel(1, new byte[] {1});
-        durableEffects.afterTurn(() -> out.add(what));
+        durableEffects.afterTurn(() -> released.add(effect));
     }
 
     @Test
-    void with_fsync_nothing_leaves_before_the_sync_of_its_turn() {
+    void with_fsync_nothing_is_sent_before_the_sync_of_its_turn() {
         DurableEffects durableEffects = durableEffects(Durability.FSYNC);
-        writes(durableEffects, "a");
+        write(durableEffects, "a");
         durableEffects.endTurn(0);
-        writes(durableEffects, "b");
+        write(durableEffects, "b");
         durableEffects.endTurn(MS);
-        assertThat(out).isEmpty();
+        assertThat(released).isEmpty();
         assertThat(syncs).as("many turns share one sync").containsExactly(1L);
         durableEffects.synced(2 * MS, 1);
-        assertThat(out).containsExactly("a");
+        assertThat(released).containsExactly("a");
         assertThat(syncs).containsExactly(1L, 2L);
         durableEffects.synced(3 * MS, 2);
-        assertThat(out).containsExactly("a", "b");
+        assertThat(released).containsExactly("a", "b");
     }
 
     @Test
-    void with_an_interval_effects_leave_with_the_turn_and_syncs_follow() {
+    void with_an_interval_effects_are_released_at_the_end_of_the_turn_and_syncs_follow() {
         DurableEffects durableEffects = durableEffects(Durability.INTERVAL);
-        writes(durableEffects, "a");
+        write(durableEffects, "a");
         durableEffects.endTurn(200 * MS);
-        assertThat(out).containsExactly("a");
+        assertThat(released).containsExactly("a");
         assertThat(syncs).hasSize(1);
         durableEffects.synced(201 * MS, 1);
-        writes(durableEffects, "b");
+        write(durableEffects, "b");
         durableEffects.endTurn(250 * MS);
         assertThat(syncs).as("not before the interval is over").hasSize(1);
         durableEffects.endTurn(301 * MS);
@@ -87,30 +87,30 @@ class DurableEffectsTest {
     }
 
     @Test
-    void what_waits_for_a_sync_gets_it_whatever_is_configured() {
+    void after_sync_forces_a_sync_in_every_durability_mode() {
         for (Durability durability : Durability.values()) {
-            out.clear();
+            released.clear();
             syncs.clear();
             DurableEffects durableEffects = durableEffects(durability);
             rows.putLabel(1, new byte[] {1});
-            durableEffects.afterSync(() -> out.add("synced"));
+            durableEffects.afterSync(() -> released.add("synced"));
             durableEffects.endTurn(MS);
-            assertThat(out).isEmpty();
+            assertThat(released).isEmpty();
             assertThat(syncs).hasSize(1);
             durableEffects.synced(2 * MS, syncs.get(0));
-            assertThat(out).containsExactly("synced");
-            durableEffects.afterSync(() -> out.add("nothing new"));
+            assertThat(released).containsExactly("synced");
+            durableEffects.afterSync(() -> released.add("nothing new"));
             durableEffects.endTurn(3 * MS);
-            assertThat(out).containsExactly("synced", "nothing new");
+            assertThat(released).containsExactly("synced", "nothing new");
         }
     }
 
     @Test
     void left_to_the_operating_system_nothing_is_synced() {
         DurableEffects durableEffects = durableEffects(Durability.OS);
-        writes(durableEffects, "a");
+        write(durableEffects, "a");
         durableEffects.endTurn(1000 * MS);
-        assertThat(out).containsExactly("a");
+        assertThat(released).containsExactly("a");
         assertThat(syncs).isEmpty();
     }
 }

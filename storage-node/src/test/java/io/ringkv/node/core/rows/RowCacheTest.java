@@ -71,7 +71,7 @@ class RowCacheTest {
     }
 
     @Test
-    void it_keeps_as_much_as_it_may() {
+    void it_uses_most_of_its_capacity() {
         int rows = BYTES / 200;
         for (int i = 0; i < 10 * rows; i++) {
             cache.put(key(i), row(key(i), i, 140));
@@ -85,7 +85,7 @@ class RowCacheTest {
 
     /** Apart from occasional collisions in the index. */
     @Test
-    void what_is_read_again_and_again_stays() {
+    void a_frequently_read_row_stays_cached() {
         int missed = 0;
         for (int i = 1; i < 10_000; i++) {
             cache.put(key(i), row(key(i), i, 100));
@@ -98,7 +98,7 @@ class RowCacheTest {
     }
 
     @Test
-    void a_key_that_is_written_again_and_again_pushes_no_other_out() {
+    void a_frequently_written_key_evicts_no_other() {
         cache.put(key(0), row(key(0), 7, 100));
         for (int i = 1; i <= 10_000; i++) {
             cache.put(key(1), row(key(1), i, 100));
@@ -110,7 +110,7 @@ class RowCacheTest {
 
     /** Evicting a block happens within one event loop turn, whose length must not grow with the cache. */
     @Test
-    void a_large_one_forgets_only_a_few_megabytes_when_it_is_full() {
+    void a_large_cache_evicts_only_a_few_megabytes_at_once() {
         int megabytes = 96;
         RowCache large = new RowCache(megabytes << 20);
         for (int i = 0; i <= megabytes; i++) {
@@ -122,7 +122,7 @@ class RowCacheTest {
     }
 
     @Test
-    void it_may_have_no_room_at_all() {
+    void its_capacity_may_be_zero() {
         RowCache none = new RowCache(0);
         none.put(key(1), row(key(1), 1, 1));
         assertThat(none.find(key(1))).isNull();

@@ -35,7 +35,7 @@ class RowsTest {
     }
 
     @Test
-    void what_another_primary_wrote_is_seen_in_the_same_turn_and_afterwards() {
+    void a_replicated_row_is_visible_in_the_same_turn_and_afterwards() {
         rows.apply(SLOT, KEY, row(1));
         endTurn();
         rows.apply(SLOT, KEY, row(2));
@@ -45,7 +45,7 @@ class RowsTest {
     }
 
     @Test
-    void what_was_dropped_is_gone_in_the_same_turn_and_afterwards() {
+    void a_deleted_row_is_gone_in_the_same_turn_and_afterwards() {
         rows.put(SLOT, KEY, Row.tombstone(SLOT, KEY.bytes(), new Version(5, 1), null));
         endTurn();
         rows.batch().delete(RowSpace.DATA, SLOT, KEY.bytes());
@@ -56,7 +56,7 @@ class RowsTest {
     }
 
     @Test
-    void what_the_turn_wrote_is_found_without_the_store() {
+    void a_row_written_in_this_turn_is_found_without_a_flush() {
         rows.put(SLOT, KEY, row(1));
         assertFound(1);
         assertThat(rows.hasUnwritten()).isTrue();
@@ -81,7 +81,7 @@ class RowsTest {
     }
 
     @Test
-    void a_key_that_the_turn_did_not_write_has_nothing_stored_for_it() {
+    void reading_a_key_that_the_turn_did_not_write_causes_no_flush() {
         rows.apply(SLOT, KEY, row(1));
         endTurn();
         rows.put(SLOT, new Key(SLOT, new byte[] {7}), row(2));

@@ -31,7 +31,7 @@ class TombstoneIndexTest {
         store.write(batch);
     }
 
-    private Rows started() {
+    private Rows restart() {
         SlotTable unused = SlotTable.load(store, StoreHealth.WHOLE);
         return new Rows(store, 0);
     }
@@ -49,31 +49,31 @@ class TombstoneIndexTest {
     }
 
     @Test
-    void a_start_notes_what_an_older_version_deleted() {
+    void startup_indexes_the_tombstones_of_an_older_release() {
         delete(9, 300);
         delete(9, 2);
         delete(8, 70_000);
-        Rows rows = started();
+        Rows rows = restart();
         assertThat(after(rows, Version.NONE)).containsExactly("key8.70000", "key9.2", "key9.300");
         assertThat(after(rows, new Version(9, 2))).containsExactly("key9.300");
 
         StoreBatch batch = store.newBatch();
         batch.delete(RowSpace.DATA, SLOT, "key9.2".getBytes(StandardCharsets.UTF_8));
         store.write(batch);
-        assertThat(after(started(), Version.NONE)).containsExactly("key8.70000", "key9.300");
+        assertThat(after(restart(), Version.NONE)).containsExactly("key8.70000", "key9.300");
     }
 
     @Test
-    void a_mark_has_few_tombstones_below_it() {
+    void a_purge_mark_covers_a_limited_number_of_tombstones() {
         for (int i = 1; i <= 10; i++) {
             delete(5, 2 * i);
         }
-        Rows rows = started();
-        Version held = new Version(5, 15);
-        assertThat(TombstoneIndex.mark(rows, SLOT, Version.NONE, held, 3)).isEqualTo(new Version(5, 6));
-        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 6), held, 3))
+        Rows rows = restart();
+        Version replicated = new Version(5, 15);
+        assertThat(TombstoneIndex.mark(rows, SLOT, Version.NONE, replicated, 3)).isEqualTo(new Version(5, 6));
+        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 6), replicated, 3))
                 .isEqualTo(new Version(5, 12));
-        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), held, 3)).isEqualTo(held);
+        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), replicated, 3)).isEqualTo(replicated);
         assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
                 .as("none is left above")
                 .isEqualTo(new Version(6, 1));
