@@ -255,7 +255,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     @Override
     public boolean hasPendingWork() {
-        return parts.scans.unfinished()
+        return parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.unfinished()

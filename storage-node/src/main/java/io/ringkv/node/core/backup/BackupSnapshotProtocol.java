@@ -107,7 +107,7 @@ final class BackupSnapshotProtocol {
         pendingReplies = nodes.size();
         int sentStep = step;
         for (String node : nodes) {
-            primaries.ask(now, node, request, reply -> onReply(sentStep, node, reply));
+            primaries.send(now, node, request, reply -> onReply(sentStep, node, reply));
         }
     }
 

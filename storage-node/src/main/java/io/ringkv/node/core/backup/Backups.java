@@ -8,7 +8,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Primaries;
-import io.ringkv.node.core.scan.UnconfirmedParts;
+import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.ErrorCode;
@@ -40,7 +40,7 @@ public final class Backups implements StatsSource {
     private final AgreedClock clock;
     private final RandomGenerator random;
     private final Supplier<Users> users;
-    private final UnconfirmedParts unconfirmed;
+    private final MultiSlotReadBarrier unconfirmed;
     private final NodeSnapshots snapshots = new NodeSnapshots();
     private final SnapshotParticipant participant;
     private final Primaries primaries;
@@ -66,7 +66,7 @@ public final class Backups implements StatsSource {
         this.clock = clock;
         this.random = random;
         this.users = users;
-        unconfirmed = new UnconfirmedParts(config.id(), views, roles, roleTable, data.reads());
+        unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         participant = new SnapshotParticipant(config.rules(), views, roles, rows, data, unconfirmed, snapshots);
         primaries = new Primaries(config, views, peers, participant::request);
     }

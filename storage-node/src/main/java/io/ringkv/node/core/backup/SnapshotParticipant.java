@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.scan.UnconfirmedParts;
+import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.ErrorCode;
@@ -32,7 +32,7 @@ final class SnapshotParticipant {
     private final RoleKeeper roles;
     private final Rows rows;
     private final DataRequests data;
-    private final UnconfirmedParts unconfirmed;
+    private final MultiSlotReadBarrier unconfirmed;
     private final NodeSnapshots snapshots;
     /** The id of the backup for which writes are paused. */
     private String pausedForBackup = NONE;
@@ -45,7 +45,7 @@ final class SnapshotParticipant {
             RoleKeeper roles,
             Rows rows,
             DataRequests data,
-            UnconfirmedParts unconfirmed,
+            MultiSlotReadBarrier unconfirmed,
             NodeSnapshots snapshots) {
         this.rules = rules;
         this.views = views;

@@ -105,7 +105,7 @@ final class ChangeFeed {
                 upstream.polling = true;
                 upstream.failingSince = Math.min(upstream.failingSince, now);
                 Request pollRequest = pollRequest(upstream);
-                primaries.ask(now, upstream.node, pollRequest, reply -> onReply(now, upstream, reply));
+                primaries.send(now, upstream.node, pollRequest, reply -> onReply(now, upstream, reply));
             }
         }
     }

@@ -69,7 +69,7 @@ final class FeedStarter {
                 .build()
                 .in(scope.database());
         for (String node : nodes) {
-            primaries.ask(now, node, start, reply -> onReply(now, sentRound, node, reply));
+            primaries.send(now, node, start, reply -> onReply(now, sentRound, node, reply));
         }
     }
 

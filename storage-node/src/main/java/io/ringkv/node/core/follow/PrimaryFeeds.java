@@ -6,7 +6,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.scan.UnconfirmedParts;
+import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.AppendListener;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -50,7 +50,7 @@ final class PrimaryFeeds implements AppendListener {
     private final RoleTable table;
     private final Rows rows;
     private final DataRequests data;
-    private final UnconfirmedParts unconfirmed;
+    private final MultiSlotReadBarrier unconfirmed;
     private final Map<String, PrimaryFeed> open = new LinkedHashMap<>();
     private long epoch = -1;
     /** Null while there are no subscribers, so that writes have no extra cost. */
@@ -71,7 +71,7 @@ final class PrimaryFeeds implements AppendListener {
         this.table = table;
         this.rows = rows;
         this.data = data;
-        unconfirmed = new UnconfirmedParts(config.id(), views, roles, table, data.reads());
+        unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, table, data.reads());
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */

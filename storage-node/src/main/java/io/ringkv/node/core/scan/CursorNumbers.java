@@ -29,7 +29,7 @@ final class CursorNumbers {
         }
     };
 
-    static boolean isIn(Request request) {
+    static boolean hasNumericCursor(Request request) {
         String cursor = request.option(Option.CURSOR);
         return cursor != null && !cursor.isEmpty() && cursor.charAt(0) == KeyText.NUMBER;
     }
@@ -37,13 +37,13 @@ final class CursorNumbers {
     /** Returns 0 for the start of a scan, and for a request whose cursor is not numeric. */
     static long numberIn(Request request) {
         String cursor = request.option(Option.CURSOR);
-        if (cursor == null || !isIn(request)) {
+        if (cursor == null || !hasNumericCursor(request)) {
             return 0;
         }
         int end = cursor.indexOf(KeyText.NUMBER, 1);
         try {
             long number = Long.parseLong(cursor, 1, end < 0 ? cursor.length() : end, 10);
-            if (number == 0 || number > 0 && isOf(request.database(), slotOf(number))) {
+            if (number == 0 || number > 0 && belongsTo(request.database(), slotOf(number))) {
                 return number;
             }
         } catch (NumberFormatException e) {
@@ -53,17 +53,17 @@ final class CursorNumbers {
                 "no SCAN of this database has returned the cursor " + cursor);
     }
 
-    private static boolean isOf(int database, int slot) {
+    private static boolean belongsTo(int database, int slot) {
         return slot < Slots.ALL && Slots.databaseOf(slot) == database;
     }
 
     /** Returns the cursor that resumes a primary's search for the number after this key. */
-    static String after(long number, byte[] looked) {
-        return KeyText.NUMBER + Long.toString(number) + KeyText.NUMBER + KeyText.of(looked);
+    static String after(long number, byte[] lastScannedKey) {
+        return KeyText.NUMBER + Long.toString(number) + KeyText.NUMBER + KeyText.of(lastScannedKey);
     }
 
     /** Returns the key after which the search for the number resumes; null to start at the first key. */
-    static byte @Nullable [] lookedIn(Request request) {
+    static byte @Nullable [] resumeKeyIn(Request request) {
         String cursor = String.valueOf(request.option(Option.CURSOR));
         int end = cursor.indexOf(KeyText.NUMBER, 1);
         return end < 0 ? null : KeyText.parse(cursor.substring(end + 1));

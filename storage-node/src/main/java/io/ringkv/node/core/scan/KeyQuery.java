@@ -31,21 +31,21 @@ record KeyQuery(
     /** No key is longer, so a longer pattern is a mistake, and would take long for each key. */
     private static final int PATTERN_BYTES_MAX = 4_096;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_PREFIX = {};
 
     /** @throws IllegalArgumentException with the error message for the client */
     static KeyQuery of(Request request) {
-        List<byte[]> given = request.arguments();
-        boolean between = request.has(Option.RANGE);
-        if (between != (given.size() == 2)) {
+        List<byte[]> arguments = request.arguments();
+        boolean isRange = request.has(Option.RANGE);
+        if (isRange != (arguments.size() == 2)) {
             throw new IllegalArgumentException(
-                    between
+                    isRange
                             ? "--range needs two keys: the first, and the one after the last"
                             : "two keys need --range; a prefix is one word");
         }
         Glob match = null;
         String pattern = request.option(Option.MATCH);
-        byte[] prefix = between || given.isEmpty() ? NOTHING : given.get(0);
+        byte[] prefix = isRange || arguments.isEmpty() ? NO_PREFIX : arguments.get(0);
         if (pattern != null) {
             byte[] text = KeyText.parse(pattern);
             if (text.length > PATTERN_BYTES_MAX) {
@@ -53,10 +53,10 @@ record KeyQuery(
                         "a pattern has at most " + PATTERN_BYTES_MAX + " bytes");
             }
             match = new Glob(text);
-            prefix = prefix.length == 0 && !between ? match.prefix() : prefix;
+            prefix = prefix.length == 0 && !isRange ? match.prefix() : prefix;
         }
-        KeyRange range = between
-                ? new KeyRange(given.get(0), given.get(1).length == 0 ? null : given.get(1))
+        KeyRange range = isRange
+                ? new KeyRange(arguments.get(0), arguments.get(1).length == 0 ? null : arguments.get(1))
                 : KeyRange.ofPrefix(prefix);
         KeyQuery query = new KeyQuery(
                 range,
@@ -67,7 +67,7 @@ record KeyQuery(
                 request.has(Option.VALUES),
                 request.verb() == Verb.DELETE_ALL);
         byte[] cursor = cursorOf(request);
-        return cursor == null ? query : query.beyond(cursor);
+        return cursor == null ? query : query.resumeAfter(cursor);
     }
 
     /** Returns the key after which the scan resumes; null at the start of a scan, and for a numeric cursor. */
@@ -79,7 +79,7 @@ record KeyQuery(
     }
 
     /** Returns this query restricted to the keys after the given one. */
-    KeyQuery beyond(byte[] key) {
+    KeyQuery resumeAfter(byte[] key) {
         return new KeyQuery(
                 range.beyond(key, backwards), prefix, match, onlySlot, backwards, values, deletes);
     }
@@ -93,7 +93,7 @@ record KeyQuery(
     }
 
     /** Whether the query selects a key that is within its range. */
-    boolean wants(int slotOfKey, byte[] key) {
+    boolean matches(int slotOfKey, byte[] key) {
         return (onlySlot < 0 || onlySlot == slotOfKey) && (match == null || match.matches(key));
     }
 

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 /** Chooses a random key that has not expired: a slot that has keys, and one of its first keys. */
 final class KeySamples {
     private static final int KEYS_MAX = 100;
-    private static final int LETTERS = 4;
+    private static final int RANDOM_BYTES = 4;
 
     /** After this many rows of deleted and expired keys, there is no sample. */
     private static final int ROWS_MAX = 2_000;
@@ -47,27 +47,27 @@ final class KeySamples {
     /** Returns null if it finds no key. */
     byte @Nullable [] key(long now, List<PrimaryRole> roles) {
         long nowMs = clock.millis(now);
-        int begin = roles.isEmpty() ? 0 : random.nextInt(roles.size());
+        int start = roles.isEmpty() ? 0 : random.nextInt(roles.size());
         rowsLeft = ROWS_MAX;
         byte[] chosen = null;
         for (int i = 0; i < roles.size() && chosen == null && rowsLeft > 0; i++) {
-            Slot slot = roles.get((begin + i) % roles.size()).slot();
+            Slot slot = roles.get((start + i) % roles.size()).slot();
             if (slot.counts().keys() > 0) {
                 chosen = Slots.databaseOf(slot.number()) > 0
-                        ? ofDatabase(slot.number(), nowMs)
-                        : ofSlot(slot.number(), nowMs);
+                        ? sampleDatabase(slot.number(), nowMs)
+                        : sampleSlot(slot.number(), nowMs);
             }
         }
         return chosen;
     }
 
-    private byte @Nullable [] ofSlot(int slot, long nowMs) {
+    private byte @Nullable [] sampleSlot(int slot, long nowMs) {
         byte[] chosen = null;
         int seen = 0;
-        try (RowCursor all = rows.scan(RowSpace.DATA, slot, null)) {
-            while (seen < KEYS_MAX && rowsLeft > 0 && all.next()) {
-                if (isLive(Row.of(all.row()), nowMs) && random.nextInt(++seen) == 0) {
-                    chosen = all.key();
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, null)) {
+            while (seen < KEYS_MAX && rowsLeft > 0 && cursor.next()) {
+                if (isLive(Row.of(cursor.row()), nowMs) && random.nextInt(++seen) == 0) {
+                    chosen = cursor.key();
                 }
             }
         }
@@ -75,32 +75,32 @@ final class KeySamples {
     }
 
     /** Seeks to a random point between the first and the last key, and chooses one of the following keys. */
-    private byte @Nullable [] ofDatabase(int slot, long nowMs) {
-        byte[] first = end(slot, false);
-        byte[] last = end(slot, true);
+    private byte @Nullable [] sampleDatabase(int slot, long nowMs) {
+        byte[] first = boundaryKey(slot, false);
+        byte[] last = boundaryKey(slot, true);
         if (first == null || last == null) {
             return null;
         }
-        byte[] chosen = after(slot, between(first, last), nowMs);
-        return chosen == null ? after(slot, first, nowMs) : chosen;
+        byte[] chosen = sampleFrom(slot, randomKeyBetween(first, last), nowMs);
+        return chosen == null ? sampleFrom(slot, first, nowMs) : chosen;
     }
 
-    private byte @Nullable [] end(int slot, boolean last) {
+    private byte @Nullable [] boundaryKey(int slot, boolean last) {
         try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), null, last)) {
             return keys.next() ? keys.key() : null;
         }
     }
 
-    private byte @Nullable [] after(int slot, byte[] from, long nowMs) {
+    private byte @Nullable [] sampleFrom(int slot, byte[] from, long nowMs) {
         List<byte[]> next = new ArrayList<>();
         try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, false)) {
             while (next.size() < rowsLeft && keys.next()) {
                 next.add(keys.key());
             }
         }
-        int begin = next.isEmpty() ? 0 : random.nextInt(Math.min(KEYS_MAX, next.size()));
+        int start = next.isEmpty() ? 0 : random.nextInt(Math.min(KEYS_MAX, next.size()));
         for (int i = 0; i < next.size(); i++) {
-            byte[] key = next.get((begin + i) % next.size());
+            byte[] key = next.get((start + i) % next.size());
             if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
                 return key;
             }
@@ -115,21 +115,21 @@ final class KeySamples {
     }
 
     /** Returns the common prefix of the two keys, followed by random bytes from the range that their suffixes use. */
-    private byte[] between(byte[] first, byte[] last) {
-        int same = Arrays.mismatch(first, last);
-        if (same < 0) {
+    private byte[] randomKeyBetween(byte[] first, byte[] last) {
+        int commonPrefix = Arrays.mismatch(first, last);
+        if (commonPrefix < 0) {
             return first;
         }
         int lowest = 0xff;
         int highest = 0;
         for (byte[] key : List.of(first, last)) {
-            for (int i = same; i < key.length; i++) {
+            for (int i = commonPrefix; i < key.length; i++) {
                 lowest = Math.min(lowest, key[i] & 0xff);
                 highest = Math.max(highest, key[i] & 0xff);
             }
         }
-        byte[] text = Arrays.copyOf(last, same + LETTERS);
-        for (int i = same; i < text.length; i++) {
+        byte[] text = Arrays.copyOf(last, commonPrefix + RANDOM_BYTES);
+        for (int i = commonPrefix; i < text.length; i++) {
             text[i] = (byte) (lowest + random.nextInt(highest - lowest + 1));
         }
         return text;

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 public final class Primaries {
     /** Handles the requests that this node sends to itself. */
     @FunctionalInterface
-    public interface Own {
-        void request(long now, Request part, Consumer<Reply> then);
+    public interface LocalHandler {
+        void request(long now, Request subRequest, Consumer<Reply> onReply);
     }
 
     private static final Reply UNREACHABLE = Reply.error(
@@ -31,15 +31,15 @@ public final class Primaries {
     private final NodeConfig config;
     private final ViewKeeper views;
     private final Peers peers;
-    private final Own own;
+    private final LocalHandler local;
     private List<String> all = List.of();
     private long epoch = -1;
 
-    public Primaries(NodeConfig config, ViewKeeper views, Peers peers, Own own) {
+    public Primaries(NodeConfig config, ViewKeeper views, Peers peers, LocalHandler local) {
         this.config = config;
         this.views = views;
         this.peers = peers;
-        this.own = own;
+        this.local = local;
     }
 
     public long epoch() {
@@ -81,26 +81,26 @@ public final class Primaries {
         return List.of(config.id());
     }
 
-    /** @param then receives the reply, or an error if the node cannot be reached */
-    public void ask(long now, String node, Request part, Consumer<Reply> then) {
+    /** @param onReply receives the reply, or an error if the node cannot be reached */
+    public void send(long now, String node, Request subRequest, Consumer<Reply> onReply) {
         if (node.equals(config.id())) {
-            own.request(now, part, then);
+            local.request(now, subRequest, onReply);
             return;
         }
         Peer peer = peers.get(node);
         if (peer == null || !peer.ready()) {
-            then.accept(UNREACHABLE);
+            onReply.accept(UNREACHABLE);
             return;
         }
-        peer.sendRequest(part, new Peer.ReplyHandler() {
+        peer.sendRequest(subRequest, new Peer.ReplyHandler() {
             @Override
             public void reply(Reply reply) {
-                then.accept(reply);
+                onReply.accept(reply);
             }
 
             @Override
             public void lost() {
-                then.accept(UNREACHABLE);
+                onReply.accept(UNREACHABLE);
             }
         });
     }

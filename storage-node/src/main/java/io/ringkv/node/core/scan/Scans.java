@@ -26,19 +26,19 @@ import java.util.stream.IntStream;
  * slots and merges the results.
  */
 public final class Scans {
-    private static final int OPEN_MAX = 256;
+    private static final int PENDING_MAX = 256;
 
-    private record Asked(long connection, long sequence, OpenRequest request) {}
+    private record PendingScan(long connection, long sequence, ScatterGatherRequest request) {}
 
     private final NodeConfig config;
     private final Network network;
     private final DataRequests data;
     private final RandomGenerator random;
-    private final UnconfirmedParts unconfirmed;
-    private final OwnParts own;
+    private final MultiSlotReadBarrier unconfirmed;
+    private final LocalScanHandler local;
     private final Primaries primaries;
     private final CursorNumbers numbers = new CursorNumbers();
-    private final List<Asked> open = new ArrayList<>();
+    private final List<PendingScan> pending = new ArrayList<>();
 
     public Scans(
             NodeConfig config,
@@ -55,23 +55,23 @@ public final class Scans {
         this.data = data;
         this.random = random;
         this.network = network;
-        unconfirmed = new UnconfirmedParts(config.id(), views, roles, roleTable, data.reads());
-        OwnKeys keys = new OwnKeys(roleTable, rows, data.writes(), clock);
+        unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
+        LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
-        own = new OwnParts(views, roles, roleTable, keys, samples, unconfirmed, data::writesWait);
-        primaries = new Primaries(config, views, peers, own::request);
+        local = new LocalScanHandler(views, roles, roleTable, keys, samples, unconfirmed, data::writesWait);
+        primaries = new Primaries(config, views, peers, local::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply tooNew = data.refusalOfFormat(request);
-        if (tooNew != null) {
-            network.sendReply(connection, sequence, tooNew);
+        Reply formatError = data.refusalOfFormat(request);
+        if (formatError != null) {
+            network.sendReply(connection, sequence, formatError);
             return;
         }
         try {
             if (request.has(Option.FORWARDED)) {
-                own.request(now, request, part -> network.sendReply(connection, sequence, part));
-            } else if (open.size() >= OPEN_MAX) {
+                local.request(now, request, part -> network.sendReply(connection, sequence, part));
+            } else if (pending.size() >= PENDING_MAX) {
                 network.sendReply(
                         connection,
                         sequence,
@@ -80,19 +80,19 @@ public final class Scans {
                                         "too many scans are open on this node; try again later")
                                 .with("retry-after", "50ms"));
             } else {
-                open.add(new Asked(connection, sequence, opened(now, request)));
+                pending.add(new PendingScan(connection, sequence, newRequest(now, request)));
             }
         } catch (IllegalArgumentException e) {
-            String why = String.valueOf(e.getMessage());
-            network.sendReply(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, why));
+            String reason = String.valueOf(e.getMessage());
+            network.sendReply(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, reason));
         }
     }
 
-    private OpenRequest opened(long now, Request request) {
+    private ScatterGatherRequest newRequest(long now, Request request) {
         long timeout = request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos());
         return request.verb() == Verb.COUNT
-                ? new OpenCount(primaries, random, request, now + timeout)
-                : new OpenScan(
+                ? new ScatterGatherCount(primaries, random, request, now + timeout)
+                : new ScatterGatherScan(
                         primaries,
                         numbers,
                         request,
@@ -101,33 +101,33 @@ public final class Scans {
     }
 
     public void tick(long now) {
-        open.forEach(asked -> asked.request.tick(now));
+        pending.forEach(scan -> scan.request.tick(now));
     }
 
     /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
     public void beginTurnEnd(long now) {
         long held = heldBytes();
-        for (int i = 0; i < open.size(); i++) {
-            OpenRequest request = open.get(i).request;
-            if (mayGoOn(i, held)) {
+        for (int i = 0; i < pending.size(); i++) {
+            ScatterGatherRequest request = pending.get(i).request;
+            if (mayStartRound(i, held)) {
                 held -= request.heldBytes();
-                request.goOn(now);
+                request.startRound(now);
                 held += request.heldBytes();
             }
         }
     }
 
     /** While memory is short, only the oldest request proceeds, and its completion frees memory. */
-    private boolean mayGoOn(int i, long held) {
-        OpenRequest request = open.get(i).request;
+    private boolean mayStartRound(int i, long held) {
+        ScatterGatherRequest request = pending.get(i).request;
         return request.isReady()
                 && (i == 0 || request.partBytes() == 0 || held < config.bounds().scanBytes());
     }
 
     private long heldBytes() {
         long held = 0;
-        for (int i = 0; i < open.size(); i++) {
-            held += open.get(i).request.heldBytes();
+        for (int i = 0; i < pending.size(); i++) {
+            held += pending.get(i).request.heldBytes();
         }
         return held;
     }
@@ -135,25 +135,25 @@ public final class Scans {
     /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
         unconfirmed.endTurn(now);
-        for (Iterator<Asked> all = open.iterator(); all.hasNext(); ) {
-            Asked asked = all.next();
-            Reply answer = asked.request.answer();
-            if (answer != null) {
+        for (Iterator<PendingScan> all = pending.iterator(); all.hasNext(); ) {
+            PendingScan scan = all.next();
+            Reply result = scan.request.result();
+            if (result != null) {
                 all.remove();
-                network.sendReply(asked.connection, asked.sequence, answer);
+                network.sendReply(scan.connection, scan.sequence, result);
             }
         }
     }
 
     /** Whether a round can start immediately. */
-    public boolean unfinished() {
+    public boolean hasPendingWork() {
         long held = heldBytes();
-        return !open.isEmpty() && IntStream.range(0, open.size()).anyMatch(i -> mayGoOn(i, held));
+        return !pending.isEmpty() && IntStream.range(0, pending.size()).anyMatch(i -> mayStartRound(i, held));
     }
 
     /** Cancels the scans and counts of a closed connection. Deletes continue. */
     public void disconnected(long connection) {
-        open.removeIf(asked ->
-                asked.connection == connection && asked.request.request.verb() != Verb.DELETE_ALL);
+        pending.removeIf(scan ->
+                scan.connection == connection && scan.request.request.verb() != Verb.DELETE_ALL);
     }
 }

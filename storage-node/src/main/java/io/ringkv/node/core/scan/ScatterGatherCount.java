@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Adds up the key counts of the primaries, and chooses a random key if the client wants a sample. */
-final class OpenCount extends OpenRequest {
+final class ScatterGatherCount extends ScatterGatherRequest {
     private final RandomGenerator random;
     private final int slot;
 
-    OpenCount(Primaries primaries, RandomGenerator random, Request request, long deadline) {
+    ScatterGatherCount(Primaries primaries, RandomGenerator random, Request request, long deadline) {
         super(primaries, request, deadline);
         this.random = random;
         this.slot = KeyQuery.slotOf(request);
@@ -29,27 +29,27 @@ final class OpenCount extends OpenRequest {
     }
 
     @Override
-    Request.Builder question(Request.Builder part, int nodes) {
+    Request.Builder subRequest(Request.Builder part, int nodes) {
         return part;
     }
 
     @Override
-    void done(Reply part) {
+    void recordPart(Reply part) {
         // A count changes nothing.
     }
 
     @Override
-    Reply take(List<Reply> parts) {
+    Reply merge(List<Reply> parts) {
         KeyCounts counts = new KeyCounts();
         long keys = 0;
         byte[] sample = null;
         for (Reply part : parts) {
             counts.add(part);
-            long more = part.longField("keys", 0);
-            keys += more;
+            long nodeKeys = part.longField("keys", 0);
+            keys += nodeKeys;
             byte[] key = part.block();
             // Reservoir sampling, weighted by each node's share of the keys so far.
-            if (key != null && random.nextLong(Math.max(1, keys)) < Math.max(1, more)) {
+            if (key != null && random.nextLong(Math.max(1, keys)) < Math.max(1, nodeKeys)) {
                 sample = key;
             }
         }
@@ -59,7 +59,7 @@ final class OpenCount extends OpenRequest {
 
     @Override
     @Nullable
-    Reply unfinished() {
+    Reply resultOnTimeout() {
         return null;
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  * A client's request about the keys of all slots, from its arrival to its reply. It queries the primaries in rounds. A
  * round in which one of them fails is retried until the request's deadline.
  */
-abstract class OpenRequest {
+abstract class ScatterGatherRequest {
     private enum State {
         /** The next round can start. */
         READY,
@@ -32,12 +32,12 @@ abstract class OpenRequest {
     private final long deadline;
     private final List<Reply> replies = new ArrayList<>();
     private State state = State.READY;
-    private int asked;
-    private int missing;
+    private int nodesQueried;
+    private int pendingReplies;
     private @Nullable Reply error;
-    private @Nullable Reply answer;
+    private @Nullable Reply result;
 
-    OpenRequest(Primaries primaries, Request request, long deadline) {
+    ScatterGatherRequest(Primaries primaries, Request request, long deadline) {
         this.primaries = primaries;
         this.request = request;
         this.deadline = deadline;
@@ -47,19 +47,19 @@ abstract class OpenRequest {
     abstract List<String> targets();
 
     /** Completes the request that the next round sends to each node. */
-    abstract Request.Builder question(Request.Builder part, int nodes);
+    abstract Request.Builder subRequest(Request.Builder part, int nodes);
 
     /** Records the effects of one node's successful reply, even if the round fails because of another node. */
-    abstract void done(Reply part);
+    abstract void recordPart(Reply part);
 
     /** Merges the replies of a round. Returns the reply to the client, or null if another round is needed. */
-    abstract @Nullable Reply take(List<Reply> parts);
+    abstract @Nullable Reply merge(List<Reply> parts);
 
     /**
      * Returns the reply to send at the deadline, such as a partial page; null to send the last error or a generic
      * timeout.
      */
-    abstract @Nullable Reply unfinished();
+    abstract @Nullable Reply resultOnTimeout();
 
     /** Returns the memory used by the results so far. */
     long foundBytes() {
@@ -73,12 +73,12 @@ abstract class OpenRequest {
 
     /** Returns the memory used by the results so far, plus that reserved for pending replies. */
     final long heldBytes() {
-        return foundBytes() + (state == State.ASKS ? asked * partBytes() : 0);
+        return foundBytes() + (state == State.ASKS ? nodesQueried * partBytes() : 0);
     }
 
     /** Returns the reply to the client; null until the request has completed. */
-    final @Nullable Reply answer() {
-        return answer;
+    final @Nullable Reply result() {
+        return result;
     }
 
     final boolean isReady() {
@@ -88,20 +88,20 @@ abstract class OpenRequest {
     /** Retries a failed round, or completes the request if its deadline has passed. */
     final void tick(long now) {
         if (now >= deadline && state != State.ENDED) {
-            Reply last = unfinished();
-            end(last != null ? last : error != null ? error : tooLate());
+            Reply last = resultOnTimeout();
+            finish(last != null ? last : error != null ? error : timeoutError());
         } else if (state == State.WAITS) {
             state = State.READY;
         }
     }
 
-    private static Reply tooLate() {
+    private static Reply timeoutError() {
         return Reply.error(
                 ErrorCode.UNAVAILABLE,
                 "the primaries did not answer in time; see the nodes with: kv status");
     }
 
-    final void goOn(long now) {
+    final void startRound(long now) {
         InvariantViolation.require(state == State.READY, "one round begins after the other");
         List<String> nodes = targets();
         if (nodes.isEmpty()) {
@@ -111,46 +111,46 @@ abstract class OpenRequest {
         state = State.ASKS;
         replies.clear();
         error = null;
-        asked = nodes.size();
-        missing = asked;
+        nodesQueried = nodes.size();
+        pendingReplies = nodesQueried;
         Request.Builder part = request.toBuilder()
                 .tag(null)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, primaries.epoch())
                 .option(Option.TIMEOUT, Math.max(1, (deadline - now) / 1_000_000) + "ms");
-        Request question = question(part, nodes.size()).build();
+        Request subRequest = subRequest(part, nodes.size()).build();
         for (String node : nodes) {
-            primaries.ask(now, node, question, this::arrived);
+            primaries.send(now, node, subRequest, this::onReply);
         }
     }
 
-    private void arrived(Reply reply) {
+    private void onReply(Reply reply) {
         if (reply.isError()) {
             error = reply;
         } else {
             replies.add(reply);
-            done(reply);
+            recordPart(reply);
         }
-        missing--;
-        if (missing > 0 || state == State.ENDED) {
+        pendingReplies--;
+        if (pendingReplies > 0 || state == State.ENDED) {
             return;
         }
         if (error == null) {
             state = State.READY;
-            Reply complete = take(replies);
-            if (complete != null) {
-                end(complete);
+            Reply merged = merge(replies);
+            if (merged != null) {
+                finish(merged);
             }
         } else if (error.errorClass() == ErrorClass.FATAL
                 || error.errorClass() == ErrorClass.AUTH) {
-            end(error);
+            finish(error);
         } else {
             state = State.WAITS;
         }
     }
 
-    private void end(Reply last) {
+    private void finish(Reply last) {
         state = State.ENDED;
-        answer = last;
+        result = last;
     }
 }

@@ -23,14 +23,14 @@ import java.util.List;
  * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
  * row is read only for its value, or if a value of its slot may have expired.
  */
-final class OwnKeys {
-    /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_OF_A_ROW}. */
+final class LocalKeyReader {
+    /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
     private static final int STEPS_MAX = 4_000;
 
     /** The reply field with the key at which an unfinished search for a numeric cursor has stopped. */
-    static final String LOOKED = "looked";
+    static final String LAST_SCANNED_FIELD = "looked";
 
-    private static final int STEPS_OF_A_ROW = 16;
+    private static final int STEPS_PER_ROW = 16;
 
     /** Matching a pattern can take a million steps for one key, which is a few milliseconds. */
     private static final int PATTERN_STEPS_MAX = 1_000_000;
@@ -42,7 +42,7 @@ final class OwnKeys {
     private final Writes writes;
     private final AgreedClock clock;
 
-    OwnKeys(RoleTable roles, Rows rows, Writes writes, AgreedClock clock) {
+    LocalKeyReader(RoleTable roles, Rows rows, Writes writes, AgreedClock clock) {
         this.roles = roles;
         this.rows = rows;
         this.writes = writes;
@@ -58,7 +58,7 @@ final class OwnKeys {
     /** @param limit the most keys to return */
     KeyPart read(long now, KeyQuery query, long limit) {
         List<Found> found = new ArrayList<>();
-        byte[] through = look(query, limit, found);
+        byte[] through = collect(query, limit, found);
         long nowMs = clock.millis(now);
         List<ListedKey> keys = new ArrayList<>(found.size());
         int steps = 0;
@@ -68,24 +68,24 @@ final class OwnKeys {
             if (steps >= STEPS_MAX || bytes >= BYTES_MAX) {
                 return new KeyPart(keys, found.get(i - 1).key, deleted);
             }
-            Found one = found.get(i);
-            ListedKey listed = ListedKey.of(one.key);
-            if (query.values() || query.deletes() || one.mayHaveExpired(nowMs)) {
-                steps += STEPS_OF_A_ROW;
-                Key key = new Key(one.role.slot().number(), one.key);
-                Row row = rows.peek(one.role.slot().number(), key);
+            Found candidate = found.get(i);
+            ListedKey listed = ListedKey.of(candidate.key);
+            if (query.values() || query.deletes() || candidate.mayHaveExpired(nowMs)) {
+                steps += STEPS_PER_ROW;
+                Key key = new Key(candidate.role.slot().number(), candidate.key);
+                Row row = rows.peek(candidate.role.slot().number(), key);
                 if (row == null || !row.isPut()) {
                     continue;
                 }
                 boolean live = !row.hasExpiredAt(nowMs);
                 if (query.deletes()) {
-                    writes.delete(one.role, key, row);
+                    writes.delete(candidate.role, key, row);
                     deleted += live ? 1 : 0;
                 }
                 if (query.deletes() || !live) {
                     continue;
                 }
-                listed = query.values() ? ListedKey.of(one.key, row) : listed;
+                listed = query.values() ? ListedKey.of(candidate.key, row) : listed;
             }
             keys.add(listed);
             bytes += listed.bytes();
@@ -100,13 +100,13 @@ final class OwnKeys {
      */
     Reply find(long number, byte @Nullable [] after) {
         int slot = CursorNumbers.slotOf(number);
-        try (RowCursor all = rows.scan(RowSpace.DATA, slot, after)) {
-            for (int steps = 1; all.next(); steps++) {
-                if (CursorNumbers.of(slot, new Key(slot, all.key())) == number) {
-                    return new KeyPart(List.of(), all.key(), 0).toReply();
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, after)) {
+            for (int steps = 1; cursor.next(); steps++) {
+                if (CursorNumbers.of(slot, new Key(slot, cursor.key())) == number) {
+                    return new KeyPart(List.of(), cursor.key(), 0).toReply();
                 }
                 if (steps == STEPS_MAX) {
-                    return Reply.ok().with(LOOKED, KeyText.of(all.key()));
+                    return Reply.ok().with(LAST_SCANNED_FIELD, KeyText.of(cursor.key()));
                 }
             }
         }
@@ -114,7 +114,7 @@ final class OwnKeys {
     }
 
     /** Collects the matching keys. Returns the last key examined; null if all were examined. */
-    private byte @Nullable [] look(KeyQuery query, long limit, List<Found> found) {
+    private byte @Nullable [] collect(KeyQuery query, long limit, List<Found> found) {
         if (query.range().isEmpty()) {
             return null;
         }
@@ -127,7 +127,7 @@ final class OwnKeys {
                     return null;
                 }
                 PrimaryRole role = roles.of(listed.slot());
-                if (role != null && query.wants(listed.slot(), key)) {
+                if (role != null && query.matches(listed.slot(), key)) {
                     found.add(new Found(role, key));
                 }
                 if (steps == STEPS_MAX

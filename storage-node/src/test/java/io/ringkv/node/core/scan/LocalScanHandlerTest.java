@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A node's reply about the keys of its own slots, when another node forwards a scan or a count. */
-class OwnPartsTest {
+class LocalScanHandlerTest {
     private static final String SCAN = "SCAN --forwarded --epoch=5";
     private static final String KEY = " {user:alice}";
 

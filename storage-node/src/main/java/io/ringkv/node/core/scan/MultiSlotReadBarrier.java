@@ -23,20 +23,20 @@ import java.util.function.Consumer;
  * I4): majorities have confirmed the terms, and all earlier writes are committed. If the view changes, the read fails
  * and must be retried.
  */
-public final class UnconfirmedParts {
-    private record Unfinished(PrimaryRole role, long sequence) {}
+public final class MultiSlotReadBarrier {
+    private record UncommittedWrite(PrimaryRole role, long sequence) {}
 
-    private static final class Part {
+    private static final class HeldReply {
         final Reply reply;
-        final Consumer<Reply> answer;
+        final Consumer<Reply> onReply;
         final long epoch;
         final long round;
         final long deadline;
-        final List<Unfinished> writes = new ArrayList<>();
+        final List<UncommittedWrite> writes = new ArrayList<>();
 
-        Part(Reply reply, Consumer<Reply> answer, long epoch, long round, long deadline) {
+        HeldReply(Reply reply, Consumer<Reply> onReply, long epoch, long round, long deadline) {
             this.reply = reply;
-            this.answer = answer;
+            this.onReply = onReply;
             this.epoch = epoch;
             this.round = round;
             this.deadline = deadline;
@@ -51,17 +51,17 @@ public final class UnconfirmedParts {
     private final RoleKeeper roles;
     private final ReadConfirmation reads;
     private final RoleTable table;
-    private List<Part> parts = new ArrayList<>();
+    private List<HeldReply> heldReplies = new ArrayList<>();
     /** The epoch in which all roles of this node serve. */
     private long servedEpoch = -1;
     /**
      * In that epoch, one role for each replica set. A majority that confirms this role also confirms all others with
      * the same replica set.
      */
-    private final Map<List<Disk>, PrimaryRole> likes = new LinkedHashMap<>();
+    private final Map<List<Disk>, PrimaryRole> rolePerReplicaSet = new LinkedHashMap<>();
 
     /** @param self the id of this node */
-    public UnconfirmedParts(
+    public MultiSlotReadBarrier(
             String self,
             ViewKeeper views,
             RoleKeeper roles,
@@ -77,8 +77,8 @@ public final class UnconfirmedParts {
     /** Returns an error if this node's slots cannot be read now; null if they can. */
     public @Nullable Reply refusal() {
         if (servedEpoch != views.epoch() && servesAll()) {
-            likes.clear();
-            roles.all().forEach(role -> likes.putIfAbsent(role.assignment().voters(), role));
+            rolePerReplicaSet.clear();
+            roles.all().forEach(role -> rolePerReplicaSet.putIfAbsent(role.assignment().voters(), role));
             servedEpoch = views.epoch();
         }
         return servedEpoch == views.epoch()
@@ -93,48 +93,48 @@ public final class UnconfirmedParts {
      * incarnation.
      */
     private boolean servesAll() {
-        int given = 0;
+        int assigned = 0;
         for (View.Share share : views.view().shares()) {
-            given += share.assignment().primary().equals(self) ? share.slots().size() : 0;
+            assigned += share.assignment().primary().equals(self) ? share.slots().size() : 0;
         }
-        return given == roles.all().size() && roles.all().stream().allMatch(PrimaryRole::serves);
+        return assigned == roles.all().size() && roles.all().stream().allMatch(PrimaryRole::serves);
     }
 
     /** Passes the reply to the callback once it is confirmed. */
-    public void add(long now, long deadline, Reply reply, Consumer<Reply> answer) {
-        Part part = new Part(reply, answer, views.epoch(), reads.askForRound(now), deadline);
+    public void add(long now, long deadline, Reply reply, Consumer<Reply> onReply) {
+        HeldReply held = new HeldReply(reply, onReply, views.epoch(), reads.askForRound(now), deadline);
         for (PrimaryRole role : table.uncommitted()) {
-            part.writes.add(new Unfinished(role, role.lastSequence()));
+            held.writes.add(new UncommittedWrite(role, role.lastSequence()));
         }
-        parts.add(part);
+        heldReplies.add(held);
     }
 
     public void endTurn(long now) {
-        if (parts.isEmpty()) {
+        if (heldReplies.isEmpty()) {
             return;
         }
-        List<Part> waiting = parts;
-        parts = new ArrayList<>();
-        for (Part part : waiting) {
-            Reply reply = replyNow(now, part);
+        List<HeldReply> waiting = heldReplies;
+        heldReplies = new ArrayList<>();
+        for (HeldReply held : waiting) {
+            Reply reply = replyNow(now, held);
             if (reply == null) {
-                parts.add(part);
+                heldReplies.add(held);
             } else {
-                part.answer.accept(reply);
+                held.onReply.accept(reply);
             }
         }
     }
 
-    private @Nullable Reply replyNow(long now, Part part) {
-        if (part.epoch != views.epoch()) {
+    private @Nullable Reply replyNow(long now, HeldReply held) {
+        if (held.epoch != views.epoch()) {
             return MOVED;
         }
-        part.writes.removeIf(write -> write.role.committed() >= write.sequence);
-        if (part.writes.isEmpty()
-                && likes.values().stream().allMatch(role -> reads.isConfirmed(part.round, role))) {
-            return part.reply;
+        held.writes.removeIf(write -> write.role.committed() >= write.sequence);
+        if (held.writes.isEmpty()
+                && rolePerReplicaSet.values().stream().allMatch(role -> reads.isConfirmed(held.round, role))) {
+            return held.reply;
         }
-        return now < part.deadline
+        return now < held.deadline
                 ? null
                 : Reply.error(
                         ErrorCode.UNAVAILABLE,

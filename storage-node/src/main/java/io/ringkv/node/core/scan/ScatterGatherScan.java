@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Merges the primaries' keys into one sorted page, or deletes the keys of all pages. */
-final class OpenScan extends OpenRequest {
-    private static final long LIMIT = 100;
+final class ScatterGatherScan extends ScatterGatherRequest {
+    private static final long DEFAULT_LIMIT = 100;
 
     /** A client that requests more keys than this wants all of them in one reply, or an error. */
     private static final long PAGE_KEYS_MAX = 10_000;
@@ -34,8 +34,8 @@ final class OpenScan extends OpenRequest {
     private final long bytesMax;
     private final List<ListedKey> found = new ArrayList<>();
     private KeyQuery query;
-    private byte @Nullable [] reached;
-    private long unknownCursor;
+    private byte @Nullable [] resumeKey;
+    private long unresolvedCursor;
     private long bytes;
     private long deleted;
     private boolean progressed;
@@ -46,7 +46,7 @@ final class OpenScan extends OpenRequest {
     private boolean mayHaveDeleted;
 
     /** @param memoryMax the memory at which a page ends, whatever its limit */
-    OpenScan(
+    ScatterGatherScan(
             Primaries primaries,
             CursorNumbers numbers,
             Request request,
@@ -56,26 +56,26 @@ final class OpenScan extends OpenRequest {
         this.memoryMax = memoryMax;
         this.numbers = numbers;
         query = KeyQuery.of(request);
-        limit = Math.max(1, request.longOption(Option.LIMIT, LIMIT));
+        limit = Math.max(1, request.longOption(Option.LIMIT, DEFAULT_LIMIT));
         bytesMax = limit > PAGE_KEYS_MAX ? LIST_BYTES_MAX : PAGE_BYTES_MAX;
         long number = CursorNumbers.numberIn(request);
         byte[] key = number == 0 ? KeyQuery.cursorOf(request) : numbers.keyOf(number);
         if (key != null) {
-            goBeyond(key);
+            resumeAfter(key);
         } else {
-            unknownCursor = number;
+            unresolvedCursor = number;
         }
     }
 
-    private void goBeyond(byte[] key) {
-        reached = key;
-        query = query.beyond(key);
+    private void resumeAfter(byte[] key) {
+        resumeKey = key;
+        query = query.resumeAfter(key);
     }
 
     @Override
     List<String> targets() {
-        if (unknownCursor != 0) {
-            return primaries.of(CursorNumbers.slotOf(unknownCursor));
+        if (unresolvedCursor != 0) {
+            return primaries.of(CursorNumbers.slotOf(unresolvedCursor));
         }
         if (request.has(Option.OWN)) {
             return primaries.self();
@@ -84,14 +84,14 @@ final class OpenScan extends OpenRequest {
     }
 
     @Override
-    Request.Builder question(Request.Builder part, int nodes) {
-        if (unknownCursor != 0) {
-            byte[] looked = reached;
-            return looked == null
+    Request.Builder subRequest(Request.Builder part, int nodes) {
+        if (unresolvedCursor != 0) {
+            byte[] lastScannedKey = resumeKey;
+            return lastScannedKey == null
                     ? part
-                    : part.option(Option.CURSOR, CursorNumbers.after(unknownCursor, looked));
+                    : part.option(Option.CURSOR, CursorNumbers.after(unresolvedCursor, lastScannedKey));
         }
-        part.option(Option.CURSOR, reached == null ? "" : KeyText.of(reached));
+        part.option(Option.CURSOR, resumeKey == null ? "" : KeyText.of(resumeKey));
         if (query.deletes()) {
             mayHaveDeleted = true;
             return part;
@@ -103,25 +103,25 @@ final class OpenScan extends OpenRequest {
     }
 
     @Override
-    void done(Reply part) {
+    void recordPart(Reply part) {
         deleted += part.longField(KeyPart.DELETED, 0);
     }
 
     @Override
     @Nullable
-    Reply take(List<Reply> replies) {
-        if (unknownCursor != 0) {
-            String looked = replies.get(0).field(OwnKeys.LOOKED);
-            reached = looked == null ? null : KeyText.parse(looked);
-            if (reached != null) {
+    Reply merge(List<Reply> replies) {
+        if (unresolvedCursor != 0) {
+            String lastScannedKey = replies.get(0).field(LocalKeyReader.LAST_SCANNED_FIELD);
+            resumeKey = lastScannedKey == null ? null : KeyText.parse(lastScannedKey);
+            if (resumeKey != null) {
                 return null;
             }
             // The cursor's key may have been deleted and purged. Then the scan starts over, and
             // returns keys twice.
-            unknownCursor = 0;
+            unresolvedCursor = 0;
             byte[] key = KeyPart.of(replies.get(0)).through();
             if (key != null) {
-                goBeyond(key);
+                resumeAfter(key);
             }
             return null;
         }
@@ -136,7 +136,7 @@ final class OpenScan extends OpenRequest {
         }
         byte[] last = add(parts, through);
         if (last != null) {
-            goBeyond(last);
+            resumeAfter(last);
         }
         return last == null || isFull() ? page(last) : null;
     }
@@ -152,7 +152,7 @@ final class OpenScan extends OpenRequest {
 
     @Override
     long partBytes() {
-        long keys = query.deletes() ? 0 : Math.min(limit, OwnParts.LIMIT_MAX);
+        long keys = query.deletes() ? 0 : Math.min(limit, LocalScanHandler.LIMIT_MAX);
         return query.values() ? PAGE_BYTES_MAX : keys * Limits.DEFAULT.keyBytesMax();
     }
 
@@ -197,7 +197,7 @@ final class OpenScan extends OpenRequest {
         }
         return page.with(
                 "cursor",
-                CursorNumbers.isIn(request)
+                CursorNumbers.hasNumericCursor(request)
                         ? KeyText.NUMBER + Long.toString(numbers.numberOf(request.database(), end))
                         : KeyText.of(end));
     }
@@ -205,7 +205,7 @@ final class OpenScan extends OpenRequest {
     /** A page that times out has the keys found so far, maybe none, unless the client wants all keys at once. */
     @Override
     @Nullable
-    Reply unfinished() {
+    Reply resultOnTimeout() {
         if (query.deletes()) {
             return !mayHaveDeleted
                     ? null
@@ -217,6 +217,6 @@ final class OpenScan extends OpenRequest {
                                             + " with a longer --timeout")
                             .with("deleted", deleted);
         }
-        return progressed && limit <= PAGE_KEYS_MAX ? page(reached) : null;
+        return progressed && limit <= PAGE_KEYS_MAX ? page(resumeKey) : null;
     }
 }

@@ -23,84 +23,84 @@ import java.util.stream.Collectors;
  * Executes the part of a scan, count or delete that concerns this primary's slots, for the node that received the
  * client's request.
  */
-final class OwnParts {
+final class LocalScanHandler {
     static final long LIMIT_MAX = 1_000;
 
     private final ViewKeeper views;
     private final RoleKeeper roles;
     private final RoleTable roleTable;
-    private final OwnKeys keys;
+    private final LocalKeyReader keys;
     private final KeySamples samples;
-    private final UnconfirmedParts unconfirmed;
-    private final BooleanSupplier writesWait;
+    private final MultiSlotReadBarrier unconfirmed;
+    private final BooleanSupplier writesPaused;
 
-    OwnParts(
+    LocalScanHandler(
             ViewKeeper views,
             RoleKeeper roles,
             RoleTable roleTable,
-            OwnKeys keys,
+            LocalKeyReader keys,
             KeySamples samples,
-            UnconfirmedParts unconfirmed,
-            BooleanSupplier writesWait) {
+            MultiSlotReadBarrier unconfirmed,
+            BooleanSupplier writesPaused) {
         this.views = views;
         this.roles = roles;
         this.roleTable = roleTable;
         this.keys = keys;
         this.samples = samples;
         this.unconfirmed = unconfirmed;
-        this.writesWait = writesWait;
+        this.writesPaused = writesPaused;
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
-    void request(long now, Request request, Consumer<Reply> answer) {
+    void request(long now, Request request, Consumer<Reply> onReply) {
         long epoch = request.longOption(Option.EPOCH, -1);
         if (epoch != views.epoch()) {
-            answer.accept(
+            onReply.accept(
                     Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
                             .with("epoch", views.epoch()));
             return;
         }
-        Reply refusal = request.verb() == Verb.DELETE_ALL && writesWait.getAsBoolean()
+        Reply refusal = request.verb() == Verb.DELETE_ALL && writesPaused.getAsBoolean()
                 ? Reply.error(ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
                 : unconfirmed.refusal();
         if (refusal != null) {
-            answer.accept(refusal);
+            onReply.accept(refusal);
             return;
         }
         long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
         if (request.verb() == Verb.COUNT) {
-            unconfirmed.add(now, deadline, count(now, request), answer);
+            unconfirmed.add(now, deadline, count(now, request), onReply);
             return;
         }
         long number = CursorNumbers.numberIn(request);
         if (number != 0) {
             unconfirmed.add(
-                    now, deadline, keys.find(number, CursorNumbers.lookedIn(request)), answer);
+                    now, deadline, keys.find(number, CursorNumbers.resumeKeyIn(request)), onReply);
             return;
         }
         long limit = Math.min(LIMIT_MAX, request.longOption(Option.LIMIT, LIMIT_MAX));
         KeyPart part = keys.read(now, KeyQuery.of(request), Math.max(1, limit));
-        unconfirmed.add(now, deadline, part.toReply(), answer);
+        unconfirmed.add(now, deadline, part.toReply(), onReply);
     }
 
     private Reply count(long now, Request request) {
         int slot = KeyQuery.slotOf(request);
-        PrimaryRole one = slot < 0 ? null : roleTable.of(slot);
-        List<PrimaryRole> asked = slot < 0 ? roles.all() : one == null ? List.of() : List.of(one);
+        PrimaryRole slotRole = slot < 0 ? null : roleTable.of(slot);
+        List<PrimaryRole> selected = slot < 0 ? roles.all() : slotRole == null ? List.of() : List.of(slotRole);
         // The keys that the request selects are reported as database 0.
         ToIntFunction<PrimaryRole> database =
                 role -> slot < 0 ? Slots.databaseOf(role.slot().number()) : 0;
         KeyCounts counts = new KeyCounts();
-        asked.forEach(role ->
+        selected.forEach(role ->
                 counts.add(database.applyAsInt(role), role.slot().counts().keys()));
         if (!request.has(Option.SAMPLE)) {
             return counts.toReply();
         }
-        Map<Integer, List<PrimaryRole>> ofDatabases = asked.stream()
+        Map<Integer, List<PrimaryRole>> rolesByDatabase = selected.stream()
                 .collect(Collectors.groupingBy(
                         database::applyAsInt, TreeMap::new, Collectors.toList()));
-        ofDatabases.forEach((number, its) -> samples.expiries(now, its).addTo(counts, number));
-        byte[] key = samples.key(now, ofDatabases.getOrDefault(0, List.of()));
+        rolesByDatabase.forEach((number, databaseRoles) -> samples.expiries(now, databaseRoles).addTo(counts, number));
+        byte[] key = samples.key(now, rolesByDatabase.getOrDefault(0, List.of()));
         return key == null ? counts.toReply() : counts.toReply().withBlock(key);
     }
 }
