@@ -76,7 +76,7 @@ class LocalScanHandlerTest {
     }
 
     @Test
-    void a_part_ends_early_if_its_pattern_takes_long() {
+    void a_partial_scan_ends_early_if_its_pattern_is_expensive() {
         for (int i = 0; i < 10; i++) {
             primary.execute("PUT" + KEY + i + "a".repeat(1_000) + " v");
         }
@@ -99,7 +99,7 @@ class LocalScanHandlerTest {
     }
 
     @Test
-    void a_part_of_another_view_is_refused() {
+    void a_partial_scan_for_another_epoch_is_refused() {
         Reply refused = primary.execute("SCAN --forwarded --epoch=4");
         assertThat(refused.isError(ErrorCode.STALE_EPOCH)).isTrue();
         assertThat(refused.field("epoch")).isEqualTo("5");
@@ -107,7 +107,7 @@ class LocalScanHandlerTest {
 
     /** Otherwise the keys of its slots would be missing from every scan until the next view. */
     @Test
-    void a_node_whose_slots_belong_to_its_earlier_start_has_no_part() {
+    void a_node_whose_slots_belong_to_its_earlier_incarnation_refuses_a_scan() {
         ScriptedNode node = new ScriptedNode();
         node.joined(TestViews.viewOfEarlierIncarnation(5).withFormat(Formats.NEWEST));
         node.client(Request.builder(Verb.SCAN).option(Option.FORWARDED).option(Option.EPOCH, 5));
@@ -115,7 +115,7 @@ class LocalScanHandlerTest {
     }
 
     @Test
-    void a_cursor_that_is_a_number_is_found_by_the_primary_even_if_its_key_is_deleted() {
+    void a_numeric_cursor_is_resolved_by_the_primary_even_if_its_key_is_deleted() {
         primary.execute("PUT" + KEY + "a v");
         primary.execute("DELETE" + KEY + "a");
         byte[] key = "{user:alice}a".getBytes(StandardCharsets.UTF_8);

@@ -19,7 +19,7 @@ class ScansTest {
     private final ScriptedNode node =
             ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));
 
-    private void answers(String id, Reply reply) {
+    private void replyFrom(String id, Reply reply) {
         node.replies(id, node.newestTo(id, Verb.DELETE_ALL), reply);
     }
 
@@ -31,11 +31,11 @@ class ScansTest {
     @Test
     void deletes_of_a_round_that_had_to_be_repeated_are_counted() {
         node.client(Request.builder(Verb.DELETE_ALL));
-        answers("n2", deleted(3));
-        answers("n3", Reply.error(ErrorCode.UNAVAILABLE, "not yet"));
+        replyFrom("n2", deleted(3));
+        replyFrom("n3", Reply.error(ErrorCode.UNAVAILABLE, "not yet"));
         node.seconds(0.01);
-        answers("n2", deleted(0));
-        answers("n3", deleted(2));
+        replyFrom("n2", deleted(0));
+        replyFrom("n3", deleted(2));
         assertThat(node.lastClientReply().longField("deleted", -1)).isEqualTo(5);
     }
 }
