@@ -23,7 +23,7 @@ import java.util.List;
 class ScriptsTest {
     private static final List<byte[]> KEYS =
             List.of("{user:alice}a".getBytes(UTF_8), "{user:alice}b".getBytes(UTF_8));
-    private static final String BOTH =
+    private static final String SET_BOTH_KEYS =
             "redis.call('set',KEYS[1],'1') redis.call('set',KEYS[2],'2') ";
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
@@ -33,20 +33,20 @@ class ScriptsTest {
         return Request.builder(Verb.EVAL).argument(KEYS.get(0)).value(call.encode());
     }
 
-    private Reply answerTo(Request.Builder request) {
+    private Reply execute(Request.Builder request) {
         primary.node.client(request);
         primary.acknowledgeAndConfirm();
         return primary.node.lastClientReply();
     }
 
     private String run(String script) {
-        byte[] reply = answerTo(eval(false, script)).block();
+        byte[] reply = execute(eval(false, script)).block();
         return reply == null ? "" : new String(reply, UTF_8);
     }
 
     @Test
-    void what_a_script_writes_is_one_operation() {
-        assertThat(run(BOTH + "return redis.call('get',KEYS[2])")).isEqualTo("$1\r\n2\r\n");
+    void the_writes_of_a_script_are_atomic() {
+        assertThat(run(SET_BOTH_KEYS + "return redis.call('get',KEYS[2])")).isEqualTo("$1\r\n2\r\n");
         assertThat(primary.records())
                 .extracting(ReplicatedRecord::joined)
                 .containsExactly(true, false);
@@ -54,13 +54,13 @@ class ScriptsTest {
 
     @Test
     void a_script_that_fails_keeps_what_it_wrote_before() {
-        assertThat(run(BOTH + "error('enough')")).startsWith("-ERR user_script:1: enough");
+        assertThat(run(SET_BOTH_KEYS + "error('enough')")).startsWith("-ERR user_script:1: enough");
         assertThat(primary.records()).hasSize(2);
     }
 
     @Test
-    void a_script_that_is_ended_writes_nothing_and_stops_its_transaction() {
-        Request.Builder endless = eval(false, BOTH + "while true do end");
+    void a_script_that_times_out_writes_nothing_and_aborts_its_transaction() {
+        Request.Builder endless = eval(false, SET_BOTH_KEYS + "while true do end");
         primary.node.client(endless);
         primary.node.runScript();
         assertThat(primary.node.lastClientReply().isError(ErrorCode.TOO_LARGE)).isTrue();
@@ -79,19 +79,19 @@ class ScriptsTest {
     }
 
     @Test
-    void a_script_reaches_only_its_slot_and_no_lists_of_keys() {
+    void a_script_can_access_only_its_slot_and_cannot_list_keys() {
         assertThat(run("return redis.call('get','elsewhere')")).startsWith("-CROSSSLOT ");
         assertThat(run("return redis.call('dbsize')")).startsWith("-ERR a script reads");
     }
 
     @Test
-    void every_node_is_told_of_a_script_and_runs_it_by_its_digest() {
+    void a_script_is_sent_to_every_node_and_runs_by_its_digest() {
         String source = "return 7";
         String digest = Script.digest(source.getBytes(UTF_8));
-        assertThat(answerTo(eval(true, digest)).isError(ErrorCode.NO_SCRIPT)).isTrue();
+        assertThat(execute(eval(true, digest)).isError(ErrorCode.NO_SCRIPT)).isTrue();
         run(source);
         assertThat(primary.node.newestTo("n2", Verb.SCRIPT).value()).asString().isEqualTo(source);
-        assertThat(answerTo(eval(true, digest)).block()).asString().isEqualTo(":7\r\n");
+        assertThat(execute(eval(true, digest)).block()).asString().isEqualTo(":7\r\n");
     }
 
     /** A client may build a new script for every call. */
@@ -103,7 +103,7 @@ class ScriptsTest {
                     .isEqualTo(":" + (i + 5_000) + "\r\n");
         }
         byte[] first = ("local t=0" + filler + " return t").getBytes(UTF_8);
-        assertThat(answerTo(eval(true, Script.digest(first))).isError(ErrorCode.NO_SCRIPT))
+        assertThat(execute(eval(true, Script.digest(first))).isError(ErrorCode.NO_SCRIPT))
                 .isTrue();
     }
 }
