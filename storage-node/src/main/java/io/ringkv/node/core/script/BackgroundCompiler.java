@@ -23,10 +23,10 @@ final class BackgroundCompiler {
             ErrorCode.TOO_LARGE, "the script is too long to be compiled in time; shorten it");
 
     /** Receives the compiled script, which no other thread uses any more, or the error. */
-    interface Receiver {
+    interface CompileCallback {
         void compiled(Script script);
 
-        void failed(Reply why);
+        void failed(Reply error);
     }
 
     private final Background background;
@@ -39,16 +39,16 @@ final class BackgroundCompiler {
         this.bounds = bounds;
     }
 
-    void compile(byte[] source, Receiver receiver) {
+    void compile(byte[] source, CompileCallback callback) {
         if (waiting.size() == WAITING_MAX) {
-            receiver.failed(TOO_MANY);
+            callback.failed(TOO_MANY);
             return;
         }
-        waiting.add(new Compilation(source, receiver));
-        beginNext();
+        waiting.add(new Compilation(source, callback));
+        startNext();
     }
 
-    private void beginNext() {
+    private void startNext() {
         if (!compiling && !waiting.isEmpty()) {
             compiling = true;
             background.begin(waiting.remove());
@@ -57,13 +57,13 @@ final class BackgroundCompiler {
 
     private final class Compilation implements Background.Work {
         private final byte[] source;
-        private final Receiver receiver;
+        private final CompileCallback callback;
         private @Nullable Script compiled;
         private Reply failure = TOO_LONG;
 
-        Compilation(byte[] source, Receiver receiver) {
+        Compilation(byte[] source, CompileCallback callback) {
             this.source = source;
-            this.receiver = receiver;
+            this.callback = callback;
         }
 
         @Override
@@ -71,7 +71,7 @@ final class BackgroundCompiler {
             try {
                 compiled = new Scripts(bounds).compile(source, core::isOver);
             } catch (ScriptException e) {
-                failure = ScriptTable.refused(e);
+                failure = ScriptTable.compileError(e);
             } catch (StoppedException e) {
                 failure = TOO_LONG;
             }
@@ -82,11 +82,11 @@ final class BackgroundCompiler {
             compiling = false;
             Script script = compiled;
             if (script == null) {
-                receiver.failed(failure);
+                callback.failed(failure);
             } else {
-                receiver.compiled(script);
+                callback.compiled(script);
             }
-            beginNext();
+            startNext();
         }
     }
 }

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * clients must send it again.
  */
 public final class ScriptTable implements Peers.Listener {
-    private static final String FROM_NODE = "KEEP";
+    private static final String PEER_SUBCOMMAND = "KEEP";
     private static final long BYTES_MAX = 4 << 20;
 
     private final Peers peers;
@@ -68,7 +68,7 @@ public final class ScriptTable implements Peers.Listener {
     private Request withSource(Request eval) {
         ScriptCall call = ScriptCall.decode(eval.requiredValue());
         if (!call.digest()) {
-            keep(call.script(), true);
+            cache(call.script(), true);
             return eval;
         }
         byte[] source = sources.get(new String(call.script(), StandardCharsets.US_ASCII));
@@ -77,27 +77,27 @@ public final class ScriptTable implements Peers.Listener {
                 : eval.toBuilder().value(call.with(source).encode()).build();
     }
 
-    /** @param answer receives the reply, in a later event loop turn if a long script has to be compiled */
-    public void request(Request request, Consumer<Reply> answer) {
-        String what =
+    /** @param respond receives the reply, in a later event loop turn if a long script has to be compiled */
+    public void request(Request request, Consumer<Reply> respond) {
+        String subcommand =
                 request.arguments().isEmpty() ? "" : request.argument(0).toUpperCase(Locale.ROOT);
         byte[] source = request.value();
-        if (source != null && what.equals("LOAD")) {
-            load(source, answer);
+        if (source != null && subcommand.equals("LOAD")) {
+            load(source, respond);
         } else {
-            answer.accept(answer(request, what, source));
+            respond.accept(respond(request, subcommand, source));
         }
     }
 
-    private Reply answer(Request request, String what, byte @Nullable [] source) {
-        if (what.equals("EXISTS")) {
+    private Reply respond(Request request, String subcommand, byte @Nullable [] source) {
+        if (subcommand.equals("EXISTS")) {
             return exists(request);
         }
-        if (what.equals("FLUSH")) {
+        if (subcommand.equals("FLUSH")) {
             return flush(request);
         }
-        if (source != null && what.equals(FROM_NODE)) {
-            keep(source, false);
+        if (source != null && subcommand.equals(PEER_SUBCOMMAND)) {
+            cache(source, false);
             return Reply.ok();
         }
         return Reply.error(
@@ -105,47 +105,47 @@ public final class ScriptTable implements Peers.Listener {
                 "write SCRIPT LOAD --length=n, SCRIPT EXISTS sha1, SCRIPT FLUSH or SCRIPT KILL");
     }
 
-    private void load(byte[] source, Consumer<Reply> answer) {
+    private void load(byte[] source, Consumer<Reply> respond) {
         try {
-            Script compiled = scripts.compile(source, new PartOfTurn());
-            keep(source, true);
-            answer.accept(loaded(compiled));
+            Script compiled = scripts.compile(source, new TimeSliceBudget());
+            cache(source, true);
+            respond.accept(loadedReply(compiled));
         } catch (ScriptException e) {
-            answer.accept(refused(e));
+            respond.accept(compileError(e));
         } catch (StoppedException e) {
             // Cache the source now, because a pipelining client may run it before it has the reply.
             // Broadcast it only once it has compiled.
             boolean isNew = !sources.containsKey(Script.digest(source));
-            keep(source, false);
-            compiler.compile(source, new BackgroundCompiler.Receiver() {
+            cache(source, false);
+            compiler.compile(source, new BackgroundCompiler.CompileCallback() {
                 @Override
                 public void compiled(Script script) {
                     scripts.adopt(script);
-                    tellAll(toNode(source));
-                    answer.accept(loaded(script));
+                    broadcast(peerRequest(source));
+                    respond.accept(loadedReply(script));
                 }
 
                 @Override
-                public void failed(Reply why) {
+                public void failed(Reply cause) {
                     if (isNew && sources.remove(Script.digest(source)) != null) {
                         bytes -= source.length;
                     }
-                    answer.accept(why);
+                    respond.accept(cause);
                 }
             });
         }
     }
 
-    private static Reply loaded(Script script) {
+    private static Reply loadedReply(Script script) {
         return Reply.ok().with("sha1", script.sha1());
     }
 
-    static Reply refused(ScriptException why) {
-        return Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(why.getMessage()));
+    static Reply compileError(ScriptException cause) {
+        return Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(cause.getMessage()));
     }
 
-    /** @param tells whether to send a new script to the other nodes */
-    private void keep(byte[] source, boolean tells) {
+    /** @param broadcasts whether to send a new script to the other nodes */
+    private void cache(byte[] source, boolean broadcasts) {
         if (source.length > BYTES_MAX
                 || sources.putIfAbsent(Script.digest(source), source) != null) {
             return;
@@ -156,16 +156,16 @@ public final class ScriptTable implements Peers.Listener {
             bytes -= oldest.next().length;
             oldest.remove();
         }
-        if (tells) {
-            tellAll(toNode(source));
+        if (broadcasts) {
+            broadcast(peerRequest(source));
         }
     }
 
-    private static Request toNode(byte[] source) {
-        return Request.builder(Verb.SCRIPT).argument(FROM_NODE).value(source).build();
+    private static Request peerRequest(byte[] source) {
+        return Request.builder(Verb.SCRIPT).argument(PEER_SUBCOMMAND).value(source).build();
     }
 
-    private void tellAll(Request request) {
+    private void broadcast(Request request) {
         peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(request));
     }
 
@@ -173,7 +173,7 @@ public final class ScriptTable implements Peers.Listener {
         sources.clear();
         bytes = 0;
         if (request.arguments().size() == 1) {
-            tellAll(request.toBuilder().tag(null).argument(FROM_NODE).build());
+            broadcast(request.toBuilder().tag(null).argument(PEER_SUBCOMMAND).build());
         }
         return Reply.ok();
     }
@@ -190,7 +190,7 @@ public final class ScriptTable implements Peers.Listener {
     /** The peer may have just started, with an empty cache. */
     @Override
     public void opened(long now, Peer peer) {
-        sources.values().forEach(source -> peer.sendOneWay(toNode(source)));
+        sources.values().forEach(source -> peer.sendOneWay(peerRequest(source)));
     }
 
     @Override

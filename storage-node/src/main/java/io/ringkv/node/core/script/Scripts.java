@@ -58,11 +58,11 @@ public final class Scripts {
      * Throws {@link ScriptException} if the source does not compile, and {@link StoppedException} if compiling exhausts
      * the budget.
      */
-    Script compile(byte[] source, Effort effort) {
+    Script compile(byte[] source, ScriptBudget budget) {
         Script known = compiled.get(ByteBuffer.wrap(source));
         if (known == null) {
-            known = engine().compile(source, effort::isOver);
-            keep(source, known);
+            known = engine().compile(source, budget::isExhausted);
+            cache(source, known);
         }
         return known;
     }
@@ -71,11 +71,11 @@ public final class Scripts {
     void adopt(Script script) {
         byte[] source = script.source();
         if (!compiled.containsKey(ByteBuffer.wrap(source))) {
-            keep(source, engine().adopt(script));
+            cache(source, engine().adopt(script));
         }
     }
 
-    private void keep(byte[] source, Script script) {
+    private void cache(byte[] source, Script script) {
         compiled.put(ByteBuffer.wrap(source), script);
         sourceBytes += source.length;
         Iterator<ByteBuffer> oldest = compiled.keySet().iterator();
@@ -92,35 +92,35 @@ public final class Scripts {
     }
 
     private ScriptEngine engine() {
-        ScriptEngine made = engine;
-        if (made == null) {
-            made = new ScriptEngine(bytesMax);
-            engine = made;
+        ScriptEngine instance = engine;
+        if (instance == null) {
+            instance = new ScriptEngine(bytesMax);
+            engine = instance;
         }
-        return made;
+        return instance;
     }
 
     /**
      * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
      * if the budget ran out before the script finished; {@code rows} may then hold some of the script's writes.
      */
-    public Reply run(Request request, OperationRows rows, Effort effort) {
+    public Reply run(Request request, OperationRows rows, ScriptBudget budget) {
         ScriptCall call = ScriptCall.decode(request.requiredValue());
         if (call.digest()) {
             return NO_SCRIPT;
         }
         try {
             User user = userOf(request);
-            Script script = compile(call.script(), effort);
+            Script script = compile(call.script(), budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
-            Calls calls = new Calls(new ScriptExecutor(RedisCommands.TABLE, executor, new RowKeyspace(rows), rows.position().slot(), readOnly, user), effort);
+            CommandBridge bridge = new CommandBridge(new ScriptExecutor(RedisCommands.TABLE, executor, new RowKeyspace(rows), rows.position().slot(), readOnly, user), budget);
             byte[] reply = engine().run(
                             script,
                             call.keys(),
                             call.arguments(),
-                            calls,
-                            effort::isOver,
+                            bridge,
+                            budget::isExhausted,
                             request.longOption(Option.RESP, 2) == 3);
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
@@ -134,16 +134,16 @@ public final class Scripts {
 
     /** Returns a user with the script's permissions; null if the script is unrestricted. */
     private static @Nullable User userOf(Request request) throws BadRuleException {
-        String rights = request.option(Option.RIGHTS);
-        return rights == null ? null : User.forScript(rights);
+        String permissions = request.option(Option.RIGHTS);
+        return permissions == null ? null : User.forScript(permissions);
     }
 
-    private static byte[] error(String words) {
-        String line = words.replace('\r', ' ').replace('\n', ' ');
+    private static byte[] error(String message) {
+        String line = message.replace('\r', ' ').replace('\n', ' ');
         return ("-" + line + "\r\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    private record Calls(ScriptExecutor commands, Effort effort) implements Commands {
+    private record CommandBridge(ScriptExecutor commands, ScriptBudget budget) implements Commands {
         @Override
         public byte[] call(List<byte[]> command, boolean resp3) {
             byte[] reply =
@@ -152,7 +152,7 @@ public final class Scripts {
             for (byte[] argument : command) {
                 bytes += argument.length;
             }
-            effort.gave(bytes);
+            budget.onCommand(bytes);
             return reply;
         }
 

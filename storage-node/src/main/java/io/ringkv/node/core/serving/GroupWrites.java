@@ -18,7 +18,7 @@ import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.script.PartOfTurn;
+import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -90,7 +90,7 @@ final class GroupWrites {
         OperationRows group = rowsAt(now, SlotLogPosition.of(role));
         Groups.Decision decision;
         try {
-            decision = Groups.decide(operation.request(), group, scripts, new PartOfTurn());
+            decision = Groups.decide(operation.request(), group, scripts, new TimeSliceBudget());
         } catch (StoppedException e) {
             if (!longOnes.take(operation, role, group.nowMs())) {
                 answers.overloaded(

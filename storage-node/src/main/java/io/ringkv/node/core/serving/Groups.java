@@ -6,7 +6,7 @@ import io.ringkv.node.core.group.VerbExecutor;
 
 import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.WatchPosition;
-import io.ringkv.node.core.script.Effort;
+import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -52,9 +52,9 @@ final class Groups {
 
     private final OperationRows group;
     private final Scripts scripts;
-    private final Effort effort;
+    private final ScriptBudget effort;
 
-    private Groups(OperationRows group, Scripts scripts, Effort effort) {
+    private Groups(OperationRows group, Scripts scripts, ScriptBudget effort) {
         this.group = group;
         this.scripts = scripts;
         this.effort = effort;
@@ -68,7 +68,7 @@ final class Groups {
     }
 
     /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
-    static Decision decide(Request request, OperationRows group, Scripts scripts, Effort effort) {
+    static Decision decide(Request request, OperationRows group, Scripts scripts, ScriptBudget effort) {
         Groups decides = new Groups(group, scripts, new WithinBounds(group, effort));
         try {
             Reply reply =
@@ -84,15 +84,15 @@ final class Groups {
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
-    private record WithinBounds(OperationRows group, Effort effort) implements Effort {
+    private record WithinBounds(OperationRows group, ScriptBudget effort) implements ScriptBudget {
         @Override
-        public boolean isOver() {
-            return effort.isOver();
+        public boolean isExhausted() {
+            return effort.isExhausted();
         }
 
         @Override
-        public void gave(long bytes) {
-            effort.gave(bytes);
+        public void onCommand(long bytes) {
+            effort.onCommand(bytes);
             // Check here, because the engine polls the budget only every few thousand steps, in
             // which a script can write gigabytes.
             if (isTooLarge(group)) {

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.script;
 
 /** Limits how long a script may run. */
-public interface Effort {
+public interface ScriptBudget {
     /** Whether the script has to stop. The interpreter checks this every few thousand instructions. */
-    boolean isOver();
+    boolean isExhausted();
 
     /** Accounts for a command that the script called, with the size of its arguments and its reply. */
-    default void gave(long bytes) {}
+    default void onCommand(long bytes) {}
 }
