@@ -66,7 +66,7 @@ final class GracefulShutdown {
         switch (step) {
             case HANDING_OVER -> {
                 if (handoff.termSwitch().done() || waited > HANDOFF_TIMEOUT_NANOS) {
-                    data.admitNothing();
+                    data.stopAdmitting();
                     advance(now, Step.FINISHING);
                 }
             }

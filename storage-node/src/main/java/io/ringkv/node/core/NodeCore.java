@@ -152,7 +152,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** While the disk is nearly full, this node refuses puts as a primary. */
     public void diskFull(boolean full) {
-        parts.data.writes().refusals().diskFull(full);
+        parts.data.writes().admission().diskFull(full);
         if (full) {
             parts.backups.diskFull();
         }
@@ -173,7 +173,7 @@ public final class NodeCore implements Actor, DiskEvents {
      * @param onFinished runs once, within an event loop turn, when the process may exit
      */
     public void shutDown(long now, Runnable onFinished) {
-        parts.data.leave();
+        parts.data.cancelLongOperations();
         parts.shutdown.begin(now, onFinished);
     }
 
@@ -248,7 +248,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.promotion.termSwitch().tick(now);
         parts.movedSlotCleanup.tick(now);
         parts.sizeReport.tick(now);
-        parts.rows.runMaintenance(parts.data.writes().refusals().diskIsFull());
+        parts.rows.runMaintenance(parts.data.writes().admission().diskIsFull());
         parts.reports.tick();
         parts.repair.tick(now);
     }
@@ -258,7 +258,7 @@ public final class NodeCore implements Actor, DiskEvents {
         return parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
-                || parts.expiries.unfinished()
+                || parts.expiries.hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
                 || parts.transferInstaller.hasPendingWork()
                 || parts.catchUp.hasPendingWork();
@@ -281,7 +281,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.catchUp.endTurn(now);
         List<PrimaryRole> serving = parts.termRecovery.letServe();
         if (!serving.isEmpty()) {
-            parts.data.serve(now, serving);
+            parts.data.startServing(now, serving);
         }
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);

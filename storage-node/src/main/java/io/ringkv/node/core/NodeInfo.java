@@ -182,7 +182,7 @@ final class NodeInfo {
         return new CoordinatorLink.Health(
                 data.writes().count(),
                 suspectSlots.storeState(),
-                data.writes().refusals().full(),
+                data.writes().admission().full(),
                 laggingText);
     }
 }

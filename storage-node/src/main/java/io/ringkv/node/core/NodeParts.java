@@ -264,7 +264,7 @@ final class NodeParts {
                 roleKeeper,
                 views,
                 moveThrottle,
-                () -> data.writes().refusals().full(),
+                () -> data.writes().admission().full(),
                 coordinator);
         promotion = new Promotion(config, roleKeeper, views, moveThrottle, coordinator);
         movedSlotCleanup =
@@ -273,7 +273,7 @@ final class NodeParts {
         shutdown = new GracefulShutdown(handoff, data, replies, subscriptions, coordinator);
         data.reads()
                 .leases()
-                .noneWhile(() ->
+                .suspendWhile(() ->
                         handoff.termSwitch().isHandingOff() || promotion.termSwitch().isHandingOff());
         // The leases must see a new view before the role keeper, which makes this node's own
         // promise for each new term.

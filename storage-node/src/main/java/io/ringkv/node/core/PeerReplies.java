@@ -38,7 +38,7 @@ final class PeerReplies {
             onConfirmReply(now, peer, reply);
         } else if (Peers.HELLO_TAG.equals(reply.tag())) {
             peers.onHelloReply(now, peer, reply);
-            reads.askSoon();
+            reads.requestConfirmation();
         } else {
             peer.passToHandler(reply);
             recovery.changed();

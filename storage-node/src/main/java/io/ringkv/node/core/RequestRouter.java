@@ -32,7 +32,7 @@ final class RequestRouter {
             case REPLICATE, SYNC_SLOT, CONFIRM, TAKE_OVER, DIGEST, FETCH_SLOT ->
                 parts.peerRequests.request(now, connection, sequence, request);
             case SCRIPT -> {
-                if (ScriptKill.isMeant(request)) {
+                if (ScriptKill.isKillRequest(request)) {
                     parts.scriptKill.request(now, connection, sequence, request);
                 } else {
                     parts.data

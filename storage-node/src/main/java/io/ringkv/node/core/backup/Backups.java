@@ -72,7 +72,7 @@ public final class Backups implements StatsSource {
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply formatError = data.refusalOfFormat(request);
+        Reply formatError = data.formatError(request);
         if (formatError != null) {
             network.sendReply(connection, sequence, formatError);
         } else if (request.has(Option.FORWARDED)) {

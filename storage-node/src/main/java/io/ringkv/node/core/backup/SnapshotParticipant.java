@@ -136,6 +136,6 @@ final class SnapshotParticipant {
 
     private void resumeWrites(long now) {
         pausedForBackup = NONE;
-        data.letWrite(now);
+        data.resumeWrites(now);
     }
 }

@@ -144,7 +144,7 @@ final class PrimaryFeeds implements AppendListener {
         if (recentKeys == null) {
             recentKeys = new WrittenKeys(roles.all());
             written = recentKeys;
-            data.writes().tell(this);
+            data.writes().setAppendListener(this);
         }
         PrimaryFeed feed = new PrimaryFeed(config.rules(), table, rows, recentKeys, scopeOf(request), now);
         open.put(id, feed);
@@ -178,7 +178,7 @@ final class PrimaryFeeds implements AppendListener {
         }
         if (written != null && open.isEmpty() && now - usedAt > IDLE_TIMEOUT_NANOS) {
             written = null;
-            data.writes().tell(null);
+            data.writes().setAppendListener(null);
         }
     }
 

@@ -86,7 +86,7 @@ public final class Subscriptions {
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply refusal = data.refusalOfFormat(request);
+        Reply refusal = data.formatError(request);
         try {
             if (refusal == null && request.has(Option.FORWARDED)) {
                 primaryFeeds.request(now, request, reply -> network.sendReply(connection, sequence, reply));

@@ -102,7 +102,7 @@ public final class MultiSlotReadBarrier {
 
     /** Passes the reply to the callback once it is confirmed. */
     public void add(long now, long deadline, Reply reply, Consumer<Reply> onReply) {
-        HeldReply held = new HeldReply(reply, onReply, views.epoch(), reads.askForRound(now), deadline);
+        HeldReply held = new HeldReply(reply, onReply, views.epoch(), reads.requestRound(now), deadline);
         for (PrimaryRole role : table.uncommitted()) {
             held.writes.add(new UncommittedWrite(role, role.lastSequence()));
         }

@@ -58,12 +58,12 @@ public final class Scans {
         unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
-        local = new LocalScanHandler(views, roles, roleTable, keys, samples, unconfirmed, data::writesWait);
+        local = new LocalScanHandler(views, roles, roleTable, keys, samples, unconfirmed, data::writesHeld);
         primaries = new Primaries(config, views, peers, local::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply formatError = data.refusalOfFormat(request);
+        Reply formatError = data.formatError(request);
         if (formatError != null) {
             network.sendReply(connection, sequence, formatError);
             return;

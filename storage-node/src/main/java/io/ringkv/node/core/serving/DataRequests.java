@@ -60,7 +60,7 @@ public final class DataRequests implements StatsSource {
             "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
                     + " {user:1}name and {user:1}mail");
 
-    private static final Reply TOO_NEW = Reply.error(
+    private static final Reply UNSUPPORTED_FORMAT = Reply.error(
             ErrorCode.STARTING,
             "some members of this cluster run an older version, or have just started, and do not know this"
                     + " request; nothing was applied. kv status names them. Try again once all are"
@@ -70,90 +70,90 @@ public final class DataRequests implements StatsSource {
     private final SlotTable slots;
     private final RoleTable roles;
     private final Rows rows;
-    private final AccessTimes uses;
+    private final AccessTimes accessTimes;
     private final ViewKeeper views;
     private final Peers peers;
-    private final OperationReplies answers;
-    private final AskedSlots asked;
+    private final OperationReplies replies;
+    private final AskedSlots readRepairQueue;
     private final AgreedClock clock;
     private final Forwarding forwarding;
-    private final SettledTerms settled = new SettledTerms();
+    private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private final Deque<Operation> again = new ArrayDeque<>();
-    private final Arrivals arrivals;
+    private final PrefetchBatch arrivals;
     private final HeldSlots held;
     private final ReadConfirmation reads;
     private final Writes writes;
-    private final LongOperations longOnes;
+    private final LongOperations longOperations;
     private final Redirects redirects;
-    private final VainWaits vainWaits;
+    private final WaitTimeouts waitTimeouts;
     private final ScriptTable scriptTable;
     private long readCount;
     /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
-    private long latest;
+    private long lastRetryAt;
 
     private boolean admitting = true;
-    private boolean writesWait;
+    private boolean writesHeld;
 
-    /** @param asked collects the slots of reads at level {@code all}, for read repair */
+    /** @param readRepairQueue collects the slots of reads at level {@code all}, for read repair */
     public DataRequests(
             NodeConfig config,
             Background background,
             SlotTable slots,
             RoleTable roles,
             Rows rows,
-            StoreRoom room,
-            AccessTimes uses,
+            StoreRoom capacity,
+            AccessTimes accessTimes,
             ViewKeeper views,
             Peers peers,
             FrameSender frames,
-            OperationReplies answers,
+            OperationReplies replies,
             AgreedClock clock,
-            AskedSlots asked) {
+            AskedSlots readRepairQueue) {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
         this.rows = rows;
-        this.uses = uses;
+        this.accessTimes = accessTimes;
         this.views = views;
         this.peers = peers;
-        this.answers = answers;
-        this.asked = asked;
+        this.replies = replies;
+        this.readRepairQueue = readRepairQueue;
         this.clock = clock;
-        this.arrivals = new Arrivals(roles, rows);
+        this.arrivals = new PrefetchBatch(roles, rows);
         this.held = new HeldSlots();
         Scripts scripts = new Scripts(config.bounds());
         this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
-        this.forwarding = new Forwarding(answers, frames, refused -> held.addFirst(latest, refused));
-        this.reads = new ReadConfirmation(peers, answers, config, views::epoch, again::add);
-        this.longOnes = new LongOperations(
-                background, config.bounds(), rows, views, answers, new LongOnes());
+        this.forwarding = new Forwarding(replies, frames, refused -> held.addFirst(lastRetryAt, refused));
+        this.reads = new ReadConfirmation(peers, replies, config, views::epoch, again::add);
+        this.longOperations = new LongOperations(
+                background, config.bounds(), rows, views, replies, new LongOperationListener());
         this.writes = new Writes(
-                rows, reads, answers, views, clock, room, config.bounds(), scripts, longOnes, uses);
-        this.redirects = new Redirects(config, views, answers);
-        this.vainWaits = new VainWaits(views, roles, longOnes, answers);
+                rows, reads, replies, views, clock, capacity, config.bounds(), scripts, longOperations, accessTimes);
+        this.redirects = new Redirects(config, views, replies);
+        this.waitTimeouts = new WaitTimeouts(views, roles, longOperations, replies);
     }
 
-    private final class LongOnes implements LongOperations.Listener {
+    private final class LongOperationListener implements LongOperations.Listener {
         @Override
         public void decided(
-                long now, Operation operation, PrimaryRole role, Groups.Decision decision) {
-            writes.groups().writeIfPossible(now, operation, role, decision);
+                long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+            writes.multiKey().writeIfPossible(now, operation, role, decision);
         }
 
         @Override
-        public void again(long now, Operation operation) {
+        public void restart(long now, Operation operation) {
             held.addFirst(now, new ArrayDeque<>(List.of(operation)));
         }
 
         @Override
-        public void freed(long now) {
+        public void slotUnlocked(long now) {
             retryWaiting(now);
         }
     }
 
     /** Returns the handler of SCRIPT KILL, which stops the scripts that run in the background. */
     public ScriptKill scriptKill(Network network) {
-        return new ScriptKill(network, peers, longOnes);
+        return new ScriptKill(network, peers, longOperations);
     }
 
     public ScriptTable scripts() {
@@ -180,15 +180,15 @@ public final class DataRequests implements StatsSource {
                 .withItem(StatsSource.count("forwarded", forwarding.count())));
     }
 
-    public void admit(long now, long connection, long sequence, Request given) {
+    public void admit(long now, long connection, long sequence, Request received) {
         Request request;
         try {
-            request = Groups.isGroup(given) ? scriptTable.withSources(CallRequests.resolve(given, config.bounds().limits())) : given;
+            request = MultiKeyEvaluator.isMultiKey(received) ? scriptTable.withSources(CallRequests.resolve(received, config.bounds().limits())) : received;
         } catch (IllegalArgumentException e) {
-            answers.reject(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
+            replies.reject(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
             return;
         } catch (RespException e) {
-            answers.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            replies.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return;
         }
         int slot = request.slot();
@@ -208,33 +208,33 @@ public final class DataRequests implements StatsSource {
                 now,
                 now + timeout,
                 request.has(Option.FORWARDED) && request.has(Option.EPOCH));
-        answers.admitted(operation);
+        replies.admitted(operation);
         if (!admitting) {
-            redirects.refuseAtTheEnd(operation);
+            redirects.refuseWhileStopping(operation);
             return;
         }
-        if (Groups.isGroup(request) && !request.isIn(slot)) {
-            answers.complete(operation, CROSS_SLOT);
+        if (MultiKeyEvaluator.isMultiKey(request) && !request.isIn(slot)) {
+            replies.complete(operation, CROSS_SLOT);
             return;
         }
-        Reply refusal = refusalOfFormat(request);
+        Reply refusal = formatError(request);
         if (refusal != null) {
-            answers.complete(operation, refusal);
+            replies.complete(operation, refusal);
             return;
         }
-        if (answers.inFlight() > config.bounds().openOperationsMax()) {
+        if (replies.inFlight() > config.bounds().openOperationsMax()) {
             overloaded(operation, "too many requests are in flight on this node");
             return;
         }
-        if (request.writes() && request.valueBytes() > 0 && answers.inFlightBytes() > config.bounds().openValuesBytes()) {
+        if (request.writes() && request.valueBytes() > 0 && replies.inFlightBytes() > config.bounds().openValuesBytes()) {
             overloaded(operation, "too many values are waiting to be written on this node");
             return;
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.
-        boolean canWait =
+        boolean canBatch =
                 level == null && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
-        if (!arrivals.add(operation) || !canWait) {
+        if (!arrivals.add(operation) || !canBatch) {
             routeArrivals(now);
         }
     }
@@ -245,7 +245,7 @@ public final class DataRequests implements StatsSource {
      */
     public void routeArrivals(long now) {
         if (!arrivals.isEmpty()) {
-            arrivals.release(operation -> {
+            arrivals.drainTo(operation -> {
                 if (held.isHeld(operation.slot())) {
                     held.add(now, operation);
                 } else {
@@ -256,21 +256,21 @@ public final class DataRequests implements StatsSource {
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
-    public @Nullable Reply refusalOfFormat(Request request) {
+    public @Nullable Reply formatError(Request request) {
         return Formats.neededBy(request) > views.view().format() && views.accepting()
-                ? TOO_NEW
+                ? UNSUPPORTED_FORMAT
                 : null;
     }
 
     /** Cancels the scripts that run in the background, because this node is handing off its slots. */
-    public void leave() {
-        longOnes.leave();
+    public void cancelLongOperations() {
+        longOperations.cancelAll();
     }
 
     /** Rejects every request from now on, without executing it, because this node is about to stop. */
-    public void admitNothing() {
+    public void stopAdmitting() {
         admitting = false;
-        longOnes.giveUp().forEach(redirects::refuseAtTheEnd);
+        longOperations.releaseAll().forEach(redirects::refuseWhileStopping);
     }
 
     /**
@@ -278,21 +278,21 @@ public final class DataRequests implements StatsSource {
      * write.
      */
     public void holdWrites() {
-        writesWait = true;
+        writesHeld = true;
     }
 
-    public void letWrite(long now) {
-        writesWait = false;
+    public void resumeWrites(long now) {
+        writesHeld = false;
         retryWaiting(now);
     }
 
-    public boolean writesWait() {
-        return writesWait;
+    public boolean writesHeld() {
+        return writesHeld;
     }
 
-    private void overloaded(Operation operation, String why) {
-        answers.overloaded(
-                operation, why + "; nothing was applied. Slow down and try again", "50ms");
+    private void overloaded(Operation operation, String reason) {
+        replies.overloaded(
+                operation, reason + "; nothing was applied. Slow down and try again", "50ms");
     }
 
     private void route(long now, Operation operation) {
@@ -305,29 +305,29 @@ public final class DataRequests implements StatsSource {
 
         if (operation.level() == Operation.Level.ONE
                 && !operation.isWrite()
-                && holdsCopy(slots.get(operation.slot()), assignment)) {
-            answers.complete(
-                    operation, operation.verb() == Verb.CALL ? writes.groups().readReplica(now, operation, config.rules()) : show(now, operation, rows.find(operation.slot(), operation.key())));
+                && hasLiveReplica(slots.get(operation.slot()), assignment)) {
+            replies.complete(
+                    operation, operation.verb() == Verb.CALL ? writes.multiKey().readReplica(now, operation, config.rules()) : readReply(now, operation, rows.find(operation.slot(), operation.key())));
             return;
         }
-        boolean here = assignment.primary().equals(config.id());
-        if (operation.forwarded() && !here) {
-            answerMisdirected(now, operation, assignment);
-        } else if (forwarding.holds(operation.slot(), assignment.primary())) {
+        boolean isPrimaryHere = assignment.primary().equals(config.id());
+        if (operation.forwarded() && !isPrimaryHere) {
+            handleMisdirected(now, operation, assignment);
+        } else if (forwarding.mustWait(operation.slot(), assignment.primary())) {
             held.add(now, operation);
         } else {
             PrimaryRole role = roles.of(operation.slot());
             if (role != null) {
                 executeOnceRecovered(now, operation, role);
             } else {
-                passOn(now, operation, assignment);
+                forwardOrRedirect(now, operation, assignment);
             }
         }
     }
 
     private void executeOnceRecovered(long now, Operation operation, PrimaryRole role) {
-        boolean waits = writesWait && (operation.isWrite() || held.isBehindAnother(operation));
-        if (role.serves() && !role.holdsRequests() && !waits && !writes.isTaken(role)) {
+        boolean waits = writesHeld && (operation.isWrite() || held.mustQueue(operation));
+        if (role.serves() && !role.holdsRequests() && !waits && !writes.isLocked(role)) {
             execute(now, operation, role);
         } else {
             held.add(now, operation);
@@ -339,7 +339,7 @@ public final class DataRequests implements StatsSource {
      * queue behind other waiting requests, because the forwarding node holds back later requests until it has the
      * reply.
      */
-    private void answerMisdirected(long now, Operation operation, Assignment assignment) {
+    private void handleMisdirected(long now, Operation operation, Assignment assignment) {
         if (views.needsEpoch(operation.request().longOption(Option.EPOCH, 0))) {
             held.add(now, operation);
         } else {
@@ -351,7 +351,7 @@ public final class DataRequests implements StatsSource {
      * Whether this node has a replica that still receives every write. The replica of a slot that has moved away does
      * not.
      */
-    private boolean holdsCopy(Slot slot, Assignment assignment) {
+    private boolean hasLiveReplica(Slot slot, Assignment assignment) {
         return assignment.voter(config.id()) != null
                 && slot.syncedTerm() > 0
                 && !slot.copying()
@@ -359,7 +359,7 @@ public final class DataRequests implements StatsSource {
     }
 
     private void execute(long now, Operation operation, PrimaryRole role) {
-        uses.recordAccess(now, operation.key());
+        accessTimes.recordAccess(now, operation.key());
         if (operation.isWrite()) {
             writes.execute(now, operation, role);
             return;
@@ -370,30 +370,30 @@ public final class DataRequests implements StatsSource {
         }
         readCount++;
         if (operation.level() == Operation.Level.ALL) {
-            asked.ask(operation.slot());
+            readRepairQueue.ask(operation.slot());
         }
         Row row = writes.newest(now, operation, role);
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (operation.verb() == Verb.CALL) {
-            writes.groups().read(now, operation, role);
+            writes.multiKey().read(now, operation, role);
         } else {
-            reads.add(operation, role, Writes.sequenceIn(role, row), show(now, operation, row));
+            reads.add(operation, role, Writes.sequenceToAwait(role, row), readReply(now, operation, row));
         }
     }
 
     /** Replies with the slot's last log position, once that position is committed (rule G7). */
     private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
-        Version place = new Version(role.term(), role.lastSequence());
+        Version position = new Version(role.term(), role.lastSequence());
         Version since = WatchPosition.of(operation.request());
         Reply reply =
                 since == null || WatchPosition.isUnchanged(role.slot().marks().purged(), row, since)
                         ? Reply.ok()
                         : Reply.conflict();
-        reads.add(operation, role, place.sequence(), reply.with("place", place));
+        reads.add(operation, role, position.sequence(), reply.with("place", position));
     }
 
-    private Reply show(long now, Operation operation, @Nullable Row row) {
+    private Reply readReply(long now, Operation operation, @Nullable Row row) {
         long nowMs = row == null || row.expiryMs() == Row.NEVER ? 0 : clock.millis(now);
         return ReadReply.of(operation.verb(), row, nowMs);
     }
@@ -402,13 +402,13 @@ public final class DataRequests implements StatsSource {
      * Forwards a request to the primary, or redirects its client there. A request is forwarded only once (rule E7).
      * While the primary is unreachable, the request waits for the next primary.
      */
-    private void passOn(long now, Operation operation, Assignment assignment) {
+    private void forwardOrRedirect(long now, Operation operation, Assignment assignment) {
         Peer primary = peers.get(assignment.primary());
-        boolean here = assignment.primary().equals(config.id());
-        if (here || primary == null || !primary.ready()) {
+        boolean isPrimaryHere = assignment.primary().equals(config.id());
+        if (isPrimaryHere || primary == null || !primary.ready()) {
             held.add(now, operation);
-        } else if (redirects.canFollow(operation, assignment)
-                && settled.has(now, assignment.term())) {
+        } else if (redirects.canRedirect(operation, assignment)
+                && propagatedTerms.hasPropagated(now, assignment.term())) {
             redirects.redirect(operation, assignment);
         } else {
             forwarding.forward(now, operation, primary, views.view());
@@ -416,10 +416,10 @@ public final class DataRequests implements StatsSource {
     }
 
     /** Starts serving these slots, including the writes in flight that they inherited from the previous term. */
-    public void serve(long now, List<PrimaryRole> serving) {
+    public void startServing(long now, List<PrimaryRole> serving) {
         for (PrimaryRole role : serving) {
             if (role.oldestInheritedWriteAt() != Long.MAX_VALUE) {
-                held.waited(now - role.oldestInheritedWriteAt());
+                held.recordWait(now - role.oldestInheritedWriteAt());
             }
         }
         retryWaiting(now);
@@ -427,9 +427,9 @@ public final class DataRequests implements StatsSource {
 
     /** Restarts the reads whose term has ended, ahead of all later requests. */
     public void viewAdopted(long now) {
-        settled.adopted(now, views.epoch());
+        propagatedTerms.adopted(now, views.epoch());
         reads.viewAdopted();
-        longOnes.look(now);
+        longOperations.checkPending(now);
         held.addFirst(now, again);
         retryWaiting(now);
     }
@@ -439,17 +439,17 @@ public final class DataRequests implements StatsSource {
      * must not be applied twice.
      */
     public void abandon(long connection) {
-        held.remove(connection).forEach(vainWaits::answer);
+        held.remove(connection).forEach(waitTimeouts::fail);
     }
 
     /** Retries all waiting requests. */
     void retryWaiting(long now) {
-        latest = now;
+        lastRetryAt = now;
         held.retry(now, operation -> {
             if (operation.deadline() > now) {
                 route(now, operation);
             } else {
-                vainWaits.answer(operation);
+                waitTimeouts.fail(operation);
             }
         });
     }
@@ -457,7 +457,7 @@ public final class DataRequests implements StatsSource {
     /** Fails the reads and waiting requests that have timed out. */
     public void expire(long now) {
         reads.expire(now);
-        longOnes.look(now);
+        longOperations.checkPending(now);
         retryWaiting(now);
     }
 

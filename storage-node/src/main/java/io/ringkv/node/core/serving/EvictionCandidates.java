@@ -24,60 +24,60 @@ import java.util.function.Predicate;
  * exact order over all values.
  */
 final class EvictionCandidates {
-    private static final int KEPT = 64;
-    private static final int ROWS_OF_A_SLOT = 32;
-    private static final int BYTES_OF_A_SLOT = 64 << 10;
+    private static final int POOL_SIZE = 64;
+    private static final int ROWS_PER_SLOT = 32;
+    private static final int BYTES_PER_SLOT = 64 << 10;
 
     /** @param rank the lowest rank is evicted first */
     private record Candidate(PrimaryRole role, Key key, Version version, long rank) {}
 
     /** A value to evict, with its current row. */
-    record Leaving(PrimaryRole role, Key key, Row row) {}
+    record Victim(PrimaryRole role, Key key, Row row) {}
 
     private final Eviction policy;
     private final int slotRequestIdsMax;
     private final Rows rows;
-    private final AccessTimes uses;
+    private final AccessTimes accessTimes;
     private final Writes writes;
     /** Sorted so that the best candidate is last. */
-    private final List<Candidate> kept = new ArrayList<>(KEPT + 1);
+    private final List<Candidate> pool = new ArrayList<>(POOL_SIZE + 1);
 
-    private final byte[] @Nullable [] readThrough = new byte[SlotSet.SLOTS][];
-    private final SampledSlots slots = new SampledSlots(this::mayHaveSome);
+    private final byte[] @Nullable [] lastSampledKey = new byte[SlotSet.SLOTS][];
+    private final SampledSlots slots = new SampledSlots(this::mayHaveEvictable);
 
-    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes uses, Writes writes) {
+    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, Writes writes) {
         this.writes = writes;
         this.policy = config.storeLimit().eviction();
         this.slotRequestIdsMax = config.bounds().slotRequestIdsMax();
         this.rows = rows;
-        this.uses = uses;
+        this.accessTimes = accessTimes;
     }
 
     /**
      * Reads a sample. Returns the number of rows read; 0 if no slot has an evictable value.
      *
-     * @param helps whether a node that is over its limit stores the slot
+     * @param relievesFullNode whether a node that is over its limit stores the slot
      */
     int read(
             long now,
             long nowMs,
             List<PrimaryRole> roles,
-            Predicate<PrimaryRole> helps,
+            Predicate<PrimaryRole> relievesFullNode,
             int rowsMax) {
-        slots.begin(now, roles);
+        slots.startSample(now, roles);
         int read = 0;
-        PrimaryRole role = slots.next(helps);
+        PrimaryRole role = slots.next(relievesFullNode);
         while (role != null) {
             int rowsRead = read(now, nowMs, role);
-            slots.read(rowsRead);
+            slots.recordRead(rowsRead);
             read += rowsRead;
-            role = read < rowsMax ? slots.next(helps) : null;
+            role = read < rowsMax ? slots.next(relievesFullNode) : null;
         }
         return read;
     }
 
     /** An evicted value may leave its request id behind, so a slot with too many request ids is not evicted from. */
-    private boolean mayHaveSome(PrimaryRole role) {
+    private boolean mayHaveEvictable(PrimaryRole role) {
         boolean any = policy == Eviction.ALLKEYS_LRU
                 ? role.slot().counts().keys() > 0
                 : role.slot().counts().firstExpiryMs() != Long.MAX_VALUE;
@@ -85,24 +85,24 @@ final class EvictionCandidates {
     }
 
     private boolean isServed(PrimaryRole role) {
-        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isTaken(role);
+        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
     }
 
     private int read(long now, long nowMs, PrimaryRole role) {
         int slot = role.slot().number();
         int read = 0;
         int bytes = 0;
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, readThrough[slot])) {
-            readThrough[slot] = null;
-            while (read < ROWS_OF_A_SLOT && bytes < BYTES_OF_A_SLOT && cursor.next()) {
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastSampledKey[slot])) {
+            lastSampledKey[slot] = null;
+            while (read < ROWS_PER_SLOT && bytes < BYTES_PER_SLOT && cursor.next()) {
                 Key key = new Key(slot, cursor.key());
                 Row row = Row.of(cursor.row());
                 read++;
                 bytes += row.bytes().length;
-                readThrough[slot] = key.bytes();
+                lastSampledKey[slot] = key.bytes();
                 if (row.isPut()
                         && (policy == Eviction.ALLKEYS_LRU || row.expiryMs() != Row.NEVER)) {
-                    keep(new Candidate(role, key, row.version(), rank(now, nowMs, slot, key, row)));
+                    addToPool(new Candidate(role, key, row.version(), rank(now, nowMs, slot, key, row)));
                 }
             }
         }
@@ -114,32 +114,32 @@ final class EvictionCandidates {
         if (row.expiryMs() != Row.NEVER && row.expiryMs() <= nowMs) {
             return Long.MIN_VALUE;
         }
-        return policy == Eviction.VOLATILE_TTL ? row.expiryMs() : uses.of(now, slot, key);
+        return policy == Eviction.VOLATILE_TTL ? row.expiryMs() : accessTimes.of(now, slot, key);
     }
 
-    private void keep(Candidate candidate) {
-        kept.removeIf(one -> one.key.equals(candidate.key));
-        int at = kept.size();
-        while (at > 0 && kept.get(at - 1).rank < candidate.rank) {
+    private void addToPool(Candidate candidate) {
+        pool.removeIf(one -> one.key.equals(candidate.key));
+        int at = pool.size();
+        while (at > 0 && pool.get(at - 1).rank < candidate.rank) {
             at--;
         }
-        kept.add(at, candidate);
-        if (kept.size() > KEPT) {
-            kept.remove(0);
+        pool.add(at, candidate);
+        if (pool.size() > POOL_SIZE) {
+            pool.remove(0);
         }
     }
 
     /** Removes and returns the best candidate that was not written or accessed since it was sampled; null if none. */
     @Nullable
-    Leaving take(long now, long nowMs) {
-        while (!kept.isEmpty()) {
-            Candidate candidate = kept.remove(kept.size() - 1);
+    Victim take(long now, long nowMs) {
+        while (!pool.isEmpty()) {
+            Candidate candidate = pool.remove(pool.size() - 1);
             int slot = candidate.role.slot().number();
             Row row = isServed(candidate.role) ? rows.find(slot, candidate.key) : null;
             if (row != null
                     && row.version().equals(candidate.version)
                     && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {
-                return new Leaving(candidate.role, candidate.key, row);
+                return new Victim(candidate.role, candidate.key, row);
             }
         }
         return null;

@@ -23,17 +23,17 @@ import io.ringkv.protocol.record.Row;
  * end of each event loop turn, so a burst of writes cannot get far ahead of it.
  */
 public final class Evictions implements StatsSource {
-    private static final int ROWS_OF_A_TURN = 4_000;
-    private static final int ROWS_OF_A_SAMPLE = 128;
+    private static final int ROWS_PER_TURN = 4_000;
+    private static final int ROWS_PER_SAMPLE = 128;
     /** One in this many sampled rows may be evicted. */
-    private static final int LEAVING_PART = 8;
+    private static final int SAMPLED_PER_EVICTION = 8;
 
     private static final long MILLION = 1_000_000;
     /** How long the sum over all slots, and the finding that no value is evictable, are cached. */
-    private static final long PAUSE_NANOS = 100_000_000L;
+    private static final long CACHE_NANOS = 100_000_000L;
 
     private final StoreLimit limit;
-    private final StoreRoom room;
+    private final StoreRoom capacity;
     private final SlotTable slots;
     private final RoleKeeper roleKeeper;
     private final Peers peers;
@@ -42,37 +42,37 @@ public final class Evictions implements StatsSource {
     private final AgreedClock clock;
     private final EvictionCandidates candidates;
     private long ledBytes;
-    private long ledBytesUntil;
-    private long noneUntil;
+    private long ledBytesValidUntil;
+    private long nothingEvictableUntil;
     private long evicted;
 
     public Evictions(
             NodeConfig config,
-            StoreRoom room,
+            StoreRoom capacity,
             SlotTable slots,
             Rows rows,
-            AccessTimes uses,
+            AccessTimes accessTimes,
             RoleKeeper roleKeeper,
             Peers peers,
             Writes writes,
             Purges purges,
             AgreedClock clock) {
         this.limit = config.storeLimit();
-        this.room = room;
+        this.capacity = capacity;
         this.slots = slots;
         this.roleKeeper = roleKeeper;
         this.peers = peers;
         this.writes = writes;
         this.purges = purges;
         this.clock = clock;
-        this.candidates = new EvictionCandidates(config, rows, uses, writes);
+        this.candidates = new EvictionCandidates(config, rows, accessTimes, writes);
     }
 
     @Override
     public Reply addStats(Reply stats) {
         boolean limited = limit.bytesMax() != Long.MAX_VALUE;
         return stats.withItem(StatsSource.count("evicted", evicted))
-                .withItem(StatsSource.count("store-bytes", room.usedBytes()))
+                .withItem(StatsSource.count("store-bytes", capacity.usedBytes()))
                 .withItem(StatsSource.count("store-bytes-max", limited ? limit.bytesMax() : 0))
                 .withItem(Item.of("eviction", limit.eviction().optionName()));
     }
@@ -81,23 +81,23 @@ public final class Evictions implements StatsSource {
      * Frees the space required by this turn's writes and by the excess that other nodes report, in parts per million.
      */
     public void endTurn(long now) {
-        room.look();
-        if (!room.evicts()) {
+        capacity.look();
+        if (!capacity.evicts()) {
             return;
         }
-        long excess = room.excess();
+        long excess = capacity.excess();
         for (Peer peer : peers.all()) {
             excess = Math.max(excess, peer.excess().take());
         }
-        if (excess > 0 && now >= noneUntil) {
+        if (excess > 0 && now >= nothingEvictableUntil) {
             free(now, 1 + (long) ((double) ledBytes(now) * excess / MILLION));
         }
     }
 
     /** Returns the bytes of the slots that this node leads, from a briefly cached sum. */
     private long ledBytes(long now) {
-        if (now >= ledBytesUntil) {
-            ledBytesUntil = now + PAUSE_NANOS;
+        if (now >= ledBytesValidUntil) {
+            ledBytesValidUntil = now + CACHE_NANOS;
             ledBytes = 0;
             for (PrimaryRole role : roleKeeper.all()) {
                 ledBytes += role.slot().bytes();
@@ -108,39 +108,39 @@ public final class Evictions implements StatsSource {
 
     private void free(long now, long bytes) {
         long nowMs = clock.millis(now);
-        long enough = slots.bytes().sum() - bytes;
+        long targetBytes = slots.bytes().sum() - bytes;
         // Checked before sampling, which flushes this turn's writes and so changes the estimate of
         // the used space.
-        boolean isOver = room.excess() > 0;
-        int left = ROWS_OF_A_TURN;
-        while (left > 0 && slots.bytes().sum() > enough) {
+        boolean isOverLimit = capacity.excess() > 0;
+        int rowsLeft = ROWS_PER_TURN;
+        while (rowsLeft > 0 && slots.bytes().sum() > targetBytes) {
             int read = candidates.read(
                     now,
                     nowMs,
                     roleKeeper.all(),
-                    role -> isOver || isOnFull(role),
-                    ROWS_OF_A_SAMPLE);
-            room.nothingLeaves(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);
+                    role -> isOverLimit || hasFullFollower(role),
+                    ROWS_PER_SAMPLE);
+            capacity.nothingLeaves(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);
             if (read == 0) {
-                noneUntil = now + PAUSE_NANOS;
+                nothingEvictableUntil = now + CACHE_NANOS;
                 return;
             }
-            left -= read;
-            int leaving = 1 + read / LEAVING_PART;
-            while (leaving > 0 && slots.bytes().sum() > enough && evictNext(now, nowMs)) {
-                leaving--;
+            rowsLeft -= read;
+            int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
+            while (evictionsLeft > 0 && slots.bytes().sum() > targetBytes && evictNext(now, nowMs)) {
+                evictionsLeft--;
             }
         }
     }
 
     /** Whether a follower of the slot is over its limit. */
-    private static boolean isOnFull(PrimaryRole role) {
+    private static boolean hasFullFollower(PrimaryRole role) {
         return role.followers().stream()
                 .anyMatch(follower -> follower.peer().excess().reported() > 0);
     }
 
     private boolean evictNext(long now, long nowMs) {
-        EvictionCandidates.Leaving next = candidates.take(now, nowMs);
+        EvictionCandidates.Victim next = candidates.take(now, nowMs);
         if (next == null) {
             return false;
         }
@@ -151,7 +151,7 @@ public final class Evictions implements StatsSource {
             writes.delete(next.role(), next.key(), next.row());
             evicted++;
         }
-        purges.soon(next.role());
+        purges.purgeSoon(next.role());
         return true;
     }
 }

@@ -24,12 +24,12 @@ import java.util.Set;
  * time.
  */
 public final class Expiries implements StatsSource {
-    private static final int ROWS_IN_A_TURN = 100;
+    private static final int ROWS_PER_TURN = 100;
 
     /**
      * Finding a slot's expired values scans all its rows. Quick passes may read this many rows per tick, on average.
      */
-    private static final int QUICK_ROWS_IN_A_TICK = 100;
+    private static final int QUICK_ROWS_PER_TICK = 100;
 
     private static final int QUICK_ROWS_MAX = 20_000;
 
@@ -41,10 +41,10 @@ public final class Expiries implements StatsSource {
     private final AgreedClock clock;
     private final long backlogBytesMax;
     private final Set<PrimaryRole> due = new LinkedHashSet<>();
-    private byte @Nullable [] readThrough;
-    private long firstLeft = Long.MAX_VALUE;
+    private byte @Nullable [] lastScannedKey;
+    private long earliestRemainingMs = Long.MAX_VALUE;
     /** Set when the replication backlog is too large; the scan resumes at the next tick. */
-    private boolean waits;
+    private boolean paused;
 
     public Expiries(
             RoleKeeper roleKeeper, Rows rows, Writes writes, AgreedClock clock, NodeConfig config) {
@@ -68,7 +68,7 @@ public final class Expiries implements StatsSource {
                 due.add(role);
             }
         }
-        quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_IN_A_TICK);
+        quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_PER_TICK);
         for (PrimaryRole role : quickPasses.due(now)) {
             SlotCounts counts = role.slot().counts();
             long read = counts.keys() + counts.tombstones();
@@ -76,7 +76,7 @@ public final class Expiries implements StatsSource {
                 quickRowsLeft -= read;
             }
         }
-        waits = false;
+        paused = false;
     }
 
     private boolean mayHaveExpired(long now, PrimaryRole role) {
@@ -85,27 +85,27 @@ public final class Expiries implements StatsSource {
     }
 
     /** Whether there is more to delete in the next turn. */
-    public boolean unfinished() {
-        return !due.isEmpty() && !waits;
+    public boolean hasPendingWork() {
+        return !due.isEmpty() && !paused;
     }
 
     public void endTurn(long now) {
-        int left = ROWS_IN_A_TURN;
-        while (left > 0 && unfinished()) {
+        int rowsLeft = ROWS_PER_TURN;
+        while (rowsLeft > 0 && hasPendingWork()) {
             PrimaryRole role = due.iterator().next();
-            waits = !role.followersKeepUp(backlogBytesMax);
+            paused = !role.followersKeepUp(backlogBytesMax);
             boolean serves =
-                    role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isTaken(role);
-            left -= serves ? read(clock.millis(now), role, left) : 0;
-            if (!serves && readThrough != null) {
+                    role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
+            rowsLeft -= serves ? read(clock.millis(now), role, rowsLeft) : 0;
+            if (!serves && lastScannedKey != null) {
                 // The scan is incomplete, so make the slot's next primary role scan it from the
                 // start.
                 role.slot().counts().firstExpiryMs(0);
             }
-            if (!serves || readThrough == null) {
+            if (!serves || lastScannedKey == null) {
                 due.remove(role);
-                readThrough = null;
-                firstLeft = Long.MAX_VALUE;
+                lastScannedKey = null;
+                earliestRemainingMs = Long.MAX_VALUE;
             }
         }
     }
@@ -114,27 +114,27 @@ public final class Expiries implements StatsSource {
     private int read(long nowMs, PrimaryRole role, int rowsMax) {
         int slot = role.slot().number();
         SlotCounts counts = role.slot().counts();
-        if (readThrough == null) {
+        if (lastScannedKey == null) {
             // From here on, the counts track the earliest expiry among the writes made during the
             // scan.
             counts.firstExpiryMs(Long.MAX_VALUE);
         }
         int count = 0;
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, readThrough)) {
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastScannedKey)) {
             while (count < rowsMax && cursor.next()) {
                 count++;
-                readThrough = cursor.key();
+                lastScannedKey = cursor.key();
                 long expiryMs = Row.of(cursor.row()).expiryMs();
                 if (expiryMs != Row.NEVER && expiryMs > nowMs) {
-                    firstLeft = Math.min(firstLeft, expiryMs);
+                    earliestRemainingMs = Math.min(earliestRemainingMs, expiryMs);
                 } else if (expiryMs != Row.NEVER) {
                     expire(role, new Key(slot, cursor.key()), expiryMs);
                 }
             }
         }
         if (count < rowsMax) {
-            readThrough = null;
-            counts.firstExpiryMs(Math.min(counts.firstExpiryMs(), firstLeft));
+            lastScannedKey = null;
+            counts.firstExpiryMs(Math.min(counts.firstExpiryMs(), earliestRemainingMs));
         }
         return Math.max(1, count);
     }

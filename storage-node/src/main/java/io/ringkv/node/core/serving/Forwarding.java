@@ -31,41 +31,41 @@ import java.util.function.Consumer;
  */
 final class Forwarding {
     /** The requests of one slot that were forwarded to one node, including those that it refused. */
-    private static final class Flight {
+    private static final class SlotForwards {
         final Peer to;
-        int open;
+        int inFlight;
         /** The refused operations, in the order in which they were sent. */
         final SortedMap<Long, Operation> refused = new TreeMap<>();
 
         /** The clients with requests in flight, by connection. */
         final Map<Long, Client> clients = new LinkedHashMap<>(2);
 
-        Flight(Peer to) {
+        SlotForwards(Peer to) {
             this.to = to;
         }
     }
 
     /** The forwarded requests of one client. */
     private static final class Client {
-        int open;
+        int inFlight;
         /** The send index of the newest request that took effect or may have. */
-        long newestDone = -1;
+        long lastMaybeApplied = -1;
     }
 
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final FrameSender frames;
-    private final Consumer<Deque<Operation>> again;
-    private final @Nullable Flight[] flights = new Flight[SlotSet.SLOTS];
-    private int flightCount;
+    private final Consumer<Deque<Operation>> requeue;
+    private final @Nullable SlotForwards[] forwardsBySlot = new SlotForwards[SlotSet.SLOTS];
+    private int slotsInFlight;
     private long count;
 
     /**
-     * @param again receives the operations that the other node refused without executing them, in their original order
+     * @param requeue receives the operations that the other node refused without executing them, in their original order
      */
-    Forwarding(OperationReplies answers, FrameSender frames, Consumer<Deque<Operation>> again) {
-        this.answers = answers;
+    Forwarding(OperationReplies replies, FrameSender frames, Consumer<Deque<Operation>> requeue) {
+        this.replies = replies;
         this.frames = frames;
-        this.again = again;
+        this.requeue = requeue;
     }
 
     long count() {
@@ -76,27 +76,27 @@ final class Forwarding {
      * Whether requests of this slot must wait. Otherwise they could overtake a request that was sent to another
      * primary, or one that was refused.
      */
-    boolean holds(int slot, String primary) {
-        Flight flight = flightCount == 0 ? null : flights[slot];
-        return flight != null && (!flight.refused.isEmpty() || !flight.to.id().equals(primary));
+    boolean mustWait(int slot, String primary) {
+        SlotForwards forwards = slotsInFlight == 0 ? null : forwardsBySlot[slot];
+        return forwards != null && (!forwards.refused.isEmpty() || !forwards.to.id().equals(primary));
     }
 
     void forward(long now, Operation operation, Peer primary, View view) {
         count++;
-        answers.traces().forwarded(operation, primary.id());
-        Flight flight = flights[operation.slot()];
-        if (flight == null) {
-            flight = new Flight(primary);
-            flights[operation.slot()] = flight;
-            flightCount++;
+        replies.traces().forwarded(operation, primary.id());
+        SlotForwards forwards = forwardsBySlot[operation.slot()];
+        if (forwards == null) {
+            forwards = new SlotForwards(primary);
+            forwardsBySlot[operation.slot()] = forwards;
+            slotsInFlight++;
         }
-        flight.open++;
-        Client client = flight.clients.computeIfAbsent(operation.connection(), c -> new Client());
-        client.open++;
+        forwards.inFlight++;
+        Client client = forwards.clients.computeIfAbsent(operation.connection(), c -> new Client());
+        client.inFlight++;
         int timeoutMs = (int) Math.max(1, (operation.deadline() - now) / 1_000_000);
         Request request = operation.request();
         boolean upgrading = view.format() < Format2Bridge.FORMAT_OF_CALLS;
-        Forwarded handler = new Forwarded(operation, flight, client, count, upgrading);
+        ForwardHandler handler = new ForwardHandler(operation, forwards, client, count, upgrading);
         if (!upgrading && FrameSender.fits(request)) {
             frames.send(primary, request, timeoutMs, handler);
             return;
@@ -111,53 +111,53 @@ final class Forwarding {
                 handler);
     }
 
-    private final class Forwarded implements Peer.ReplyHandler {
+    private final class ForwardHandler implements Peer.ReplyHandler {
         private final Operation operation;
-        private final Flight flight;
+        private final SlotForwards forwards;
         private final Client client;
-        private final long order;
+        private final long sendIndex;
         private final boolean wrapped;
 
-        Forwarded(Operation operation, Flight flight, Client client, long order, boolean wrapped) {
+        ForwardHandler(Operation operation, SlotForwards forwards, Client client, long sendIndex, boolean wrapped) {
             this.wrapped = wrapped;
             this.operation = operation;
-            this.flight = flight;
+            this.forwards = forwards;
             this.client = client;
-            this.order = order;
+            this.sendIndex = sendIndex;
         }
 
         @Override
         public void reply(Reply reply) {
             if (ErrorCode.NOT_PRIMARY.name().equals(reply.errorCode())) {
-                tryAgain();
+                retry();
             } else {
-                giveUpOvertaken();
-                answers.complete(operation, wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
+                failOvertaken();
+                replies.complete(operation, wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
             }
-            landed();
+            finished();
         }
 
         @Override
         public void lost() {
             if (operation.request().changes()) {
-                giveUpOvertaken();
-                answers.complete(
+                failOvertaken();
+                replies.complete(
                         operation,
                         Reply.error(
                                 ErrorCode.TIMEOUT,
                                 "the connection to the key's primary broke; the write may have taken effect."
                                         + " Read the key, or repeat the request with the same --request-id"));
             } else {
-                tryAgain();
+                retry();
             }
-            landed();
+            finished();
         }
 
-        private void tryAgain() {
-            if (client.newestDone > order) {
-                giveUp(operation);
+        private void retry() {
+            if (client.lastMaybeApplied > sendIndex) {
+                failUnapplied(operation);
             } else {
-                flight.refused.put(order, operation);
+                forwards.refused.put(sendIndex, operation);
             }
         }
 
@@ -165,36 +165,36 @@ final class Forwarding {
          * Fails the earlier refused requests of this connection. They must not take effect after a later request that
          * did, or may have.
          */
-        private void giveUpOvertaken() {
-            client.newestDone = Math.max(client.newestDone, order);
-            if (flight.refused.isEmpty()) {
+        private void failOvertaken() {
+            client.lastMaybeApplied = Math.max(client.lastMaybeApplied, sendIndex);
+            if (forwards.refused.isEmpty()) {
                 return;
             }
-            flight.refused.headMap(order).values().removeIf(earlier -> {
+            forwards.refused.headMap(sendIndex).values().removeIf(earlier -> {
                 boolean overtaken = earlier.connection() == operation.connection();
                 if (overtaken) {
-                    giveUp(earlier);
+                    failUnapplied(earlier);
                 }
                 return overtaken;
             });
         }
 
-        private void giveUp(Operation overtaken) {
-            answers.unavailable(
+        private void failUnapplied(Operation overtaken) {
+            replies.unavailable(
                     overtaken, "the key's primary is changing; nothing was applied. Try again");
         }
 
-        private void landed() {
-            client.open--;
-            if (client.open == 0) {
-                flight.clients.remove(operation.connection());
+        private void finished() {
+            client.inFlight--;
+            if (client.inFlight == 0) {
+                forwards.clients.remove(operation.connection());
             }
-            flight.open--;
-            if (flight.open == 0) {
-                flights[operation.slot()] = null;
-                flightCount--;
-                if (!flight.refused.isEmpty()) {
-                    again.accept(new ArrayDeque<>(flight.refused.values()));
+            forwards.inFlight--;
+            if (forwards.inFlight == 0) {
+                forwardsBySlot[operation.slot()] = null;
+                slotsInFlight--;
+                if (!forwards.refused.isEmpty()) {
+                    requeue.accept(new ArrayDeque<>(forwards.refused.values()));
                 }
             }
         }

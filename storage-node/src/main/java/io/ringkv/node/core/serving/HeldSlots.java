@@ -25,7 +25,7 @@ final class HeldSlots implements StatsSource {
     private static final class Queue {
         final Deque<Operation> waiting = new ArrayDeque<>();
         long since;
-        boolean keepsOne;
+        boolean hasBlockedOperation;
     }
 
     /** The queues by slot. An empty queue is kept for reuse. */
@@ -38,13 +38,13 @@ final class HeldSlots implements StatsSource {
     void add(long now, Operation operation) {
         Queue queue = hold(now, operation.slot());
         queue.waiting.add(operation);
-        queue.keepsOne = true;
+        queue.hasBlockedOperation = true;
     }
 
     /** Whether an earlier operation of the same slot is still waiting, so that this one must queue after it. */
-    boolean isBehindAnother(Operation operation) {
+    boolean mustQueue(Operation operation) {
         Queue queue = queues[operation.slot()];
-        return queue != null && queue.keepsOne;
+        return queue != null && queue.hasBlockedOperation;
     }
 
     /** Adds operations at the front of their queues, keeping their order, because they arrived earlier. */
@@ -73,12 +73,12 @@ final class HeldSlots implements StatsSource {
     }
 
     /** Dequeues each waiting operation once, in order. The consumer may {@link #add} it again. */
-    void retry(long now, Consumer<Operation> again) {
+    void retry(long now, Consumer<Operation> dispatch) {
         for (int number = held.nextSetBit(0); number >= 0; number = held.nextSetBit(number + 1)) {
             Queue queue = Objects.requireNonNull(queues[number]);
-            queue.keepsOne = false;
+            queue.hasBlockedOperation = false;
             for (int left = queue.waiting.size(); left > 0; left--) {
-                again.accept(queue.waiting.remove());
+                dispatch.accept(queue.waiting.remove());
             }
             if (queue.waiting.isEmpty()) {
                 held.clear(number);
@@ -93,13 +93,13 @@ final class HeldSlots implements StatsSource {
         for (int number = held.nextSetBit(0); number >= 0; number = held.nextSetBit(number + 1)) {
             Objects.requireNonNull(queues[number])
                     .waiting
-                    .removeIf(one -> one.connection() == connection && removed.add(one));
+                    .removeIf(queued -> queued.connection() == connection && removed.add(queued));
         }
         return removed;
     }
 
     /** Records the wait of requests that were in flight when their slot's term ended, from the first one's arrival. */
-    void waited(long nanos) {
+    void recordWait(long nanos) {
         times.took(nanos);
     }
 

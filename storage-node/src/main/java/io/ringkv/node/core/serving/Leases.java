@@ -11,23 +11,23 @@ import java.util.function.BooleanSupplier;
  * request one releases all earlier leases, so that another primary need not wait for them to expire.
  */
 public final class Leases {
-    private final long nanos;
-    private final boolean wanted;
-    private BooleanSupplier givesAway = () -> false;
+    private final long durationNanos;
+    private final boolean enabled;
+    private BooleanSupplier isHandingOff = () -> false;
     private long now;
-    private boolean asked;
+    private boolean requested;
     private boolean used;
     /** Leases of this round and of earlier ones have been released. */
-    private long givenUp;
+    private long releasedThroughRound;
 
     Leases(NodeConfig config) {
-        nanos = config.timing().leaseNanos();
-        wanted = config.leases();
+        durationNanos = config.timing().leaseNanos();
+        enabled = config.leases();
     }
 
     /** Sets the condition under which no lease is held: slots are about to be handed off to another node. */
-    public void noneWhile(BooleanSupplier slotsAreGivenAway) {
-        givesAway = slotsAreGivenAway;
+    public void suspendWhile(BooleanSupplier handoffPending) {
+        isHandingOff = handoffPending;
     }
 
     /** Called at the end of an event loop turn, before any replies. All reads of the turn arrived before this time. */
@@ -36,28 +36,28 @@ public final class Leases {
     }
 
     /** Whether a CONFIRM is due: to renew leases that are in use and half expired, or to release them at once. */
-    boolean areDue(long lastAskedAt) {
-        return asked && (givesAway.getAsBoolean() || used && now - lastAskedAt > nanos / 2);
+    boolean isConfirmDue(long lastRequestedAt) {
+        return requested && (isHandingOff.getAsBoolean() || used && now - lastRequestedAt > durationNanos / 2);
     }
 
     /** Records that a CONFIRM is sent. Returns whether it requests a lease. */
-    boolean ask(long round) {
-        asked = wanted && !givesAway.getAsBoolean();
+    boolean onConfirmSent(long round) {
+        requested = enabled && !isHandingOff.getAsBoolean();
         used = false;
-        if (!asked) {
-            givenUp = round;
+        if (!requested) {
+            releasedThroughRound = round;
         }
-        return asked;
+        return requested;
     }
 
     /** Whether a peer's lease confirms a term now. If so, the leases count as in use. */
-    boolean useIfLasting(Peer peer, long term) {
+    boolean useIfValid(Peer peer, long term) {
         Peer.Lease lease = peer.lease();
-        boolean lasts = wanted
+        boolean isValid = enabled
                 && term <= lease.epoch()
-                && lease.round() > givenUp
-                && now < lease.round() + nanos;
-        used |= lasts;
-        return lasts;
+                && lease.round() > releasedThroughRound
+                && now < lease.round() + durationNanos;
+        used |= isValid;
+        return isValid;
     }
 }

@@ -34,13 +34,13 @@ final class LongOperations {
     /** Notified of the outcome of an operation, and when the operations that wait for its slot can continue. */
     interface Listener {
         /** The operation has been evaluated and can be written now. */
-        void decided(long now, Operation operation, PrimaryRole role, Groups.Decision decision);
+        void decided(long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision);
 
         /** The operation restarts, ahead of all operations that wait for its slot. */
-        void again(long now, Operation operation);
+        void restart(long now, Operation operation);
 
         /** A slot was unlocked, so the operations that waited for it can continue. */
-        void freed(long now);
+        void slotUnlocked(long now);
     }
 
     private static final int SLOTS_MAX = 64;
@@ -59,7 +59,7 @@ final class LongOperations {
     private final OperationReplies answers;
     private final Listener listener;
     /** The locked slots, in the order in which they were locked. */
-    private final Map<Integer, Taken> taken = new LinkedHashMap<>();
+    private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
 
     /** Script engines that no thread is using. */
     private final Deque<Scripts> idle = new ArrayDeque<>();
@@ -67,7 +67,7 @@ final class LongOperations {
     /** The number of attempts that have not finished, including cancelled ones. */
     private int running;
 
-    private boolean leaving;
+    private boolean stopping;
 
     LongOperations(
             Background background,
@@ -85,23 +85,23 @@ final class LongOperations {
     }
 
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running. */
-    private static final class Taken {
+    private static final class SlotLock {
         final Operation operation;
         final PrimaryRole role;
-        final SlotLogPosition place;
+        final SlotLogPosition position;
         final long nowMs;
 
         @Nullable
         Attempt attempt;
 
-        Taken(Operation operation, PrimaryRole role, long nowMs) {
+        SlotLock(Operation operation, PrimaryRole role, long nowMs) {
             this.operation = operation;
             this.role = role;
-            this.place = SlotLogPosition.of(role);
+            this.position = SlotLogPosition.of(role);
             this.nowMs = nowMs;
         }
 
-        void giveUpAttempt() {
+        void cancelAttempt() {
             if (attempt != null) {
                 attempt.end();
                 attempt = null;
@@ -111,35 +111,35 @@ final class LongOperations {
     }
 
     private final class Attempt implements Background.Work {
-        private final Taken of;
+        private final SlotLock of;
         private final Scripts scripts;
-        private Background.@Nullable Begun begun;
-        private Groups.@Nullable Decision decision;
+        private Background.@Nullable Begun handle;
+        private MultiKeyEvaluator.@Nullable Decision decision;
 
-        Attempt(Taken of) {
-            Scripts free = idle.poll();
+        Attempt(SlotLock of) {
+            Scripts idleEngine = idle.poll();
             this.of = of;
-            this.scripts = free == null ? new Scripts(bounds) : free;
+            this.scripts = idleEngine == null ? new Scripts(bounds) : idleEngine;
         }
 
         void begin() {
             running++;
-            begun = background.begin(this);
+            handle = background.begin(this);
         }
 
         void end() {
-            if (begun != null) {
-                begun.end();
+            if (handle != null) {
+                handle.end();
             }
         }
 
         @Override
         public void run(Background.Core core) {
-            NewestRows asked = new AskedRows(rows, of.operation.slot(), core);
+            NewestRows reader = new BackgroundRowReader(rows, of.operation.slot(), core);
             OperationRows group =
-                    new OperationRows(asked, of.place, of.nowMs, bounds.limits().valueBytesMax());
+                    new OperationRows(reader, of.position, of.nowMs, bounds.limits().valueBytesMax());
             try {
-                decision = Groups.decide(of.operation.request(), group, scripts, core::isOver);
+                decision = MultiKeyEvaluator.evaluate(of.operation.request(), group, scripts, core::isOver);
             } catch (StoppedException | Background.EndedException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -153,15 +153,15 @@ final class LongOperations {
             if (of.attempt == this) {
                 release(of);
                 decided(now, of, decision);
-                listener.freed(now);
+                listener.slotUnlocked(now);
             }
-            beginNext();
+            startNext();
         }
     }
 
     /** Whether an operation has locked the slot. */
-    boolean have(int slot) {
-        return !taken.isEmpty() && taken.containsKey(slot);
+    boolean isLocked(int slot) {
+        return !locks.isEmpty() && locks.containsKey(slot);
     }
 
     /**
@@ -169,18 +169,18 @@ final class LongOperations {
      *
      * @param nowMs the single timestamp at which the whole operation happens (rule G6)
      */
-    boolean take(Operation operation, PrimaryRole role, long nowMs) {
-        if (taken.size() >= SLOTS_MAX) {
+    boolean tryLock(Operation operation, PrimaryRole role, long nowMs) {
+        if (locks.size() >= SLOTS_MAX) {
             return false;
         }
-        taken.put(operation.slot(), new Taken(operation, role, nowMs));
-        beginNext();
+        locks.put(operation.slot(), new SlotLock(operation, role, nowMs));
+        startNext();
         return true;
     }
 
-    private void beginNext() {
-        for (Taken each : taken.values()) {
-            if (leaving || running >= background.places()) {
+    private void startNext() {
+        for (SlotLock each : locks.values()) {
+            if (stopping || running >= background.places()) {
                 return;
             }
             if (each.attempt == null) {
@@ -194,41 +194,41 @@ final class LongOperations {
         }
     }
 
-    private void release(Taken one) {
-        taken.remove(one.operation.slot());
-        one.giveUpAttempt();
+    private void release(SlotLock lock) {
+        locks.remove(lock.operation.slot());
+        lock.cancelAttempt();
     }
 
-    private void decided(long now, Taken one, Groups.@Nullable Decision decision) {
-        if (!stands(one)) {
-            listener.again(now, one.operation);
+    private void decided(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
+        if (!isStillValid(lock)) {
+            listener.restart(now, lock.operation);
         } else if (decision == null) {
-            answers.complete(one.operation, TOO_LONG);
+            answers.complete(lock.operation, TOO_LONG);
         } else {
-            listener.decided(now, one.operation, one.role, decision);
+            listener.decided(now, lock.operation, lock.role, decision);
         }
     }
 
-    private boolean stands(Taken one) {
-        return one.place.isLogEndOf(one.role) && views.accepting();
+    private boolean isStillValid(SlotLock lock) {
+        return lock.position.isLogEndOf(lock.role) && views.accepting();
     }
 
     /** Fails the operations that have timed out, and restarts those whose slot has changed. */
-    void look(long now) {
-        for (Taken one : releaseIf(each -> each.operation.deadline() <= now || !stands(each))) {
-            if (one.operation.deadline() <= now) {
-                answers.complete(one.operation, TOO_LONG);
+    void checkPending(long now) {
+        for (SlotLock lock : releaseIf(each -> each.operation.deadline() <= now || !isStillValid(each))) {
+            if (lock.operation.deadline() <= now) {
+                answers.complete(lock.operation, TOO_LONG);
             } else {
-                listener.again(now, one.operation);
+                listener.restart(now, lock.operation);
             }
         }
     }
 
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
-        List<Taken> killed = releaseIf(each -> each.attempt != null);
-        killed.forEach(one -> answers.complete(one.operation, KILLED));
-        listener.freed(now);
+        List<SlotLock> killed = releaseIf(each -> each.attempt != null);
+        killed.forEach(lock -> answers.complete(lock.operation, KILLED));
+        listener.slotUnlocked(now);
         return killed.size();
     }
 
@@ -236,22 +236,22 @@ final class LongOperations {
      * Cancels all scripts, because this node is stopping. Their operations wait, and are forwarded to the next
      * primaries of their slots.
      */
-    void leave() {
-        leaving = true;
-        taken.values().forEach(Taken::giveUpAttempt);
+    void cancelAll() {
+        stopping = true;
+        locks.values().forEach(SlotLock::cancelAttempt);
     }
 
     /** Unlocks all slots, and returns the operations that no other node has taken over. */
-    List<Operation> giveUp() {
-        return releaseIf(each -> true).stream().map(one -> one.operation).toList();
+    List<Operation> releaseAll() {
+        return releaseIf(each -> true).stream().map(lock -> lock.operation).toList();
     }
 
-    private List<Taken> releaseIf(Predicate<Taken> which) {
-        if (taken.isEmpty()) {
+    private List<SlotLock> releaseIf(Predicate<SlotLock> condition) {
+        if (locks.isEmpty()) {
             return List.of();
         }
-        List<Taken> released = new ArrayList<>(taken.values());
-        released.removeIf(which.negate());
+        List<SlotLock> released = new ArrayList<>(locks.values());
+        released.removeIf(condition.negate());
         released.forEach(this::release);
         return released;
     }

@@ -26,22 +26,22 @@ import java.util.Set;
  * neither for the interval nor for unreachable replicas: during their absence the store would fill up with tombstones.
  */
 public final class Purges implements StatsSource {
-    private static final int SMALL_KEYS = 64;
+    private static final int SMALL_SLOT_KEYS = 64;
     /** A slot is purged when it has one tombstone for this many keys. A higher share would waste space. */
-    private static final int KEYS_FOR_A_TOMBSTONE = 8;
+    private static final int KEYS_PER_TOMBSTONE = 8;
 
     /** When space is short, a slot is purged early once it has one tombstone for this many bytes. */
-    private static final int BYTES_FOR_A_TOMBSTONE = 1_024;
+    private static final int BYTES_PER_TOMBSTONE = 1_024;
 
-    private static final int TOMBSTONES_IN_A_TICK = 1_000;
+    private static final int TOMBSTONES_PER_TICK = 1_000;
 
-    private static final int TOMBSTONES_IN_A_PURGE = 250;
+    private static final int TOMBSTONES_PER_PURGE = 250;
 
     private final RolePasses passes;
     private final RolePasses quickPasses;
-    private final Set<PrimaryRole> soon = new LinkedHashSet<>();
+    private final Set<PrimaryRole> purgeSoon = new LinkedHashSet<>();
     /** Slots whose purge is in progress: only their oldest tombstones are purged so far. */
-    private final Set<PrimaryRole> begun = new LinkedHashSet<>();
+    private final Set<PrimaryRole> inProgress = new LinkedHashSet<>();
 
     private final Rows rows;
     private final Writes writes;
@@ -63,42 +63,42 @@ public final class Purges implements StatsSource {
     }
 
     /** Schedules an early purge of the slot if it has many tombstones, because a store needs the space. */
-    void soon(PrimaryRole role) {
+    void purgeSoon(PrimaryRole role) {
         long tombstones = role.slot().counts().tombstones();
-        if (hasMany(role.slot().counts())
-                && tombstones * BYTES_FOR_A_TOMBSTONE >= role.slot().bytes()) {
-            soon.add(role);
+        if (hasManyTombstones(role.slot().counts())
+                && tombstones * BYTES_PER_TOMBSTONE >= role.slot().bytes()) {
+            purgeSoon.add(role);
         }
     }
 
-    private static boolean hasMany(SlotCounts counts) {
-        return counts.unpurged() > 0 && counts.tombstones() * KEYS_FOR_A_TOMBSTONE >= counts.keys();
+    private static boolean hasManyTombstones(SlotCounts counts) {
+        return counts.unpurged() > 0 && counts.tombstones() * KEYS_PER_TOMBSTONE >= counts.keys();
     }
 
     public void tick(long now) {
-        for (PrimaryRole role : (writes.refusals().full() ? quickPasses : passes).due(now)) {
+        for (PrimaryRole role : (writes.admission().full() ? quickPasses : passes).due(now)) {
             SlotCounts counts = role.slot().counts();
-            if (hasMany(counts) || counts.unpurged() > 0 && counts.keys() < SMALL_KEYS) {
-                begun.add(role);
+            if (hasManyTombstones(counts) || counts.unpurged() > 0 && counts.keys() < SMALL_SLOT_KEYS) {
+                inProgress.add(role);
             }
         }
-        int left = TOMBSTONES_IN_A_TICK;
-        for (Iterator<PrimaryRole> all = begun.iterator(); left > 0 && all.hasNext(); ) {
+        int budget = TOMBSTONES_PER_TICK;
+        for (Iterator<PrimaryRole> all = inProgress.iterator(); budget > 0 && all.hasNext(); ) {
             PrimaryRole role = all.next();
-            long held = rules.isEnabled(Rule.D1) ? role.replicatedToAll() : role.committed();
-            int purged = purge(role, held);
-            left -= Math.max(1, purged);
-            if (purged < TOMBSTONES_IN_A_PURGE) {
+            long replicatedSequence = rules.isEnabled(Rule.D1) ? role.replicatedToAll() : role.committed();
+            int purged = purge(role, replicatedSequence);
+            budget -= Math.max(1, purged);
+            if (purged < TOMBSTONES_PER_PURGE) {
                 all.remove();
             }
         }
-        for (Iterator<PrimaryRole> urgent = soon.iterator(); left > 0 && urgent.hasNext(); ) {
+        for (Iterator<PrimaryRole> urgent = purgeSoon.iterator(); budget > 0 && urgent.hasNext(); ) {
             PrimaryRole role = urgent.next();
             int purged = purge(role, Math.max(role.replicatedToAll(), role.replicatedToAllReachable()));
-            left -= Math.max(1, purged);
-            if (purged > 0 && purged < TOMBSTONES_IN_A_PURGE
+            budget -= Math.max(1, purged);
+            if (purged > 0 && purged < TOMBSTONES_PER_PURGE
                     || role.hasEnded()
-                    || !hasMany(role.slot().counts())) {
+                    || !hasManyTombstones(role.slot().counts())) {
                 urgent.remove();
             }
         }
@@ -108,9 +108,9 @@ public final class Purges implements StatsSource {
      * Raises the slot's purge mark to the given replicated sequence, or just above the oldest tombstones if there are
      * many. Returns the number of tombstones purged.
      */
-    private int purge(PrimaryRole role, long held) {
-        Version mark = new Version(role.term(), Math.max(0, held));
-        if (held < 0 || !role.active() || role.switchingTerm() || role.hasEnded() || writes.isTaken(role)) {
+    private int purge(PrimaryRole role, long replicatedSequence) {
+        Version mark = new Version(role.term(), Math.max(0, replicatedSequence));
+        if (replicatedSequence < 0 || !role.active() || role.switchingTerm() || role.hasEnded() || writes.isLocked(role)) {
             return 0;
         }
         SlotMarks marks = role.slot().marks();
@@ -119,10 +119,10 @@ public final class Purges implements StatsSource {
         }
         int slot = role.slot().number();
         long before = role.slot().counts().unpurged();
-        writes.raise(
+        writes.raiseWatermark(
                 role,
                 marks.withPurged(
-                        TombstoneIndex.mark(rows, slot, marks.purged(), mark, TOMBSTONES_IN_A_PURGE)));
+                        TombstoneIndex.mark(rows, slot, marks.purged(), mark, TOMBSTONES_PER_PURGE)));
         purges++;
         return (int) (before - role.slot().counts().unpurged());
     }

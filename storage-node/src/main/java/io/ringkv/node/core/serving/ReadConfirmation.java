@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * Holds back the replies to reads until they are known to be linearizable (rules Q1 and I4), like ReadIndex in Raft.
  * The state that a reply shows must be committed. A majority of the replica set must have confirmed the term in reply
  * to a message sent after the read started, or must have granted a lease that is still valid ({@link Leases}). One
- * small CONFIRM serves all reads of an event loop turn ({@link Rounds}).
+ * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}).
  */
 public final class ReadConfirmation {
     private static final class Read {
@@ -35,7 +35,7 @@ public final class ReadConfirmation {
         PrimaryRole role;
         long sequence;
         private long lastWrite;
-        private boolean continued;
+        private boolean carriedOver;
         private boolean wasOvertaken;
 
         Read(Operation operation, PrimaryRole role, long sequence, Reply reply) {
@@ -58,58 +58,58 @@ public final class ReadConfirmation {
         /** Moves the read to this node's next term if that term inherits the state that the reply shows. */
         void followTerm() {
             PrimaryRole next = role.current();
-            boolean stands = !continued || role.inheritsWrites();
-            if (stands && next != null && next != role && next.inheritsWrites()) {
+            boolean isValid = !carriedOver || role.inheritsWrites();
+            if (isValid && next != null && next != role && next.inheritsWrites()) {
                 wasOvertaken = overtaken();
                 role.readFinished();
                 next.readStarted();
                 role = next;
                 sequence = 0;
                 lastWrite = 0;
-                continued = true;
+                carriedOver = true;
             }
         }
 
         /** Whether the read's term has ended without a successor that inherits its state. */
-        boolean termIsOver() {
-            return role.hasEnded() || continued && !role.inheritsWrites();
+        boolean hasTermEnded() {
+            return role.hasEnded() || carriedOver && !role.inheritsWrites();
         }
     }
 
     private record Round(long number, List<Read> reads) {}
 
-    private final Rounds rounds;
+    private final ConfirmRounds rounds;
     private final OperationReplies answers;
     private final NodeTiming timing;
     private final Leases leases;
     private final boolean enforced;
-    private final boolean ownTermCounts;
+    private final boolean checksOwnTerm;
     private final LongSupplier epoch;
-    private final Consumer<Operation> again;
-    private final Deque<Round> open = new ArrayDeque<>();
-    private final Verdicts verdicts = new Verdicts();
-    private List<Read> gathering = new ArrayList<>();
+    private final Consumer<Operation> restart;
+    private final Deque<Round> pendingRounds = new ArrayDeque<>();
+    private final ConfirmationCache confirmationCache = new ConfirmationCache();
+    private List<Read> currentReads = new ArrayList<>();
 
     private boolean dirty;
 
     private long heldBytes;
 
-    /** @param again receives reads whose term ended before their confirmation; no reply was sent, so they restart */
+    /** @param restart receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     ReadConfirmation(
             Peers peers,
             OperationReplies answers,
             NodeConfig config,
             LongSupplier epoch,
-            Consumer<Operation> again) {
+            Consumer<Operation> restart) {
 
         this.answers = answers;
         this.timing = config.timing();
         this.leases = new Leases(config);
-        this.rounds = new Rounds(peers, config, leases, epoch);
+        this.rounds = new ConfirmRounds(peers, config, leases, epoch);
         this.enforced = config.rules().isEnabled(Rule.Q1);
-        this.ownTermCounts = config.rules().isEnabled(Rule.Q1_OWN);
+        this.checksOwnTerm = config.rules().isEnabled(Rule.Q1_OWN);
         this.epoch = epoch;
-        this.again = again;
+        this.restart = restart;
     }
 
     /**
@@ -121,7 +121,7 @@ public final class ReadConfirmation {
             answers.complete(operation, reply);
         } else {
             Read read = new Read(operation, role, sequence, reply);
-            gathering.add(read);
+            currentReads.add(read);
             role.readStarted();
             heldBytes += read.bytes;
         }
@@ -129,17 +129,17 @@ public final class ReadConfirmation {
 
     /** Returns why this consistency level cannot be reached now, as far as this node knows; null if it can. */
     @Nullable
-    String unreachable(long now, Operation.Level level, PrimaryRole role) {
+    String unreachableReason(long now, Operation.Level level, PrimaryRole role) {
         int up = role.inOwnReplicaSet() ? 1 : 0;
         for (Follower follower : role.followers()) {
             Peer peer = follower.peer();
             // Level one waits for no replica, so these peers must have confirmed the term recently
             // (rule E5).
-            boolean heard = follower.reachable()
+            boolean isAlive = follower.reachable()
                     && (level == Operation.Level.ONE
                             ? peer.hasConfirmedSince(now - timing.levelOneConfirmationAgeNanos())
                             : now - peer.lastReceivedAt() <= timing.peerSilenceNanos());
-            boolean counts = follower.isVoter() && heard;
+            boolean counts = follower.isVoter() && isAlive;
             up += counts
                             && (level != Operation.Level.ALL
                                     || follower.state() == Follower.State.IN_SYNC)
@@ -170,13 +170,13 @@ public final class ReadConfirmation {
     }
 
     /** Sends a CONFIRM to all peers at the end of this turn, because a peer or the view has changed. */
-    public void askSoon() {
-        rounds.askAll();
+    public void requestConfirmation() {
+        rounds.scheduleBroadcast();
     }
 
     /** Sends a CONFIRM at the end of this turn. Returns its round, which confirms everything read before. */
-    public long askForRound(long now) {
-        askSoon();
+    public long requestRound(long now) {
+        requestConfirmation();
         return rounds.next(now);
     }
 
@@ -197,28 +197,28 @@ public final class ReadConfirmation {
     /** Replies to all confirmed reads, and sends one CONFIRM for this turn's reads unless leases cover them. */
     void endTurn(long now) {
         leases.endTurn(now);
-        if (!gathering.isEmpty()) {
-            askForGathered(now);
-            open.add(new Round(rounds.next(now), gathering));
-            gathering = new ArrayList<>(gathering.size());
+        if (!currentReads.isEmpty()) {
+            requestForCurrentReads(now);
+            pendingRounds.add(new Round(rounds.next(now), currentReads));
+            currentReads = new ArrayList<>(currentReads.size());
             dirty = true;
         }
         if (dirty) {
             dirty = false;
-            answerConfirmed();
+            replyToConfirmed();
         }
-        for (Round round : open) {
-            rounds.awaited(now, round.number);
+        for (Round round : pendingRounds) {
+            rounds.stillPending(now, round.number);
         }
         rounds.endTurn(now);
     }
 
-    private void askForGathered(long now) {
-        verdicts.clear();
-        for (int i = 0; i < gathering.size(); i++) {
-            PrimaryRole role = gathering.get(i).role;
-            if (verdicts.of(role.assignment()) == null && !isConfirmedNow(NO_ROUND, role)) {
-                rounds.askMajority(now, role);
+    private void requestForCurrentReads(long now) {
+        confirmationCache.clear();
+        for (int i = 0; i < currentReads.size(); i++) {
+            PrimaryRole role = currentReads.get(i).role;
+            if (confirmationCache.of(role.assignment()) == null && !isConfirmedNow(NO_ROUND, role)) {
+                rounds.scheduleMajority(now, role);
             }
         }
     }
@@ -231,30 +231,30 @@ public final class ReadConfirmation {
      * refused the last one.
      */
     void viewAdopted() {
-        askSoon();
-        for (Round round : open) {
+        requestConfirmation();
+        for (Round round : pendingRounds) {
             followTerms(round.reads);
         }
-        followTerms(gathering);
+        followTerms(currentReads);
     }
 
     private void followTerms(List<Read> reads) {
-        if (ownTermCounts) {
+        if (checksOwnTerm) {
             reads.forEach(Read::followTerm);
         }
-        reads.removeIf(read -> releaseIf(read, startOverIfTermEnded(read)));
+        reads.removeIf(read -> releaseIf(read, restartIfTermEnded(read)));
     }
 
-    private boolean startOverIfTermEnded(Read read) {
-        boolean over = ownTermCounts && read.termIsOver();
-        if (over && read.overtaken()) {
+    private boolean restartIfTermEnded(Read read) {
+        boolean termEnded = checksOwnTerm && read.hasTermEnded();
+        if (termEnded && read.overtaken()) {
             answers.unavailable(
                     read.operation,
                     "the key's primary is changing; nothing was applied. Try again");
-        } else if (over) {
-            again.accept(read.operation);
+        } else if (termEnded) {
+            restart.accept(read.operation);
         }
-        return over;
+        return termEnded;
     }
 
     public static final String CONFIRM_TAG = "c";
@@ -262,11 +262,11 @@ public final class ReadConfirmation {
     /** A round that no confirmation reaches, so that only leases count. */
     private static final long NO_ROUND = Long.MAX_VALUE;
 
-    private void answerConfirmed() {
-        for (Iterator<Round> all = open.iterator(); all.hasNext(); ) {
+    private void replyToConfirmed() {
+        for (Iterator<Round> all = pendingRounds.iterator(); all.hasNext(); ) {
             Round round = all.next();
-            verdicts.clear();
-            round.reads.removeIf(read -> releaseIf(read, answerIfConfirmed(round.number, read)));
+            confirmationCache.clear();
+            round.reads.removeIf(read -> releaseIf(read, replyIfConfirmed(round.number, read)));
             if (round.reads.isEmpty()) {
                 all.remove();
             }
@@ -281,9 +281,9 @@ public final class ReadConfirmation {
         return ended;
     }
 
-    private boolean answerIfConfirmed(long round, Read read) {
+    private boolean replyIfConfirmed(long round, Read read) {
         PrimaryRole role = read.role;
-        if (startOverIfTermEnded(read)) {
+        if (restartIfTermEnded(read)) {
             return true;
         }
         if (role.committed() < read.sequence || enforced && !isConfirmedNow(round, role)) {
@@ -294,37 +294,37 @@ public final class ReadConfirmation {
     }
 
     private boolean isConfirmedNow(long round, PrimaryRole role) {
-        Boolean known = verdicts.of(role.assignment());
-        if (known != null) {
-            return known;
+        Boolean cached = confirmationCache.of(role.assignment());
+        if (cached != null) {
+            return cached;
         }
         boolean isConfirmed = confirmed(round, role, true);
-        verdicts.add(role.assignment(), isConfirmed);
+        confirmationCache.add(role.assignment(), isConfirmed);
         return isConfirmed;
     }
 
-    private boolean confirmed(long round, PrimaryRole role, boolean leased) {
+    private boolean confirmed(long round, PrimaryRole role, boolean leasesCount) {
         int confirmed = role.inOwnReplicaSet() ? 1 : 0;
         for (Follower follower : role.followers()) {
             boolean counts = follower.isVoter()
                     && follower.peer().dataId().equals(follower.voter().dataId());
-            boolean stands = counts
+            boolean isValid = counts
                     && (follower.peer().confirmedRound() >= round
-                            || leased && leases.useIfLasting(follower.peer(), role.term()));
-            confirmed += stands ? 1 : 0;
+                            || leasesCount && leases.useIfValid(follower.peer(), role.term()));
+            confirmed += isValid ? 1 : 0;
         }
         return confirmed >= role.majority();
     }
 
     /** Fails the reads that have timed out or whose term has ended. A read never fails as UNKNOWN (rule Q2). */
     void expire(long now) {
-        for (Round round : open) {
-            round.reads.removeIf(read -> releaseIf(read, answerIfExpired(read, now)));
+        for (Round round : pendingRounds) {
+            round.reads.removeIf(read -> releaseIf(read, failIfTimedOut(read, now)));
         }
         dirty = true;
     }
 
-    private boolean answerIfExpired(Read read, long now) {
+    private boolean failIfTimedOut(Read read, long now) {
         if (read.operation.deadline() > now) {
             return false;
         }

@@ -25,9 +25,9 @@ final class Redirects {
      * Refuses a request while this node is stopping. A node that forwarded the request tries the next primary; a client
      * is told to try another node.
      */
-    void refuseAtTheEnd(Operation operation) {
+    void refuseWhileStopping(Operation operation) {
         Assignment assignment = views.view().assignment(operation.slot());
-        if (assignment != null && (operation.forwarded() || canFollow(operation, assignment))) {
+        if (assignment != null && (operation.forwarded() || canRedirect(operation, assignment))) {
             redirect(operation, assignment);
         } else {
             answers.unavailable(
@@ -36,7 +36,7 @@ final class Redirects {
     }
 
     /** Whether the client follows redirects, and the primary is another node with a port for Redis Cluster clients. */
-    boolean canFollow(Operation operation, Assignment assignment) {
+    boolean canRedirect(Operation operation, Assignment assignment) {
         Member primary = views.view().member(assignment.primary());
         return operation.followsRedirection()
                 && primary != null
@@ -46,16 +46,16 @@ final class Redirects {
 
     void redirect(Operation operation, Assignment assignment) {
         Member member = views.view().member(assignment.primary());
-        Reply elsewhere = Reply.error(ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
+        Reply notPrimary = Reply.error(ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
                 .with("node", assignment.primary())
                 .with("addr", member == null ? "" : member.address())
                 .with("epoch", views.epoch());
         answers.complete(
                 operation,
-                member != null && canFollow(operation, assignment)
-                        ? elsewhere
+                member != null && canRedirect(operation, assignment)
+                        ? notPrimary
                                 .with("slot", operation.slot())
                                 .with("cluster-addr", member.host() + ":" + member.clusterPort())
-                        : elsewhere);
+                        : notPrimary);
     }
 }

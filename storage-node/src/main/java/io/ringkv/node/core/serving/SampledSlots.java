@@ -16,17 +16,17 @@ import java.util.function.Predicate;
  */
 final class SampledSlots {
     /** How long the key counts of all slots are cached. */
-    private static final long PAUSE_NANOS = 100_000_000L;
+    private static final long RECOUNT_NANOS = 100_000_000L;
 
-    private static final class Part {
+    private static final class DatabaseShare {
         final List<PrimaryRole> roles = new ArrayList<>();
         long keys;
         /** The rows that should have been sampled from this database by now, minus those that were. */
-        double owed;
+        double deficit;
 
         int next;
         /** How many more rows the current sample can read without reading one twice. */
-        long left;
+        long rowsLeft;
 
         /** Returns the next slot that qualifies; null if none does. */
         @Nullable
@@ -41,40 +41,40 @@ final class SampledSlots {
         }
     }
 
-    private final List<Part> parts = new ArrayList<>();
-    private final Predicate<PrimaryRole> mayHaveSome;
+    private final List<DatabaseShare> shares = new ArrayList<>();
+    private final Predicate<PrimaryRole> mayHaveEvictable;
     private long keys;
-    private long countedUntil;
-    private @Nullable Part last;
+    private long countsValidUntil;
+    private @Nullable DatabaseShare lastChosen;
 
-    /** @param mayHaveSome whether a slot may have an evictable value */
-    SampledSlots(Predicate<PrimaryRole> mayHaveSome) {
-        this.mayHaveSome = mayHaveSome;
+    /** @param mayHaveEvictable whether a slot may have an evictable value */
+    SampledSlots(Predicate<PrimaryRole> mayHaveEvictable) {
+        this.mayHaveEvictable = mayHaveEvictable;
         for (int database = 0; database < Slots.DATABASES; database++) {
-            parts.add(new Part());
+            shares.add(new DatabaseShare());
         }
     }
 
     /** Starts a sample of the slots that this node leads. */
-    void begin(long now, List<PrimaryRole> roles) {
-        if (now >= countedUntil) {
-            countedUntil = now + PAUSE_NANOS;
+    void startSample(long now, List<PrimaryRole> roles) {
+        if (now >= countsValidUntil) {
+            countsValidUntil = now + RECOUNT_NANOS;
             count(roles);
         }
         // One extra, for keys that were added after the count.
-        parts.forEach(part -> part.left = part.keys + 1);
+        shares.forEach(share -> share.rowsLeft = share.keys + 1);
     }
 
     private void count(List<PrimaryRole> roles) {
         keys = 0;
-        for (Part part : parts) {
-            part.roles.clear();
-            part.keys = 0;
+        for (DatabaseShare share : shares) {
+            share.roles.clear();
+            share.keys = 0;
         }
         for (PrimaryRole role : roles) {
-            Part part = parts.get(Slots.databaseOf(role.slot().number()));
-            part.roles.add(role);
-            part.keys += role.slot().counts().keys();
+            DatabaseShare share = shares.get(Slots.databaseOf(role.slot().number()));
+            share.roles.add(role);
+            share.keys += role.slot().counts().keys();
             keys += role.slot().counts().keys();
         }
     }
@@ -82,38 +82,38 @@ final class SampledSlots {
     /**
      * Returns the slot to sample next; null if the sample has exhausted all slots.
      *
-     * @param helps whether a node that is over its limit stores the slot
+     * @param relievesFullNode whether a node that is over its limit stores the slot
      */
     @Nullable
-    PrimaryRole next(Predicate<PrimaryRole> helps) {
+    PrimaryRole next(Predicate<PrimaryRole> relievesFullNode) {
         while (true) {
-            Part most = null;
-            for (Part part : parts) {
-                if (part.left > 0 && (most == null || part.owed > most.owed)) {
-                    most = part;
+            DatabaseShare neediest = null;
+            for (DatabaseShare share : shares) {
+                if (share.rowsLeft > 0 && (neediest == null || share.deficit > neediest.deficit)) {
+                    neediest = share;
                 }
             }
-            last = most;
-            if (most == null) {
+            lastChosen = neediest;
+            if (neediest == null) {
                 return null;
             }
-            PrimaryRole role = most.next(mayHaveSome.and(helps));
+            PrimaryRole role = neediest.next(mayHaveEvictable.and(relievesFullNode));
             if (role != null) {
                 return role;
             }
-            most.left = 0;
-            most.owed = 0;
+            neediest.rowsLeft = 0;
+            neediest.deficit = 0;
         }
     }
 
     /** Records how many rows were read from the slot that was returned last. */
-    void read(int rows) {
-        for (Part part : parts) {
-            part.owed += (double) rows * part.keys / Math.max(1, keys);
+    void recordRead(int rows) {
+        for (DatabaseShare share : shares) {
+            share.deficit += (double) rows * share.keys / Math.max(1, keys);
         }
-        if (last != null) {
-            last.owed -= rows;
-            last.left -= rows;
+        if (lastChosen != null) {
+            lastChosen.deficit -= rows;
+            lastChosen.rowsLeft -= rows;
         }
     }
 }

@@ -13,64 +13,64 @@ import java.util.List;
 public final class ScriptKill {
     private static final String KILL = "KILL";
     /** The argument that limits the command to the scripts of the receiving node. */
-    private static final String HERE = "HERE";
+    private static final String LOCAL_ONLY = "HERE";
 
     /** The reply field with the number of scripts that were killed. */
-    private static final String ENDED = "ended";
+    private static final String KILLED_FIELD = "ended";
 
-    private static final Request TO_NODE =
-            Request.builder(Verb.SCRIPT).argument(KILL).argument(HERE).build();
+    private static final Request LOCAL_KILL_REQUEST =
+            Request.builder(Verb.SCRIPT).argument(KILL).argument(LOCAL_ONLY).build();
 
     private final Network network;
     private final Peers peers;
-    private final LongOperations longOnes;
+    private final LongOperations longOperations;
 
-    ScriptKill(Network network, Peers peers, LongOperations longOnes) {
+    ScriptKill(Network network, Peers peers, LongOperations longOperations) {
         this.network = network;
         this.peers = peers;
-        this.longOnes = longOnes;
+        this.longOperations = longOperations;
     }
 
-    public static boolean isMeant(Request request) {
+    public static boolean isKillRequest(Request request) {
         int count = request.arguments().size();
         return count > 0
                 && request.argument(0).equalsIgnoreCase(KILL)
-                && (count == 1 || count == 2 && request.argument(1).equals(HERE));
+                && (count == 1 || count == 2 && request.argument(1).equals(LOCAL_ONLY));
     }
 
     public void request(long now, long connection, long sequence, Request request) {
         List<Peer> others = request.arguments().size() > 1
                 ? List.of()
                 : peers.all().stream().filter(Peer::ready).toList();
-        Asked asked = new Asked(connection, sequence, others.size());
-        asked.add(0, longOnes.kill(now));
-        others.forEach(peer -> peer.sendRequest(TO_NODE, asked));
+        PendingKill pending = new PendingKill(connection, sequence, others.size());
+        pending.add(0, longOperations.kill(now));
+        others.forEach(peer -> peer.sendRequest(LOCAL_KILL_REQUEST, pending));
     }
 
     /** One client request and the nodes that it waits for. It completes as soon as one node has killed a script. */
-    private final class Asked implements Peer.ReplyHandler {
+    private final class PendingKill implements Peer.ReplyHandler {
         private final long connection;
         private final long sequence;
-        private int left;
-        private boolean answered;
+        private int repliesLeft;
+        private boolean replied;
 
-        Asked(long connection, long sequence, int left) {
+        PendingKill(long connection, long sequence, int repliesLeft) {
             this.connection = connection;
             this.sequence = sequence;
-            this.left = left;
+            this.repliesLeft = repliesLeft;
         }
 
-        void add(int heard, long ended) {
-            left -= heard;
-            if (!answered && (ended > 0 || left == 0)) {
-                answered = true;
-                network.sendReply(connection, sequence, Reply.ok().with(ENDED, ended));
+        void add(int replies, long killed) {
+            repliesLeft -= replies;
+            if (!replied && (killed > 0 || repliesLeft == 0)) {
+                replied = true;
+                network.sendReply(connection, sequence, Reply.ok().with(KILLED_FIELD, killed));
             }
         }
 
         @Override
         public void reply(Reply reply) {
-            add(1, reply.longField(ENDED, 0));
+            add(1, reply.longField(KILLED_FIELD, 0));
         }
 
         @Override

@@ -11,33 +11,33 @@ import io.ringkv.node.core.takeover.RoleKeeper;
  * Only a slot with outdated ids gets a new floor.
  */
 public final class SessionFloors {
-    private static final int PASSES_IN_A_LIFE = 4;
+    private static final int PASSES_PER_LIFETIME = 4;
 
     private final RolePasses passes;
     private final Writes writes;
     private final AgreedClock clock;
-    private final long lifeMs;
+    private final long lifetimeMs;
 
     public SessionFloors(
             RoleKeeper roleKeeper, Writes writes, AgreedClock clock, NodeTiming timing) {
         this.passes = new RolePasses(
-                roleKeeper, timing.housekeeping().sessionLifeNanos() / PASSES_IN_A_LIFE);
+                roleKeeper, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
         this.writes = writes;
         this.clock = clock;
-        this.lifeMs = timing.housekeeping().sessionLifeNanos() / 1_000_000;
+        this.lifetimeMs = timing.housekeeping().sessionLifeNanos() / 1_000_000;
     }
 
     public void tick(long now) {
-        long floor = clock.floorMillis(now) - lifeMs;
+        long floor = clock.floorMillis(now) - lifetimeMs;
         for (PrimaryRole role : passes.due(now)) {
             // The check is needed because the slot may still count ids below the floor as kept, and
             // the coordinators' clock may go back a little.
             boolean isHigher = floor > role.slot().marks().floorMs();
             if (role.active()
                     && isHigher
-                    && !writes.isTaken(role)
+                    && !writes.isLocked(role)
                     && role.slot().oldestSessionMs() < floor) {
-                writes.raise(role, role.slot().marks().withFloor(floor));
+                writes.raiseWatermark(role, role.slot().marks().withFloor(floor));
             }
         }
     }

@@ -45,48 +45,48 @@ public final class Writes {
     private final Rows rows;
     private final ReadConfirmation reads;
     private final RequestIds requestIds;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final AgreedClock clock;
-    private final SlotOrder order;
+    private final SlotLog slotLog;
     private final NodeBounds bounds;
-    private final Refusals refusals;
-    private final GroupWrites groups;
-    private final LongOperations longOnes;
+    private final WriteAdmission admission;
+    private final MultiKeyWrites multiKey;
+    private final LongOperations longOperations;
     private long count;
     private long expirations;
 
     Writes(
             Rows rows,
             ReadConfirmation reads,
-            OperationReplies answers,
+            OperationReplies replies,
             ViewKeeper views,
             AgreedClock clock,
-            StoreRoom room,
+            StoreRoom capacity,
             NodeBounds bounds,
             Scripts scripts,
-            LongOperations longOnes,
-            AccessTimes uses) {
+            LongOperations longOperations,
+            AccessTimes accessTimes) {
         this.bounds = bounds;
         this.rows = rows;
         this.reads = reads;
         this.requestIds = new RequestIds(rows, clock);
-        this.order = new SlotOrder(rows, views, requestIds);
-        this.answers = answers;
+        this.slotLog = new SlotLog(rows, views, requestIds);
+        this.replies = replies;
         this.clock = clock;
-        this.refusals = new Refusals(rows, room, reads, answers, bounds);
-        this.longOnes = longOnes;
-        this.groups = new GroupWrites(
+        this.admission = new WriteAdmission(rows, capacity, reads, replies, bounds);
+        this.longOperations = longOperations;
+        this.multiKey = new MultiKeyWrites(
                 rows,
                 this,
                 requestIds,
-                order,
+                slotLog,
                 reads,
-                answers,
+                replies,
                 clock,
                 bounds,
                 scripts,
-                longOnes,
-                uses);
+                longOperations,
+                accessTimes);
     }
 
     /**
@@ -94,28 +94,28 @@ public final class Writes {
      * (rule W2).
      */
     public void endTurn(DurableEffects durableEffects) {
-        order.endTurn(durableEffects);
+        slotLog.endTurn(durableEffects);
     }
 
     /** Sets the listener that is notified of each appended record; null removes it. */
-    public void tell(@Nullable AppendListener listener) {
-        order.tell(listener);
+    public void setAppendListener(@Nullable AppendListener listener) {
+        slotLog.setListener(listener);
     }
 
-    GroupWrites groups() {
-        return groups;
+    MultiKeyWrites multiKey() {
+        return multiKey;
     }
 
     /**
      * Whether a long-running operation has locked the slot. Nothing else is written to the slot meanwhile, because the
      * operation would have to restart.
      */
-    boolean isTaken(PrimaryRole role) {
-        return longOnes.have(role.slotNumber());
+    boolean isLocked(PrimaryRole role) {
+        return longOperations.isLocked(role.slotNumber());
     }
 
-    public Refusals refusals() {
-        return refusals;
+    public WriteAdmission admission() {
+        return admission;
     }
 
     /** Returns the number of writes to which this process has assigned a version. */
@@ -124,7 +124,7 @@ public final class Writes {
     }
 
     void execute(long now, Operation operation, PrimaryRole role) {
-        if (refusals.refuseIfImpossible(now, operation, role)) {
+        if (admission.refuseIfNotAdmitted(now, operation, role)) {
             return;
         }
         Row previous = newest(now, operation, role);
@@ -132,7 +132,7 @@ public final class Writes {
         Reply refusal =
                 requestIds.refusal(operation.request(), id, role.slot().marks().floorMs());
         if (refusal == null && id != null) {
-            if (answerIfRepeated(operation, role, previous, id)) {
+            if (replyIfDuplicate(operation, role, previous, id)) {
                 return;
             }
             refusal = requestIds.validateNew(now, id);
@@ -140,7 +140,7 @@ public final class Writes {
         if (refusal == null) {
             decide(now, operation, role, previous, id);
         } else {
-            answers.complete(operation, refusal);
+            replies.complete(operation, refusal);
         }
     }
 
@@ -164,8 +164,8 @@ public final class Writes {
         int slot = role.slot().number();
         Version version = new Version(role.term(), role.nextSequence());
         Row tombstone = Row.tombstone(slot, key.bytes(), version, null);
-        RememberedId displaced = requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
-        order.append(
+        RememberedId overwrittenId = requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
+        slotLog.append(
                 role,
                 key,
                 new ReplicatedRecord(
@@ -175,8 +175,8 @@ public final class Writes {
                         true,
                         key.bytes(),
                         tombstone,
-                        displaced,
-                        order.bytesToTell(value)));
+                        overwrittenId,
+                        slotLog.replacedBytesField(value)));
         return tombstone;
     }
 
@@ -192,12 +192,12 @@ public final class Writes {
             @Nullable Row previous,
             @Nullable RequestId id) {
         Request request = operation.request();
-        if (Groups.isGroup(request)) {
-            groups.execute(now, operation, role);
+        if (MultiKeyEvaluator.isMultiKey(request)) {
+            multiKey.execute(now, operation, role);
             return;
         }
         if (!Condition.holds(request.option(Option.IF), previous)) {
-            refuse(operation, role, previous, id);
+            replyConflict(operation, role, previous, id);
             return;
         }
         Row live = previous == null || previous.isTombstone() ? null : previous;
@@ -207,7 +207,7 @@ public final class Writes {
             RequestResult result = request.verb() == Verb.DELETE
                     ? RequestResult.NOTHING_TO_DELETE
                     : RequestResult.CONFLICT;
-            changeNothing(operation, role, previous, id, result, change.reply());
+            replyWithoutWrite(operation, role, previous, id, result, change.reply());
         } else {
             write(operation, role, previous, id, change);
         }
@@ -217,14 +217,14 @@ public final class Writes {
      * Rejects a write whose condition failed. With a request id, the slot also stores the conflicting version, for
      * retries.
      */
-    private void refuse(
+    private void replyConflict(
             Operation operation, PrimaryRole role, @Nullable Row previous, @Nullable RequestId id) {
-        Version refusedBy = Condition.currentVersion(previous);
-        if (id == null || refusedBy == null) {
-            changeNothing(operation, role, previous, id, RequestResult.CONFLICT, Condition.conflict(operation.request(), previous));
-        } else if (refusals.admitsId(operation, role)) {
-            Version first = refusedFirstBy(operation, role, id, refusedBy);
-            remember(operation, role, id, RequestResult.CONFLICT, Condition.conflict(first));
+        Version conflictingVersion = Condition.currentVersion(previous);
+        if (id == null || conflictingVersion == null) {
+            replyWithoutWrite(operation, role, previous, id, RequestResult.CONFLICT, Condition.conflict(operation.request(), previous));
+        } else if (admission.admitRequestId(operation, role)) {
+            Version original = storeConflictingVersion(operation, role, id, conflictingVersion);
+            storeResult(operation, role, id, RequestResult.CONFLICT, Condition.conflict(original));
         }
     }
 
@@ -233,29 +233,29 @@ public final class Writes {
      * based on (rule I4). With a request id, the result is stored, so that a delayed retry cannot take effect after the
      * reply.
      */
-    private void changeNothing(
+    private void replyWithoutWrite(
             Operation operation,
             PrimaryRole role,
-            @Nullable Row decidedOn,
+            @Nullable Row current,
             @Nullable RequestId id,
             RequestResult result,
             Reply reply) {
         if (id == null && !role.rules().isEnabled(Rule.I4)) {
-            answers.complete(operation, reply);
+            replies.complete(operation, reply);
             return;
         }
         if (id == null) {
-            reads.add(operation, role, sequenceIn(role, decidedOn), reply);
-        } else if (refusals.admitsId(operation, role)) {
-            Version refusedBy = Condition.currentVersion(decidedOn);
-            if (result == RequestResult.CONFLICT && refusedBy != null) {
-                refusedFirstBy(operation, role, id, refusedBy);
+            reads.add(operation, role, sequenceToAwait(role, current), reply);
+        } else if (admission.admitRequestId(operation, role)) {
+            Version conflictingVersion = Condition.currentVersion(current);
+            if (result == RequestResult.CONFLICT && conflictingVersion != null) {
+                storeConflictingVersion(operation, role, id, conflictingVersion);
             }
-            remember(operation, role, id, result, reply);
+            storeResult(operation, role, id, result, reply);
         }
     }
 
-    private void remember(
+    private void storeResult(
             Operation operation,
             PrimaryRole role,
             RequestId id,
@@ -263,50 +263,50 @@ public final class Writes {
             Reply reply) {
         Version version = new Version(role.term(), role.nextSequence());
         RememberedId remembered = new RememberedId(id, version, result);
-        replicate(role, operation, note(operation, version, remembered), reply);
+        replicate(role, operation, requestIdRecord(operation, version, remembered), reply);
     }
 
     /**
      * Stores the version that a request conflicted with, earlier in the slot's log than the request's result. If the
      * primary fails between the two records, a retry finds that version and gets the same reply.
      */
-    private Version refusedFirstBy(
-            Operation operation, PrimaryRole role, RequestId id, Version refusedBy) {
-        RememberedId first = requestIds.findConflictRow(operation.slot(), operation.key(), id);
-        if (first != null) {
-            return first.version();
+    private Version storeConflictingVersion(
+            Operation operation, PrimaryRole role, RequestId id, Version conflictingVersion) {
+        RememberedId original = requestIds.findConflictRow(operation.slot(), operation.key(), id);
+        if (original != null) {
+            return original.version();
         }
-        Version place = new Version(role.term(), role.nextSequence());
-        RememberedId kept = new RememberedId(id.ofRefusal(), refusedBy, RequestResult.CONFLICT);
-        order.append(role, operation.key(), note(operation, place, kept));
-        return refusedBy;
+        Version position = new Version(role.term(), role.nextSequence());
+        RememberedId kept = new RememberedId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
+        slotLog.append(role, operation.key(), requestIdRecord(operation, position, kept));
+        return conflictingVersion;
     }
 
-    static ReplicatedRecord note(Operation operation, Version place, RememberedId remembered) {
+    static ReplicatedRecord requestIdRecord(Operation operation, Version position, RememberedId remembered) {
         int slot = operation.slot();
         byte[] key = operation.key().bytes();
-        Row row = Row.note(slot, key, place);
-        return new ReplicatedRecord(slot, place.term(), Version.NONE, false, key, row, remembered);
+        Row row = Row.note(slot, key, position);
+        return new ReplicatedRecord(slot, position.term(), Version.NONE, false, key, row, remembered);
     }
 
-    private boolean answerIfRepeated(
+    private boolean replyIfDuplicate(
             Operation operation, PrimaryRole role, @Nullable Row previous, RequestId id) {
-        RememberedId first = requestIds.find(role.slot(), operation.key(), previous, id);
-        if (first == null || !role.rules().isEnabled(Rule.I1) && first.version().term() != role.term()) {
+        RememberedId original = requestIds.find(role.slot(), operation.key(), previous, id);
+        if (original == null || !role.rules().isEnabled(Rule.I1) && original.version().term() != role.term()) {
             return false;
         }
-        long sequence = first.version().term() == role.term() ? first.version().sequence() : 0;
-        Reply answer = requestIds.replayReply(operation, first, previous);
+        long sequence = original.version().term() == role.term() ? original.version().sequence() : 0;
+        Reply replayed = requestIds.replayReply(operation, original, previous);
         if (operation.level() == Operation.Level.ALL) {
-            role.addRetried(new PendingWrite(operation, first.version(), sequence, answer));
+            role.addRetried(new PendingWrite(operation, original.version(), sequence, replayed));
         } else {
-            reads.add(operation, role, sequence, answer);
+            reads.add(operation, role, sequence, replayed);
         }
         return true;
     }
 
     /** Returns the sequence that must be committed before a reply based on this row may be sent. */
-    static long sequenceIn(PrimaryRole role, @Nullable Row row) {
+    static long sequenceToAwait(PrimaryRole role, @Nullable Row row) {
         return row != null && row.term() == role.term() ? row.sequence() : 0;
     }
 
@@ -316,18 +316,18 @@ public final class Writes {
             @Nullable Row previous,
             @Nullable RequestId id,
             Change change) {
-        RememberedId displaced = previous == null
+        RememberedId overwrittenId = previous == null
                 ? null
                 : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs());
         // When a value expires, its request id gets a separate row, and at that time there is no
         // request to refuse. The limit is therefore checked on the write that sets the expiry.
-        boolean leavesId = id != null && change.expiryMs() != Row.NEVER;
-        if (displaced != null || leavesId) {
+        boolean idOutlivesValue = id != null && change.expiryMs() != Row.NEVER;
+        if (overwrittenId != null || idOutlivesValue) {
             // A session that overwrites another session's unacknowledged ids did not cause the
             // problem, and adds at most one id. It gets the higher limit.
-            boolean isItsOwn = id != null && displaced != null && displaced.id().isOfSession(id);
-            int idsMax = bounds.slotRequestIdsMax() * (isItsOwn ? 1 : 2);
-            if (refusals.refuseIfTooManyIds(operation, role, idsMax)) {
+            boolean isSameSession = id != null && overwrittenId != null && overwrittenId.id().isOfSession(id);
+            int idsMax = bounds.slotRequestIdsMax() * (isSameSession ? 1 : 2);
+            if (admission.refuseIfTooManyIds(operation, role, idsMax)) {
                 return;
             }
         }
@@ -348,22 +348,22 @@ public final class Writes {
                 existed,
                 key.bytes(),
                 row,
-                displaced,
-                order.bytesToTell(previous));
+                overwrittenId,
+                slotLog.replacedBytesField(previous));
         replicate(role, operation, record, change.replyWithVersion(version));
     }
 
     private void replicate(
             PrimaryRole role, Operation operation, ReplicatedRecord record, Reply success) {
-        order.append(role, operation.key(), record);
+        slotLog.append(role, operation.key(), record);
         Version version = record.row().version();
-        await(role, new PendingWrite(operation, version, version.sequence(), success));
+        awaitReplication(role, new PendingWrite(operation, version, version.sequence(), success));
     }
 
     /** Registers the write, so that its reply is sent once enough replicas have it. */
-    void await(PrimaryRole role, PendingWrite write) {
+    void awaitReplication(PrimaryRole role, PendingWrite write) {
         count++;
-        answers.traces().assigned(write.operation(), write.version());
+        replies.traces().assigned(write.operation(), write.version());
         role.add(write);
     }
 
@@ -371,7 +371,7 @@ public final class Writes {
      * Raises one of the slot's watermarks (session floor or purged version) with a record in the slot's log. No client
      * waits for this write.
      */
-    void raise(PrimaryRole role, SlotMarks marks) {
+    void raiseWatermark(PrimaryRole role, SlotMarks marks) {
         int slot = role.slot().number();
         boolean isFloor = marks.floorMs() != role.slot().marks().floorMs();
         role.keptIds().dropBelow(marks.floorMs());
@@ -383,7 +383,7 @@ public final class Writes {
         Row row = isFloor
                 ? Row.floor(slot, NO_KEY.bytes(), version, marks.floorMs())
                 : Row.purge(slot, NO_KEY.bytes(), version, marks.purged());
-        order.append(
+        slotLog.append(
                 role,
                 NO_KEY,
                 new ReplicatedRecord(

@@ -117,22 +117,22 @@ class LeasesTest {
     void what_is_given_up_counts_no_more_though_it_is_granted_late() {
         boolean[] givesAway = {false};
         Leases leases = new Leases(TestConfigs.readingByLeases());
-        leases.noneWhile(() -> givesAway[0]);
+        leases.suspendWhile(() -> givesAway[0]);
         Peer peer = new Peer(new ScriptedNetwork(), "n2");
-        assertThat(leases.ask(100)).isTrue();
-        assertThat(leases.ask(200)).isTrue();
+        assertThat(leases.onConfirmSent(100)).isTrue();
+        assertThat(leases.onConfirmSent(200)).isTrue();
         peer.acceptLease(new Peer.Lease(100, 5));
         leases.endTurn(300);
-        assertThat(leases.useIfLasting(peer, 5)).isTrue();
+        assertThat(leases.useIfValid(peer, 5)).isTrue();
         givesAway[0] = true;
-        assertThat(leases.areDue(200)).isTrue();
-        assertThat(leases.ask(300)).isFalse();
+        assertThat(leases.isConfirmDue(200)).isTrue();
+        assertThat(leases.onConfirmSent(300)).isFalse();
         peer.acceptLease(new Peer.Lease(200, 5));
-        assertThat(leases.useIfLasting(peer, 5)).isFalse();
+        assertThat(leases.useIfValid(peer, 5)).isFalse();
         givesAway[0] = false;
-        assertThat(leases.ask(400)).isTrue();
+        assertThat(leases.onConfirmSent(400)).isTrue();
         peer.acceptLease(new Peer.Lease(400, 5));
-        assertThat(leases.useIfLasting(peer, 5)).isTrue();
+        assertThat(leases.useIfValid(peer, 5)).isTrue();
     }
 
     // ---- n1 as a replica, of n2 in term 5 and of n3 in term 6

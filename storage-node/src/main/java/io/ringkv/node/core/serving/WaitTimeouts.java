@@ -8,21 +8,21 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.view.Assignment;
 
 /** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */
-final class VainWaits {
+final class WaitTimeouts {
     private final ViewKeeper views;
     private final RoleTable roles;
-    private final LongOperations longOnes;
+    private final LongOperations longOperations;
     private final OperationReplies answers;
 
-    VainWaits(ViewKeeper views, RoleTable roles, LongOperations longOnes, OperationReplies answers) {
+    WaitTimeouts(ViewKeeper views, RoleTable roles, LongOperations longOperations, OperationReplies answers) {
         this.views = views;
         this.roles = roles;
-        this.longOnes = longOnes;
+        this.longOperations = longOperations;
         this.answers = answers;
     }
 
-    void answer(Operation operation) {
-        if (longOnes.have(operation.slot())) {
+    void fail(Operation operation) {
+        if (longOperations.isLocked(operation.slot())) {
             answers.overloaded(
                     operation,
                     "a script runs in this key's slot; nothing was applied."
@@ -34,7 +34,7 @@ final class VainWaits {
                     "earlier requests held up this key's slot; nothing was applied. Try again",
                     "50ms");
         } else {
-            answers.unavailable(operation, why(operation.slot()));
+            answers.unavailable(operation, unavailableReason(operation.slot()));
         }
     }
 
@@ -43,7 +43,7 @@ final class VainWaits {
         return role != null && role.serves();
     }
 
-    private String why(int slot) {
+    private String unavailableReason(int slot) {
         String advice = "; nothing was applied. See the nodes with: kv status";
         if (!views.accepting()) {
             return "this node has not joined its cluster yet" + advice;

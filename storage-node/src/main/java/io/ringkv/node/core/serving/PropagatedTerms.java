@@ -8,27 +8,27 @@ import java.util.Deque;
  * of such a term. In a newer term, a node that has the view and one that does not have it yet would redirect the client
  * to each other.
  */
-final class SettledTerms {
-    private static final long TIME_TO_LEARN_NANOS = 1_000_000_000L;
+final class PropagatedTerms {
+    private static final long PROPAGATION_NANOS = 1_000_000_000L;
 
     private record Adopted(long at, long epoch) {}
 
     private final Deque<Adopted> recent = new ArrayDeque<>();
-    private long settled;
+    private long propagatedEpoch;
 
     void adopted(long now, long epoch) {
-        forget(now);
+        advance(now);
         recent.add(new Adopted(now, epoch));
     }
 
-    boolean has(long now, long term) {
-        forget(now);
-        return term <= settled;
+    boolean hasPropagated(long now, long term) {
+        advance(now);
+        return term <= propagatedEpoch;
     }
 
-    private void forget(long now) {
-        while (!recent.isEmpty() && now - recent.element().at() >= TIME_TO_LEARN_NANOS) {
-            settled = recent.remove().epoch();
+    private void advance(long now) {
+        while (!recent.isEmpty() && now - recent.element().at() >= PROPAGATION_NANOS) {
+            propagatedEpoch = recent.remove().epoch();
         }
     }
 }

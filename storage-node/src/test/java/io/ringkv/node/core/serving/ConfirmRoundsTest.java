@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 
 /** Which replicas a primary sends a CONFIRM to for its reads. */
-class RoundsTest {
+class ConfirmRoundsTest {
     private final ScriptedNode node = ScriptedPrimary.create().node;
 
     /** Lets both replicas reply to a heartbeat, the second one later. */

@@ -21,26 +21,26 @@ import java.util.function.LongSupplier;
  * their majorities need, choosing the fastest. The message goes to all peers when those are late, for leases, and as a
  * heartbeat. The choice affects only latency: {@link ReadConfirmation} counts the replies.
  */
-final class Rounds {
+final class ConfirmRounds {
     /** A replica that takes longer than this to confirm is late. */
-    private static final long PATIENCE_NANOS = 5_000_000L;
+    private static final long LATE_AFTER_NANOS = 5_000_000L;
 
     private final Peers peers;
     private final NodeTiming timing;
     private final Leases leases;
-    private final boolean byLease;
+    private final boolean usesLeases;
     private final LongSupplier epoch;
     private final List<Peer> chosen = new ArrayList<>();
-    private boolean allAreDue;
-    private long last;
-    private long lastToAll;
-    private long allAskedAt;
+    private boolean broadcastDue;
+    private long lastRound;
+    private long lastBroadcastRound;
+    private long lastBroadcastAt;
 
-    Rounds(Peers peers, NodeConfig config, Leases leases, LongSupplier epoch) {
+    ConfirmRounds(Peers peers, NodeConfig config, Leases leases, LongSupplier epoch) {
         this.peers = peers;
         this.timing = config.timing();
         this.leases = leases;
-        this.byLease = config.leases();
+        this.usesLeases = config.leases();
         this.epoch = epoch;
     }
 
@@ -49,40 +49,40 @@ final class Rounds {
      * reads the reply.
      */
     long next(long now) {
-        return Math.max(last + 1, now);
+        return Math.max(lastRound + 1, now);
     }
 
     /** Makes this turn send a CONFIRM to all peers. */
-    void askAll() {
-        allAreDue = true;
+    void scheduleBroadcast() {
+        broadcastDue = true;
     }
 
     /** Makes this turn send a CONFIRM to enough peers for a majority of the role's replica set. */
-    void askMajority(long now, PrimaryRole role) {
-        allAreDue |= byLease;
+    void scheduleMajority(long now, PrimaryRole role) {
+        broadcastDue |= usesLeases;
         List<Follower> followers = role.followers();
         for (int i = 0; i < followers.size(); i++) {
             Peer peer = followers.get(i).peer();
             if (canConfirm(followers.get(i))
                     && !chosen.contains(peer)
-                    && quickerThan(now, followers, i) < role.majority() - 1) {
+                    && countFaster(now, followers, i) < role.majority() - 1) {
                 chosen.add(peer);
-                allAreDue |= peer.roundTrip().nanos(now) > PATIENCE_NANOS;
+                broadcastDue |= peer.roundTrip().nanos(now) > LATE_AFTER_NANOS;
             }
         }
     }
 
     /** Counts the followers that are faster than the one at the given index. The lower index wins a tie. */
-    private static int quickerThan(long now, List<Follower> followers, int one) {
-        long own = followers.get(one).peer().roundTrip().nanos(now);
-        int quicker = 0;
+    private static int countFaster(long now, List<Follower> followers, int index) {
+        long ownNanos = followers.get(index).peer().roundTrip().nanos(now);
+        int faster = 0;
         for (int i = 0; i < followers.size(); i++) {
             long other = followers.get(i).peer().roundTrip().nanos(now);
-            quicker += canConfirm(followers.get(i)) && (other < own || other == own && i < one)
+            faster += canConfirm(followers.get(i)) && (other < ownNanos || other == ownNanos && i < index)
                     ? 1
                     : 0;
         }
-        return quicker;
+        return faster;
     }
 
     private static boolean canConfirm(Follower follower) {
@@ -90,37 +90,37 @@ final class Rounds {
     }
 
     /** Records that reads still wait for this round, and schedules a broadcast if it is late. */
-    void awaited(long now, long round) {
-        allAreDue |= round > lastToAll && now - round > PATIENCE_NANOS
-                || now - allAskedAt > timing.confirmResendNanos();
+    void stillPending(long now, long round) {
+        broadcastDue |= round > lastBroadcastRound && now - round > LATE_AFTER_NANOS
+                || now - lastBroadcastAt > timing.confirmResendNanos();
     }
 
     void endTurn(long now) {
-        if (allAreDue || now - allAskedAt > timing.heartbeatNanos() || leases.areDue(allAskedAt)) {
+        if (broadcastDue || now - lastBroadcastAt > timing.heartbeatNanos() || leases.isConfirmDue(lastBroadcastAt)) {
             send(now, peers.all());
-            allAreDue = false;
-            allAskedAt = now;
-            lastToAll = last;
+            broadcastDue = false;
+            lastBroadcastAt = now;
+            lastBroadcastRound = lastRound;
         } else if (!chosen.isEmpty()) {
             send(now, chosen);
         }
         chosen.clear();
     }
 
-    private void send(long now, Collection<Peer> to) {
-        last = next(now);
-        Request.Builder question = Request.builder(Verb.CONFIRM)
+    private void send(long now, Collection<Peer> recipients) {
+        lastRound = next(now);
+        Request.Builder builder = Request.builder(Verb.CONFIRM)
                 .tag(ReadConfirmation.CONFIRM_TAG)
                 .option(Option.EPOCH, epoch.getAsLong())
-                .option(Option.ROUND, last);
-        if (leases.ask(last)) {
-            question.option(Option.MODE, GrantedLeases.MODE);
+                .option(Option.ROUND, lastRound);
+        if (leases.onConfirmSent(lastRound)) {
+            builder.option(Option.MODE, GrantedLeases.MODE);
         }
-        Request confirm = question.build();
-        for (Peer peer : to) {
+        Request confirm = builder.build();
+        for (Peer peer : recipients) {
             if (peer.ready()) {
                 peer.sendOneWay(confirm);
-                peer.roundTrip().onSent(last);
+                peer.roundTrip().onSent(lastRound);
             }
         }
     }

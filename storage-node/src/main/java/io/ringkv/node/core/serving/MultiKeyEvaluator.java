@@ -25,9 +25,9 @@ import java.util.List;
  * at one timestamp. An evaluation needs only the operation's own rows and script engine, so it can also run outside the
  * event loop.
  */
-final class Groups {
+final class MultiKeyEvaluator {
     /** An operation may produce this multiple of its size limit, counting values that it overwrites again. */
-    private static final int MADE_MAX = 4;
+    private static final int REWRITE_FACTOR_MAX = 4;
 
     private static final Reply REPLY_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
@@ -50,17 +50,17 @@ final class Groups {
         }
     }
 
-    private final OperationRows group;
+    private final OperationRows operationRows;
     private final Scripts scripts;
-    private final ScriptBudget effort;
+    private final ScriptBudget budget;
 
-    private Groups(OperationRows group, Scripts scripts, ScriptBudget effort) {
-        this.group = group;
+    private MultiKeyEvaluator(OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
+        this.operationRows = operationRows;
         this.scripts = scripts;
-        this.effort = effort;
+        this.budget = budget;
     }
 
-    static boolean isGroup(Request request) {
+    static boolean isMultiKey(Request request) {
         return switch (request.verb()) {
             case BATCH, CALL, EVAL, COPY, RENAME -> true;
             default -> false;
@@ -68,34 +68,34 @@ final class Groups {
     }
 
     /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
-    static Decision decide(Request request, OperationRows group, Scripts scripts, ScriptBudget effort) {
-        Groups decides = new Groups(group, scripts, new WithinBounds(group, effort));
+    static Decision evaluate(Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
+        MultiKeyEvaluator evaluator = new MultiKeyEvaluator(operationRows, scripts, new SizeLimitedBudget(operationRows, budget));
         try {
             Reply reply =
-                    request.verb() == Verb.BATCH ? decides.batch(request) : decides.run(request);
-            group.loadReplacedRows();
-            return new Decision(group, reply);
+                    request.verb() == Verb.BATCH ? evaluator.batch(request) : evaluator.run(request);
+            operationRows.loadReplacedRows();
+            return new Decision(operationRows, reply);
         } catch (StoppedException e) {
-            if (isTooLarge(group)) {
-                return new Decision(group, TOO_LARGE);
+            if (isTooLarge(operationRows)) {
+                return new Decision(operationRows, TOO_LARGE);
             }
             throw e;
         }
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
-    private record WithinBounds(OperationRows group, ScriptBudget effort) implements ScriptBudget {
+    private record SizeLimitedBudget(OperationRows operationRows, ScriptBudget budget) implements ScriptBudget {
         @Override
         public boolean isExhausted() {
-            return effort.isExhausted();
+            return budget.isExhausted();
         }
 
         @Override
         public void onCommand(long bytes) {
-            effort.onCommand(bytes);
+            budget.onCommand(bytes);
             // Check here, because the engine polls the budget only every few thousand steps, in
             // which a script can write gigabytes.
-            if (isTooLarge(group)) {
+            if (isTooLarge(operationRows)) {
                 throw new StoppedException();
             }
         }
@@ -103,41 +103,41 @@ final class Groups {
 
     private Reply run(Request request) {
         Reply reply = switch (request.verb()) {
-            case CALL -> scripts.call(request, group);
-            case EVAL -> scripts.run(request, group, effort);
-            default -> VerbExecutor.execute(request, group);
+            case CALL -> scripts.call(request, operationRows);
+            case EVAL -> scripts.run(request, operationRows, budget);
+            default -> VerbExecutor.execute(request, operationRows);
         };
-        return isTooLarge(group) ? TOO_LARGE : reply;
+        return isTooLarge(operationRows) ? TOO_LARGE : reply;
     }
 
     private Reply batch(Request request) {
         List<Item> items = new ArrayList<>(request.parts().size());
         boolean each = request.has(Option.EACH);
-        long replied = 0;
+        long replyBytes = 0;
         for (Request part : request.parts()) {
             Version since = WatchPosition.of(part);
             if (since != null) {
-                if (!group.isUnchanged(part.key(), since)) {
-                    return refused(Reply.conflict(), items);
+                if (!operationRows.isUnchanged(part.key(), since)) {
+                    return failedAt(Reply.conflict(), items);
                 }
                 items.add(new Item(Reply.ok().line()));
                 continue;
             }
             Reply reply = run(part);
             byte[] block = reply.block();
-            replied += block == null ? 0 : block.length;
-            if (replied > Limits.OPERATION_BYTES_MAX) {
+            replyBytes += block == null ? 0 : block.length;
+            if (replyBytes > Limits.OPERATION_BYTES_MAX) {
                 return REPLY_TOO_LONG;
             }
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
             if (!each && commandError != null) {
-                return refused(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
+                return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
             }
             if (!each && VerbExecutor.hasFailed(part, reply)) {
-                return refused(reply, items);
+                return failedAt(reply, items);
             }
             items.add(new Item(reply.line()));
-            if (isTooLarge(group)) {
+            if (isTooLarge(operationRows)) {
                 return TOO_LARGE;
             }
         }
@@ -145,14 +145,14 @@ final class Groups {
     }
 
     /** Adds the position of the failed request to the reply, starting at 1. */
-    private static Reply refused(Reply reply, List<Item> before) {
+    private static Reply failedAt(Reply reply, List<Item> before) {
         return reply.with("at", before.size() + 1L);
     }
 
-    private static boolean isTooLarge(OperationRows group) {
-        long most = Math.max(Limits.OPERATION_BYTES_MAX, 2L * group.valueBytesMax());
-        return group.count() > Limits.OPERATION_KEYS_MAX
-                || group.bytes() > most
-                || group.bytesProduced() > MADE_MAX * most;
+    private static boolean isTooLarge(OperationRows operationRows) {
+        long bytesMax = Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.valueBytesMax());
+        return operationRows.count() > Limits.OPERATION_KEYS_MAX
+                || operationRows.bytes() > bytesMax
+                || operationRows.bytesProduced() > REWRITE_FACTOR_MAX * bytesMax;
     }
 }

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
  * Caches whether assignments are confirmed, during one pass over many reads. There are many slots and few assignments,
  * and slots with the same assignment have the same followers.
  */
-final class Verdicts {
-    private static final int KEPT = 8;
+final class ConfirmationCache {
+    private static final int CAPACITY = 8;
 
-    private final @Nullable Assignment[] assignments = new @Nullable Assignment[KEPT];
-    private final boolean[] confirmed = new boolean[KEPT];
+    private final @Nullable Assignment[] assignments = new @Nullable Assignment[CAPACITY];
+    private final boolean[] confirmed = new boolean[CAPACITY];
     private int next;
 
     /** Clears the cache before the next pass. */
     void clear() {
-        for (int i = 0; i < KEPT && assignments[i] != null; i++) {
+        for (int i = 0; i < CAPACITY && assignments[i] != null; i++) {
             assignments[i] = null;
         }
         next = 0;
@@ -27,7 +27,7 @@ final class Verdicts {
     @SuppressWarnings("ReferenceEquality") // All slots of an assignment share the object.
     @Nullable
     Boolean of(Assignment assignment) {
-        for (int i = 0; i < KEPT && assignments[i] != null; i++) {
+        for (int i = 0; i < CAPACITY && assignments[i] != null; i++) {
             if (assignments[i] == assignment) {
                 return confirmed[i];
             }
@@ -38,6 +38,6 @@ final class Verdicts {
     void add(Assignment assignment, boolean isConfirmed) {
         assignments[next] = assignment;
         confirmed[next] = isConfirmed;
-        next = (next + 1) % KEPT;
+        next = (next + 1) % CAPACITY;
     }
 }

@@ -15,29 +15,29 @@ import java.util.List;
  * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
  * loop. The operation has locked the slot, so the rows are as they were when it started.
  */
-record AskedRows(Rows rows, int slot, Background.Core core) implements NewestRows {
+record BackgroundRowReader(Rows rows, int slot, Background.Core core) implements NewestRows {
     /** The number of rows that are read in one event loop turn. */
-    private static final int ROWS_OF_A_TURN = 200;
+    private static final int ROWS_PER_TURN = 200;
 
-    private static final class Answer {
+    private static final class RowHolder {
         @Nullable
         Row row;
     }
 
     @Override
     public @Nullable Row find(Key key) {
-        Answer answer = new Answer();
-        core.ask(() -> answer.row = rows.find(slot, key));
-        return answer.row;
+        RowHolder holder = new RowHolder();
+        core.ask(() -> holder.row = rows.find(slot, key));
+        return holder.row;
     }
 
     @Override
     public List<@Nullable Row> findWithoutValues(List<Key> keys) {
         List<@Nullable Row> found = new ArrayList<>(keys.size());
-        for (int from = 0; from < keys.size(); from += ROWS_OF_A_TURN) {
-            List<Key> some = keys.subList(from, Math.min(keys.size(), from + ROWS_OF_A_TURN));
-            NewestRows here = key -> rows.find(slot, key);
-            core.ask(() -> found.addAll(here.findWithoutValues(some)));
+        for (int from = 0; from < keys.size(); from += ROWS_PER_TURN) {
+            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + ROWS_PER_TURN));
+            NewestRows direct = key -> rows.find(slot, key);
+            core.ask(() -> found.addAll(direct.findWithoutValues(batch)));
         }
         return found;
     }

@@ -8,7 +8,7 @@ import io.ringkv.protocol.ErrorCode;
 
 import org.junit.jupiter.api.Test;
 
-class RefusalsTest {
+class WriteAdmissionTest {
     @Test
     void a_write_that_returns_a_value_is_refused_before_it_is_applied_while_too_many_values_wait() {
         ScriptedPrimary primary = ScriptedPrimary.withBounds(

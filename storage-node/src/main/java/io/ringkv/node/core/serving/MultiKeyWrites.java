@@ -39,7 +39,7 @@ import java.util.List;
  * Executes multi-key operations. Each is first evaluated, on the event loop or in the background, and then written as
  * one entry of the slot's log (rules G1 and G2).
  */
-final class GroupWrites {
+final class MultiKeyWrites {
     private static final Reply REPLY_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the reply is longer than the " + (RememberedReply.BYTES_MAX >> 10)
@@ -49,51 +49,51 @@ final class GroupWrites {
     private final Rows rows;
     private final Writes writes;
     private final RequestIds requestIds;
-    private final SlotOrder order;
-    private final Refusals refusals;
+    private final SlotLog slotLog;
+    private final WriteAdmission refusals;
     private final ReadConfirmation reads;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final AgreedClock clock;
     private final NodeBounds bounds;
     private final Scripts scripts;
-    private final LongOperations longOnes;
-    private final AccessTimes uses;
+    private final LongOperations longOperations;
+    private final AccessTimes accessTimes;
 
-    GroupWrites(
+    MultiKeyWrites(
             Rows rows,
             Writes writes,
             RequestIds requestIds,
-            SlotOrder order,
+            SlotLog slotLog,
             ReadConfirmation reads,
-            OperationReplies answers,
+            OperationReplies replies,
             AgreedClock clock,
             NodeBounds bounds,
             Scripts scripts,
-            LongOperations longOnes,
-            AccessTimes uses) {
+            LongOperations longOperations,
+            AccessTimes accessTimes) {
         this.rows = rows;
         this.writes = writes;
         this.requestIds = requestIds;
-        this.order = order;
-        this.refusals = writes.refusals();
+        this.slotLog = slotLog;
+        this.refusals = writes.admission();
         this.reads = reads;
-        this.answers = answers;
+        this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
         this.scripts = scripts;
-        this.longOnes = longOnes;
-        this.uses = uses;
+        this.longOperations = longOperations;
+        this.accessTimes = accessTimes;
     }
 
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     void execute(long now, Operation operation, PrimaryRole role) {
-        OperationRows group = rowsAt(now, SlotLogPosition.of(role));
-        Groups.Decision decision;
+        OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
+        MultiKeyEvaluator.Decision decision;
         try {
-            decision = Groups.decide(operation.request(), group, scripts, new TimeSliceBudget());
+            decision = MultiKeyEvaluator.evaluate(operation.request(), operationRows, scripts, new TimeSliceBudget());
         } catch (StoppedException e) {
-            if (!longOnes.take(operation, role, group.nowMs())) {
-                answers.overloaded(
+            if (!longOperations.tryLock(operation, role, operationRows.nowMs())) {
+                replies.overloaded(
                         operation,
                         "too many long scripts run on this node; nothing was applied."
                                 + " End them with SCRIPT KILL, or try again later",
@@ -104,16 +104,16 @@ final class GroupWrites {
         write(now, operation, role, decision);
     }
 
-    private OperationRows rowsAt(long now, SlotLogPosition place) {
-        return new OperationRows(key -> rows.find(place.slot(), key), place, clock.millis(now), bounds.limits().valueBytesMax());
+    private OperationRows rowsAt(long now, SlotLogPosition position) {
+        return new OperationRows(key -> rows.find(position.slot(), key), position, clock.millis(now), bounds.limits().valueBytesMax());
     }
 
     /** Executes a read-only Redis command on the primary. The reply waits for the read confirmation. */
     void read(long now, Operation operation, PrimaryRole role) {
-        OperationRows group = rowsAt(now, SlotLogPosition.of(role));
-        Reply reply = scripts.call(operation.request(), group);
-        group.keys().forEach(key -> uses.recordAccess(now, key));
-        reads.add(operation, role, deleteExpired(role, group), reply);
+        OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
+        Reply reply = scripts.call(operation.request(), operationRows);
+        operationRows.keys().forEach(key -> accessTimes.recordAccess(now, key));
+        reads.add(operation, role, deleteExpired(role, operationRows), reply);
     }
 
     /** Executes a read-only Redis command on this node's replica, for consistency level one. */
@@ -125,10 +125,10 @@ final class GroupWrites {
      * Deletes the expired values that an operation has read, even though the operation itself writes nothing (rule G6).
      * Returns the sequence that must be committed before its reply is sent.
      */
-    private long deleteExpired(PrimaryRole role, OperationRows group) {
-        Map<Key, Row> expired = group.expired();
+    private long deleteExpired(PrimaryRole role, OperationRows operationRows) {
+        Map<Key, Row> expired = operationRows.expired();
         expired.forEach((key, row) -> writes.expire(role, key, row));
-        return expired.isEmpty() ? group.highestSequenceRead() : role.lastSequence();
+        return expired.isEmpty() ? operationRows.highestSequenceRead() : role.lastSequence();
     }
 
     /**
@@ -136,76 +136,76 @@ final class GroupWrites {
      * write.
      */
     void writeIfPossible(
-            long now, Operation operation, PrimaryRole role, Groups.Decision decision) {
-        if (!refusals.refuseIfImpossible(now, operation, role)) {
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+        if (!refusals.refuseIfNotAdmitted(now, operation, role)) {
             write(now, operation, role, decision);
         }
     }
 
     /** Writes the rows of the operation and the row of its request id atomically. */
-    private void write(long now, Operation operation, PrimaryRole role, Groups.Decision decided) {
-        decided.rows().keys().forEach(key -> uses.recordAccess(now, key));
+    private void write(long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decided) {
+        decided.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decided.reply();
         List<OperationRows.Written> written = List.of();
-        long highest = decided.rows().highestSequenceRead();
+        long waitSequence = decided.rows().highestSequenceRead();
         if (decided.isRefused() && role.rules().isEnabled(Rule.G2)) {
-            highest = deleteExpired(role, decided.rows());
+            waitSequence = deleteExpired(role, decided.rows());
         } else {
             written = decided.rows().written();
         }
-        if (id != null && !refusals.admitsId(operation, role)) {
+        if (id != null && !refusals.admitRequestId(operation, role)) {
             return;
         }
-        boolean displaces = false;
-        boolean adds = false;
-        for (OperationRows.Written one : written) {
-            displaces |= one.before() != null && one.before().requestId() != null;
-            adds |= one.row().isPut();
+        boolean overwritesId = false;
+        boolean hasPut = false;
+        for (OperationRows.Written keyWrite : written) {
+            overwritesId |= keyWrite.before() != null && keyWrite.before().requestId() != null;
+            hasPut |= keyWrite.row().isPut();
         }
         // A command such as EXPIRE or GETEX may or may not need space, which only its result shows.
-        if (adds && refusals.refuseIfFull(operation, role)) {
+        if (hasPut && refusals.refuseIfFull(operation, role)) {
             return;
         }
-        if (displaces
+        if (overwritesId
                 && refusals.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
             return;
         }
         if (written.isEmpty() && id == null) {
-            reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? highest : 0, reply);
+            reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? waitSequence : 0, reply);
             return;
         }
-        byte[] kept = id == null ? null : RememberedReply.encode(reply);
-        if (kept != null && kept.length > RememberedReply.BYTES_MAX) {
-            answers.complete(operation, REPLY_TOO_LONG);
+        byte[] storedReply = id == null ? null : RememberedReply.encode(reply);
+        if (storedReply != null && storedReply.length > RememberedReply.BYTES_MAX) {
+            replies.complete(operation, REPLY_TOO_LONG);
             return;
         }
         List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
-        for (OperationRows.Written one : written) {
+        for (OperationRows.Written keyWrite : written) {
             role.nextSequence();
-            records.add(record(role, one.key(), one.before(), one.row()));
+            records.add(record(role, keyWrite.key(), keyWrite.before(), keyWrite.row()));
         }
-        if (id != null && kept != null) {
-            Version place = new Version(role.term(), role.nextSequence());
-            RememberedId remembered = new RememberedId(id, place, RequestResult.REPLIED, kept);
-            records.add(Writes.note(operation, place, remembered));
-            releaseSettledIds(role, records);
+        if (id != null && storedReply != null) {
+            Version position = new Version(role.term(), role.nextSequence());
+            RememberedId remembered = new RememberedId(id, position, RequestResult.REPLIED, storedReply);
+            records.add(Writes.requestIdRecord(operation, position, remembered));
+            releaseAcknowledgedIds(role, records);
         }
-        order.append(role, records);
+        slotLog.append(role, records);
         Version last = records.get(records.size() - 1).row().version();
-        writes.await(role, new PendingWrite(operation, last, last.sequence(), reply));
+        writes.awaitReplication(role, new PendingWrite(operation, last, last.sequence(), reply));
     }
 
     /**
      * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
      * its id for the life of the session, so each new id adds an empty record for one such key.
      */
-    private void releaseSettledIds(PrimaryRole role, List<ReplicatedRecord> records) {
+    private void releaseAcknowledgedIds(PrimaryRole role, List<ReplicatedRecord> records) {
         Key key = role.hasKeptIds() ? role.keptIds().nextAcknowledgedKey(requestIds::isAcknowledged) : null;
         if (key != null && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
             int slot = role.slotNumber();
-            Row note = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
-            records.add(new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), note, null));
+            Row emptyRow = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
+            records.add(new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null));
         }
     }
 
@@ -220,6 +220,6 @@ final class GroupWrites {
                 previous == null
                         ? null
                         : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs()),
-                order.bytesToTell(previous));
+                slotLog.replacedBytesField(previous));
     }
 }

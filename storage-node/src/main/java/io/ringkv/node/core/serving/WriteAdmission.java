@@ -20,20 +20,20 @@ import io.ringkv.protocol.Verb;
  * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
  * version is assigned (rules W3 and W4).
  */
-public final class Refusals {
+public final class WriteAdmission {
     private final Rows rows;
-    private final StoreRoom room;
+    private final StoreRoom capacity;
     private final ReadConfirmation reads;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final NodeBounds bounds;
     private boolean diskFull;
 
-    Refusals(
-            Rows rows, StoreRoom room, ReadConfirmation reads, OperationReplies answers, NodeBounds bounds) {
+    WriteAdmission(
+            Rows rows, StoreRoom capacity, ReadConfirmation reads, OperationReplies replies, NodeBounds bounds) {
         this.rows = rows;
-        this.room = room;
+        this.capacity = capacity;
         this.reads = reads;
-        this.answers = answers;
+        this.replies = replies;
         this.bounds = bounds;
     }
 
@@ -48,31 +48,31 @@ public final class Refusals {
 
     /** Whether puts are refused because the disk is full or the store's size limit is reached. */
     public boolean full() {
-        return diskFull || room.full();
+        return diskFull || capacity.full();
     }
 
-    boolean refuseIfImpossible(long now, Operation operation, PrimaryRole role) {
-        if (adds(operation.request()) && refuseIfFull(operation, role)) {
+    boolean refuseIfNotAdmitted(long now, Operation operation, PrimaryRole role) {
+        if (mayNeedSpace(operation.request()) && refuseIfFull(operation, role)) {
             return true;
         }
         if (!role.followersKeepUp(bounds.peerBacklogBytes() / 2)) {
-            answers.overloaded(
+            replies.overloaded(
                     operation,
                     "the key's replicas are lagging; nothing was written. Slow down and try again",
                     "50ms");
             return true;
         }
-        if (answers.heldBytes() + reads.heldBytes() > bounds.heldValuesBytes()
+        if (replies.heldBytes() + reads.heldBytes() > bounds.heldValuesBytes()
                 && returnsValues(operation.request())) {
-            answers.overloaded(
+            replies.overloaded(
                     operation,
                     "too many large values are being read on this node; nothing was written. Slow down and try again",
                     "50ms");
             return true;
         }
-        String unreachable = reads.unreachable(now, operation.level(), role);
+        String unreachable = reads.unreachableReason(now, operation.level(), role);
         if (unreachable != null) {
-            answers.unavailable(operation, unreachable);
+            replies.unavailable(operation, unreachable);
             return true;
         }
         return false;
@@ -80,17 +80,17 @@ public final class Refusals {
 
     /** Refuses the operation if a replica of its slot has no space for more values. */
     boolean refuseIfFull(Operation operation, PrimaryRole role) {
-        return diskFull || isOverLimit(role) ? refuseAsFull(operation) : refuseIfNoRoom(operation, bounds.storeReserveBytes());
+        return diskFull || isOverLimit(role) ? refuseAsFull(operation) : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
     }
 
     private static boolean returnsValues(Request request) {
-        return request.has(Option.GET) || Groups.isGroup(request);
+        return request.has(Option.GET) || MultiKeyEvaluator.isMultiKey(request);
     }
 
     /** Whether the request may need more space. All requests may, except reads and deletes. */
-    private static boolean adds(Request request) {
+    private static boolean mayNeedSpace(Request request) {
         return switch (request.verb()) {
-            case BATCH -> request.parts().stream().anyMatch(Refusals::adds);
+            case BATCH -> request.parts().stream().anyMatch(WriteAdmission::mayNeedSpace);
             case CALL -> Args.of(request).command().has(Flag.DENYOOM);
             default -> request.writes() && request.verb() != Verb.DELETE;
         };
@@ -98,16 +98,16 @@ public final class Refusals {
 
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
     private boolean isOverLimit(PrimaryRole role) {
-        boolean over = room.isTooMuch(room.excess());
+        boolean over = capacity.isTooMuch(capacity.excess());
         for (Follower follower : role.followers()) {
-            over |= room.isTooMuch(follower.peer().excess().reported());
+            over |= capacity.isTooMuch(follower.peer().excess().reported());
         }
         return over;
     }
 
     /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
-    boolean admitsId(Operation operation, PrimaryRole role) {
-        return !refuseIfNoRoom(operation, bounds.storeReserveBytes() / 2)
+    boolean admitRequestId(Operation operation, PrimaryRole role) {
+        return !refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2)
                 && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
     }
 
@@ -116,7 +116,7 @@ public final class Refusals {
         if (role.slot().sessions().ids() < idsMax) {
             return false;
         }
-        answers.overloaded(
+        replies.overloaded(
                 operation,
                 "this slot keeps too many request ids; nothing was written. Send"
                         + " --settled=N with writes to release finished ones, or wait ten minutes",
@@ -128,12 +128,12 @@ public final class Refusals {
      * Refuses the operation if an in-memory store has less free space than the reserve. Deletes and the writes of other
      * primaries need the reserve.
      */
-    private boolean refuseIfNoRoom(Operation operation, long reserveBytes) {
+    private boolean refuseIfBelowReserve(Operation operation, long reserveBytes) {
         return rows.bytesLeft() < reserveBytes && refuseAsFull(operation);
     }
 
     private boolean refuseAsFull(Operation operation) {
-        answers.complete(
+        replies.complete(
                 operation,
                 Reply.error(
                         ErrorCode.DISK_FULL,

@@ -14,58 +14,58 @@ import java.util.function.Consumer;
  * each request has several cache misses, which are half the cost of a GET. In the short loops here no read depends on
  * the one before, so the misses overlap. To the rest of the node, the requests have merely arrived later in the turn.
  */
-final class Arrivals {
-    private static final int GATHERED_MAX = 32;
+final class PrefetchBatch {
+    private static final int BATCH_MAX = 32;
 
     private final RoleTable roles;
     private final Rows rows;
-    private final List<Operation> gathered = new ArrayList<>(GATHERED_MAX);
+    private final List<Operation> batch = new ArrayList<>(BATCH_MAX);
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
-    private long sum;
+    private long prefetchSink;
 
-    Arrivals(RoleTable roles, Rows rows) {
+    PrefetchBatch(RoleTable roles, Rows rows) {
         this.roles = roles;
         this.rows = rows;
     }
 
     /** Adds an operation. Returns whether the batch has space for another one. */
     boolean add(Operation operation) {
-        gathered.add(operation);
-        return gathered.size() < GATHERED_MAX;
+        batch.add(operation);
+        return batch.size() < BATCH_MAX;
     }
 
     boolean isEmpty() {
-        return gathered.isEmpty();
+        return batch.isEmpty();
     }
 
     /** Passes all batched operations to the consumer, in order. */
-    void release(Consumer<Operation> next) {
-        if (gathered.size() > 1) {
+    void drainTo(Consumer<Operation> consumer) {
+        if (batch.size() > 1) {
             prefetch();
         }
-        for (int i = 0; i < gathered.size(); i++) {
-            next.accept(gathered.get(i));
+        for (int i = 0; i < batch.size(); i++) {
+            consumer.accept(batch.get(i));
         }
-        gathered.clear();
+        batch.clear();
     }
 
     private void prefetch() {
         long read = 0;
-        for (int i = 0; i < gathered.size(); i++) {
-            Operation operation = gathered.get(i);
+        for (int i = 0; i < batch.size(); i++) {
+            Operation operation = batch.get(i);
             PrimaryRole role = roles.of(operation.slot());
             read += role == null ? 0 : role.prefetch() + rows.prefetchBucket(operation.key());
         }
-        for (int i = 0; i < gathered.size(); i++) {
-            Operation operation = gathered.get(i);
+        for (int i = 0; i < batch.size(); i++) {
+            Operation operation = batch.get(i);
             PrimaryRole role = roles.of(operation.slot());
             if (role != null) {
                 read += rows.prefetchRow(operation.key());
                 read += operation.isWrite() ? role.prefetchForWrite() : 0;
             }
         }
-        sum += read;
+        prefetchSink += read;
     }
 }

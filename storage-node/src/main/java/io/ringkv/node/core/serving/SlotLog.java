@@ -20,16 +20,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
-final class SlotOrder {
+final class SlotLog {
     /**
      * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
      */
-    private static final int FORMAT_OF_BOTH = 2;
+    private static final int EXTENDED_RECORDS_FORMAT = 2;
 
     /** The stream entry of each record of an operation but the last; its acknowledgement alone commits nothing. */
-    private static final Peer.StreamEntry PART = streamPosition -> {};
+    private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
 
-    private record OwnWrite(PrimaryRole role, long sequence) {
+    private record LocalWrite(PrimaryRole role, long sequence) {
         void stored() {
             role.storedLocally(sequence);
         }
@@ -50,31 +50,31 @@ final class SlotOrder {
 
     private final Rows rows;
     private final ViewKeeper views;
-    private final Predicate<RememberedId> isSettled;
-    private List<OwnWrite> writtenThisTurn = new ArrayList<>();
+    private final Predicate<RememberedId> isAcknowledged;
+    private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
 
-    SlotOrder(Rows rows, ViewKeeper views, RequestIds requestIds) {
+    SlotLog(Rows rows, ViewKeeper views, RequestIds requestIds) {
         this.rows = rows;
         this.views = views;
-        this.isSettled = requestIds::isAcknowledged;
+        this.isAcknowledged = requestIds::isAcknowledged;
     }
 
-    /** @param told null to remove the listener */
-    void tell(@Nullable AppendListener told) {
-        listener = told;
+    /** @param newListener null to remove the listener */
+    void setListener(@Nullable AppendListener newListener) {
+        listener = newListener;
     }
 
     void endTurn(DurableEffects durableEffects) {
         if (!writtenThisTurn.isEmpty()) {
-            List<OwnWrite> written = writtenThisTurn;
+            List<LocalWrite> written = writtenThisTurn;
             writtenThisTurn = new ArrayList<>(written.size());
-            durableEffects.afterTurn(() -> written.forEach(OwnWrite::stored));
+            durableEffects.afterTurn(() -> written.forEach(LocalWrite::stored));
         }
     }
 
-    void append(PrimaryRole role, Key key, ReplicatedRecord given) {
-        ReplicatedRecord record = withoutSettled(role, key, given);
+    void append(PrimaryRole role, Key key, ReplicatedRecord input) {
+        ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, input);
         long sequence = record.row().sequence();
         apply(role, key, record);
         for (Follower follower : role.followers()) {
@@ -82,21 +82,21 @@ final class SlotOrder {
                 follower.peer().stream(record, new WriteEntry(follower, sequence));
             }
         }
-        writtenThisTurn.add(new OwnWrite(role, sequence));
+        writtenThisTurn.add(new LocalWrite(role, sequence));
     }
 
     /**
      * Appends the records of one operation. Only the last log position is counted as acknowledged, so that a majority
      * never commits a part of the operation (rule G1).
      */
-    void append(PrimaryRole role, List<ReplicatedRecord> given) {
-        List<ReplicatedRecord> records = new ArrayList<>(given.size());
+    void append(PrimaryRole role, List<ReplicatedRecord> input) {
+        List<ReplicatedRecord> records = new ArrayList<>(input.size());
         int bytes = 0;
-        for (ReplicatedRecord one : given) {
-            Key key = new Key(one.slot(), one.key());
-            ReplicatedRecord record = withoutSettled(role, key, one);
+        for (ReplicatedRecord original : input) {
+            Key key = new Key(original.slot(), original.key());
+            ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, original);
             apply(role, key, record);
-            records.add(records.size() < given.size() - 1 ? record.joinedToNext() : record);
+            records.add(records.size() < input.size() - 1 ? record.joinedToNext() : record);
             bytes += record.wireBytes();
         }
         int last = records.size() - 1;
@@ -105,12 +105,12 @@ final class SlotOrder {
             if (follower.receivesRecords()) {
                 follower.peer().flushIfNoSpaceFor(bytes);
                 for (int i = 0; i < last; i++) {
-                    follower.peer().stream(records.get(i), PART);
+                    follower.peer().stream(records.get(i), NON_FINAL_RECORD);
                 }
                 follower.peer().stream(records.get(last), new WriteEntry(follower, sequence));
             }
         }
-        writtenThisTurn.add(new OwnWrite(role, sequence));
+        writtenThisTurn.add(new LocalWrite(role, sequence));
     }
 
     private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
@@ -121,19 +121,19 @@ final class SlotOrder {
     }
 
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
-    private ReplicatedRecord withoutSettled(PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<RememberedId> settled = !role.hasKeptIds() || views.view().format() < FORMAT_OF_BOTH
+    private ReplicatedRecord withAcknowledgedIdsDropped(PrimaryRole role, Key key, ReplicatedRecord record) {
+        List<RememberedId> acknowledgedIds = !role.hasKeptIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
                 ? List.of()
-                : role.keptIds().takeAcknowledged(key, isSettled);
+                : role.keptIds().takeAcknowledged(key, isAcknowledged);
         if (record.remembered() != null) {
             role.keptIds().add(key, record.remembered());
         }
-        return settled.isEmpty() ? record : record.forgetting(settled);
+        return acknowledgedIds.isEmpty() ? record : record.forgetting(acknowledgedIds);
     }
 
     /** Returns the length of the replaced row for a record to carry, unless a member of format 1 could not read it. */
-    int bytesToTell(@Nullable Row replaced) {
-        return replaced == null || views.view().format() < FORMAT_OF_BOTH
+    int replacedBytesField(@Nullable Row replaced) {
+        return replaced == null || views.view().format() < EXTENDED_RECORDS_FORMAT
                 ? ReplicatedRecord.UNTOLD
                 : replaced.length();
     }

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Multi-key operations on keys of one slot, such as {@code {user:alice}a}. */
-class GroupsTest {
+class MultiKeyEvaluatorTest {
     private static final String ID = "--request-id=1700000000000-a-";
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
