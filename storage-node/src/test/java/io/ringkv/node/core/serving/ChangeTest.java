@@ -25,7 +25,7 @@ class ChangeTest {
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
     /** Puts the key into this state, with the value 5 unless it is absent. */
-    private void keyIs(String state) {
+    private void givenKey(String state) {
         switch (state) {
             case "absent" -> {}
             case "lasts" -> primary.execute("PUT" + KEY + " 5");
@@ -48,7 +48,7 @@ class ChangeTest {
     }
 
     /** Returns the reply without the version and the count of replicas. */
-    private static String shown(Reply reply) {
+    private static String summary(Reply reply) {
         if (reply.isError()) {
             return Objects.requireNonNull(reply.errorCode());
         }
@@ -70,8 +70,8 @@ class ChangeTest {
     }
 
     private void check(String state, String request, String reply, String value, String expiry) {
-        keyIs(state);
-        assertThat(shown(primary.execute(line(request)))).as("reply").isEqualTo(reply);
+        givenKey(state);
+        assertThat(summary(primary.execute(line(request)))).as("reply").isEqualTo(reply);
         assertThat(value()).as("value").isEqualTo(value);
         assertThat(expiry()).as("expiry").isEqualTo(expiry);
     }
@@ -178,14 +178,14 @@ class ChangeTest {
     }
 
     @Test
-    void text_behind_the_end_is_preceded_by_zeros() {
-        keyIs("lasts");
-        assertThat(shown(primary.execute(line("APPEND --at=3 ab")))).isEqualTo("OK bytes=5");
+    void text_written_beyond_the_end_is_padded_with_zeros() {
+        givenKey("lasts");
+        assertThat(summary(primary.execute(line("APPEND --at=3 ab")))).isEqualTo("OK bytes=5");
         assertThat(value()).isEqualTo("5\0\0ab");
     }
 
     @Test
-    void only_numbers_are_counted() {
+    void only_numbers_can_be_incremented() {
         primary.execute(line("PUT five"));
         assertThat(primary.execute(line("INCR")).isError(ErrorCode.NOT_A_NUMBER))
                 .isTrue();
@@ -201,7 +201,7 @@ class ChangeTest {
     @Test
     void a_repeated_refusal_stays_the_same_when_the_key_is_written_again() {
         String request = line("INCR --request-id=1700000000000-a-1 --by=many");
-        keyIs("lasts");
+        givenKey("lasts");
         primary.execute(request);
         assertThat(primary.execute(request).toString()).isEqualTo("CONFLICT v=5.1");
         primary.execute(line("PUT 7"));
@@ -210,9 +210,9 @@ class ChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lasts", "absent"})
-    void a_change_of_the_expiry_that_had_nothing_to_change_is_repeated_with_the_same_answer(
+    void a_retried_no_op_change_of_the_expiry_gets_the_same_reply(
             String before) {
-        keyIs(before);
+        givenKey(before);
         for (String verb : List.of("EXPIRE --ttl=30s --has=some", "PERSIST")) {
             String request = line(verb + " --request-id=1700000000000-" + verb.charAt(0) + "-1");
             String first = primary.execute(request).toString();
@@ -233,7 +233,7 @@ class ChangeTest {
                 "EXPIRE --ttl=30s",
                 "PERSIST",
             })
-    void a_member_that_does_not_know_the_request_keeps_it_from_being_applied(String request) {
+    void a_request_is_refused_while_a_member_does_not_support_it(String request) {
         ScriptedPrimary older = ScriptedPrimary.ofFormat(1);
         older.execute(line("PUT 5"));
         int sent = older.node.sentTo("n2", Verb.REPLICATE).size();

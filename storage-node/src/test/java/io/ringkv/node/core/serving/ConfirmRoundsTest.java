@@ -19,59 +19,59 @@ class ConfirmRoundsTest {
     private final ScriptedNode node = ScriptedPrimary.create().node;
 
     /** Lets both replicas reply to a heartbeat, the second one later. */
-    private void answerInOrder(String quick, String slow) {
-        int before = questions(slow);
-        while (questions(slow) == before) {
+    private void confirmInOrder(String fast, String slow) {
+        int before = confirmCount(slow);
+        while (confirmCount(slow) == before) {
             node.seconds(0.01);
         }
-        node.confirms(quick);
+        node.confirms(fast);
         node.seconds(0.02);
         node.confirms(slow);
     }
 
-    private int questions(String peer) {
+    private int confirmCount(String peer) {
         return node.sentTo(peer, Verb.CONFIRM).size();
     }
 
-    private List<String> askedBy(Runnable event) {
-        int n2 = questions("n2");
-        int n3 = questions("n3");
+    private List<String> recipientsDuring(Runnable event) {
+        int n2 = confirmCount("n2");
+        int n3 = confirmCount("n3");
         event.run();
         return List.of("n2", "n3").stream()
-                .filter(peer -> questions(peer) > (peer.equals("n2") ? n2 : n3))
+                .filter(peer -> confirmCount(peer) > (peer.equals("n2") ? n2 : n3))
                 .toList();
     }
 
     @ParameterizedTest
     @CsvSource({"n2,n3", "n3,n2"})
-    void a_read_asks_the_quicker_replica_alone(String quick, String slow) {
-        answerInOrder(quick, slow);
+    void a_read_is_confirmed_by_the_faster_replica_alone(String fast, String slow) {
+        confirmInOrder(fast, slow);
 
-        assertThat(askedBy(() -> node.client(get()))).containsExactly(quick);
+        assertThat(recipientsDuring(() -> node.client(get()))).containsExactly(fast);
         node.confirms(slow);
         assertThat(node.clientReplies())
                 .as("after an answer to an earlier round")
                 .isEmpty();
-        node.confirms(quick);
+        node.confirms(fast);
         assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
-    void a_replica_that_stands_still_holds_up_one_read_until_the_next_tick() {
-        answerInOrder("n2", "n3");
+    void a_stalled_replica_delays_one_read_until_the_next_tick() {
+        confirmInOrder("n2", "n3");
         node.client(get());
 
-        assertThat(askedBy(() -> node.seconds(0.01))).contains("n3");
+        assertThat(recipientsDuring(() -> node.seconds(0.01))).contains("n3");
         node.confirms("n3");
 
         assertThat(node.clientReplies()).hasSize(1);
-        assertThat(askedBy(() -> node.client(get()))).containsExactly("n3");
+        assertThat(recipientsDuring(() -> node.client(get()))).containsExactly("n3");
     }
 
     @Test
     void the_slower_replica_gets_its_heartbeats_while_reads_go_on() {
-        answerInOrder("n2", "n3");
-        int before = questions("n3");
+        confirmInOrder("n2", "n3");
+        int before = confirmCount("n3");
 
         for (int i = 0; i < 12; i++) {
             node.seconds(0.1);
@@ -79,6 +79,6 @@ class ConfirmRoundsTest {
             node.confirms("n2");
         }
 
-        assertThat(questions("n3") - before).isBetween(2, 4);
+        assertThat(confirmCount("n3") - before).isBetween(2, 4);
     }
 }

@@ -27,7 +27,7 @@ class ExpiryTest {
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
-    private void expired(String options) {
+    private void putAndLetExpire(String options) {
         primary.execute("PUT --ttl=100ms" + options + KEY + " a");
         primary.node.seconds(0.2);
     }
@@ -47,7 +47,7 @@ class ExpiryTest {
 
     /** Its first heartbeat has no reply yet. */
     @Test
-    void a_node_whose_clock_is_ahead_goes_by_the_coordinators_once_it_has_registered() {
+    void a_node_whose_clock_is_ahead_uses_the_coordinators_clock_once_it_has_registered() {
         long own = 1_700_001_000_000L;
         ScriptedPrimary ahead = ScriptedPrimary.registeredAt(own - 10_000);
         ahead.execute("PUT --until=" + (own - 5_000) + KEY + " a");
@@ -55,8 +55,8 @@ class ExpiryTest {
     }
 
     @Test
-    void nobody_is_told_that_a_value_has_expired_before_its_tombstone_is_committed() {
-        expired("");
+    void an_expiry_is_not_visible_before_its_tombstone_is_committed() {
+        putAndLetExpire("");
         int before = primary.node.clientReplies().size();
         primary.send("GET" + KEY);
         assertThat(tombstones(primary)).isEqualTo(1);
@@ -69,7 +69,7 @@ class ExpiryTest {
 
     @Test
     void the_next_primary_agrees_although_its_clock_is_behind() {
-        expired("");
+        putAndLetExpire("");
         ScriptedPrimary unread = ScriptedPrimary.successorWith(primary.records());
         assertThat(unread.execute("GET" + KEY).status()).isEqualTo(Status.VALUE);
         primary.execute("GET" + KEY);
@@ -79,7 +79,7 @@ class ExpiryTest {
 
     @Test
     void a_refusal_because_of_an_expired_value_waits_for_the_tombstone_too() {
-        expired("");
+        putAndLetExpire("");
         int before = primary.node.clientReplies().size();
         primary.send("PUT --if=5.1" + KEY + " b");
         primary.node.confirms("n2");
@@ -90,7 +90,7 @@ class ExpiryTest {
 
     @Test
     void a_write_that_expects_no_value_replaces_an_expired_one() {
-        expired("");
+        putAndLetExpire("");
         Reply reply = primary.execute("PUT --if=absent" + KEY + " b");
         assertThat(reply.field("v")).as("behind the tombstone").isEqualTo("5.3");
         assertThat(primary.execute("GET" + KEY).field("v")).isEqualTo("5.3");
@@ -98,7 +98,7 @@ class ExpiryTest {
 
     @Test
     void the_request_that_wrote_an_expired_value_is_still_recognised() {
-        expired(ID);
+        putAndLetExpire(ID);
         String again = "PUT --ttl=100ms" + ID + KEY + " a";
         assertThat(primary.execute(again).field("v")).isEqualTo("5.1");
         assertThat(primary.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
@@ -172,7 +172,7 @@ class ExpiryTest {
     }
 
     @Test
-    void the_clocks_of_other_nodes_are_taken_at_the_time_of_their_answers() {
+    void the_clocks_of_other_nodes_are_sampled_when_their_replies_arrive() {
         ScriptedNode node = primary.node;
         node.seconds(2);
         long clock = 1_700_000_000_000L;

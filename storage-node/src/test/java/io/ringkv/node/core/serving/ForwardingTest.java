@@ -44,7 +44,7 @@ class ForwardingTest {
     }
 
     /** Returns the replies that the client has once the connection to the primary has broken. */
-    private static List<Reply> answersTo(Request.Builder request) {
+    private static List<Reply> repliesAfterDisconnect(Request.Builder request) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
         node.client(request);
         assertThat(node.sentTo("n2", FrameSender.fits(request.build()) ? Verb.FORWARD : request.build().verb())).hasSize(1);
@@ -54,24 +54,24 @@ class ForwardingTest {
 
     @Test
     void a_read_waits_for_the_next_primary() {
-        assertThat(answersTo(get())).isEmpty();
-        assertThat(answersTo(call("STRLEN"))).isEmpty();
+        assertThat(repliesAfterDisconnect(get())).isEmpty();
+        assertThat(repliesAfterDisconnect(call("STRLEN"))).isEmpty();
     }
 
     @Test
     void reads_of_several_keys_wait_too() {
-        assertThat(answersTo(batch(get(), get()))).isEmpty();
+        assertThat(repliesAfterDisconnect(batch(get(), get()))).isEmpty();
     }
 
     @Test
     void a_script_that_only_reads_waits_too() {
-        assertThat(answersTo(script().option(Option.READ_ONLY))).isEmpty();
+        assertThat(repliesAfterDisconnect(script().option(Option.READ_ONLY))).isEmpty();
     }
 
     @Test
-    void what_may_have_written_is_unknown() {
+    void a_request_that_may_have_written_has_an_unknown_outcome() {
         for (Request.Builder request : List.of(put("a"), call("INCR"), batch(get(), put("a")), script())) {
-            assertThat(answersTo(request))
+            assertThat(repliesAfterDisconnect(request))
                     .singleElement()
                     .matches(answer -> answer.isError(ErrorCode.TIMEOUT));
         }

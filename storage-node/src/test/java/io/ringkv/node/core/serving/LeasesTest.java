@@ -31,63 +31,63 @@ class LeasesTest {
     private final ScriptedNode primary =
             new ScriptedNode(TestConfigs.readingByLeases()).joined(view(5, 5, "n1", "n1"));
 
-    private void grants(String id) {
-        Request question = primary.newestTo(id, Verb.CONFIRM);
-        assertThat(question.option(Option.MODE)).isEqualTo("lease");
+    private void grantLease(String id) {
+        Request confirm = primary.newestTo(id, Verb.CONFIRM);
+        assertThat(confirm.option(Option.MODE)).isEqualTo("lease");
         primary.replies(
                 id,
-                question,
+                confirm,
                 Reply.ok()
-                        .with("round", question.longOption(Option.ROUND, 0))
-                        .with("lease", question.longOption(Option.EPOCH, 0)));
+                        .with("round", confirm.longOption(Option.ROUND, 0))
+                        .with("lease", confirm.longOption(Option.EPOCH, 0)));
     }
 
-    private int questions() {
+    private int confirmCount() {
         return primary.sentTo("n2", Verb.CONFIRM).size();
     }
 
     /** The first read waits for its confirmation, which grants a lease. */
-    private void readsByALease() {
+    private void acquireLease() {
         primary.becomesPrimary();
         primary.client(get());
         assertThat(primary.clientReplies()).isEmpty();
-        grants("n2");
+        grantLease("n2");
         assertThat(primary.clientReplies()).hasSize(1);
     }
 
     @Test
-    void reads_are_answered_at_once_and_nobody_is_asked() {
-        readsByALease();
-        int asked = questions();
+    void reads_are_served_at_once_without_a_confirm() {
+        acquireLease();
+        int asked = confirmCount();
         primary.client(get());
         primary.client(get());
         assertThat(primary.clientReplies()).hasSize(3);
-        assertThat(questions()).isEqualTo(asked);
+        assertThat(confirmCount()).isEqualTo(asked);
     }
 
     @Test
     void a_lease_that_is_in_use_is_renewed_before_it_ends() {
-        readsByALease();
-        int asked = questions();
+        acquireLease();
+        int asked = confirmCount();
         for (int i = 0; i < 10; i++) {
             primary.seconds(0.15);
             primary.client(get());
             assertThat(primary.clientReplies()).hasSize(i + 2);
-            grants("n2");
+            grantLease("n2");
         }
-        assertThat(questions() - asked).isBetween(4, 7);
+        assertThat(confirmCount() - asked).isBetween(4, 7);
     }
 
     @Test
-    void a_lease_counts_from_when_it_was_asked_for() {
+    void a_lease_counts_from_when_it_was_requested() {
         primary.becomesPrimary();
         primary.client(get());
-        Request question = primary.newestTo("n2", Verb.CONFIRM);
+        Request confirm = primary.newestTo("n2", Verb.CONFIRM);
         primary.seconds(0.25);
         primary.replies(
                 "n2",
-                question,
-                Reply.ok().with("round", question.longOption(Option.ROUND, 0)).with("lease", 5));
+                confirm,
+                Reply.ok().with("round", confirm.longOption(Option.ROUND, 0)).with("lease", 5));
         primary.seconds(0.2);
         primary.client(get());
         assertThat(primary.clientReplies()).hasSize(1);
@@ -95,41 +95,41 @@ class LeasesTest {
 
     @Test
     void a_term_that_began_since_is_not_covered() {
-        readsByALease();
+        acquireLease();
         primary.push(view(6, 6, "n1", "n1"));
         primary.promiseFrom("n2", new SlotReport(SLOT, 5, 0, false, false, 0));
         primary.acknowledges("n2", 2);
         primary.client(get());
         assertThat(primary.clientReplies()).hasSize(1);
-        grants("n2");
+        grantLease("n2");
         assertThat(primary.clientReplies()).hasSize(2);
     }
 
     @Test
-    void leases_are_given_up_before_a_slot_goes_to_another_node() {
-        readsByALease();
+    void leases_are_released_before_a_handoff() {
+        acquireLease();
         primary.turn(() -> primary.core.shutDown(primary.now(), () -> {}));
         primary.seconds(0.02);
         assertThat(primary.newestTo("n2", Verb.CONFIRM).option(Option.MODE)).isNull();
     }
 
     @Test
-    void what_is_given_up_counts_no_more_though_it_is_granted_late() {
-        boolean[] givesAway = {false};
+    void a_released_lease_stays_invalid_if_it_is_granted_late() {
+        boolean[] handingOff = {false};
         Leases leases = new Leases(TestConfigs.readingByLeases());
-        leases.suspendWhile(() -> givesAway[0]);
+        leases.suspendWhile(() -> handingOff[0]);
         Peer peer = new Peer(new ScriptedNetwork(), "n2");
         assertThat(leases.onConfirmSent(100)).isTrue();
         assertThat(leases.onConfirmSent(200)).isTrue();
         peer.acceptLease(new Peer.Lease(100, 5));
         leases.endTurn(300);
         assertThat(leases.useIfValid(peer, 5)).isTrue();
-        givesAway[0] = true;
+        handingOff[0] = true;
         assertThat(leases.isConfirmDue(200)).isTrue();
         assertThat(leases.onConfirmSent(300)).isFalse();
         peer.acceptLease(new Peer.Lease(200, 5));
         assertThat(leases.useIfValid(peer, 5)).isFalse();
-        givesAway[0] = false;
+        handingOff[0] = false;
         assertThat(leases.onConfirmSent(400)).isTrue();
         peer.acceptLease(new Peer.Lease(400, 5));
         assertThat(leases.useIfValid(peer, 5)).isTrue();
@@ -139,13 +139,13 @@ class LeasesTest {
 
     private final ScriptedNode replica = ScriptedNode.in(view(5, 5, "n2", "n2"));
 
-    private Reply confirms(long round, boolean lasting) {
-        Request.Builder question = Request.builder(Verb.CONFIRM)
+    private Reply sendConfirm(long round, boolean requestsLease) {
+        Request.Builder confirm = Request.builder(Verb.CONFIRM)
                 .tag("c")
                 .option(Option.EPOCH, 5)
                 .option(Option.ROUND, round);
         return replica.requestFrom(
-                "n2", (lasting ? question.option(Option.MODE, "lease") : question).build());
+                "n2", (requestsLease ? confirm.option(Option.MODE, "lease") : confirm).build());
     }
 
     private void slotGoesFromN2ToN3(ScriptedNode node) {
@@ -161,7 +161,7 @@ class LeasesTest {
                 next.gaps()));
     }
 
-    private static boolean promises(ScriptedNode node) {
+    private static boolean grantsPromise(ScriptedNode node) {
         SlotTerms asked = new SlotTerms();
         asked.add(SLOT, 6);
         Reply reply = node.requestFrom(
@@ -175,29 +175,29 @@ class LeasesTest {
     }
 
     @Test
-    void nobody_else_is_promised_a_slot_before_its_lease_has_run_out() {
-        assertThat(confirms(1, true).field("lease")).isEqualTo("5");
+    void no_promise_is_given_to_another_node_before_the_lease_expires() {
+        assertThat(sendConfirm(1, true).field("lease")).isEqualTo("5");
         slotGoesFromN2ToN3(replica);
         replica.seconds(0.4);
-        assertThat(promises(replica)).isFalse();
+        assertThat(grantsPromise(replica)).isFalse();
         replica.seconds(0.05);
-        assertThat(promises(replica)).isTrue();
+        assertThat(grantsPromise(replica)).isTrue();
     }
 
     @Test
-    void a_lease_that_was_given_up_is_not_waited_for() {
-        confirms(1, true);
-        assertThat(confirms(2, false).field("lease")).isNull();
+    void a_released_lease_is_not_waited_for() {
+        sendConfirm(1, true);
+        assertThat(sendConfirm(2, false).field("lease")).isNull();
         slotGoesFromN2ToN3(replica);
-        assertThat(promises(replica)).isTrue();
+        assertThat(grantsPromise(replica)).isTrue();
     }
 
     @Test
-    void after_a_restart_nobody_is_promised_anything_for_as_long_as_a_lease() {
+    void after_a_restart_no_promise_is_given_for_one_lease_period() {
         ScriptedNode restarted =
                 new ScriptedNode(TestConfigs.restarted()).joined(view(6, 6, "n3", "n3"));
-        assertThat(promises(restarted)).isFalse();
+        assertThat(grantsPromise(restarted)).isFalse();
         restarted.seconds(0.45);
-        assertThat(promises(restarted)).isTrue();
+        assertThat(grantsPromise(restarted)).isTrue();
     }
 }

@@ -39,7 +39,7 @@ class LongOperationsTest {
         return Request.builder(Verb.EVAL).argument(A).value(call.encode());
     }
 
-    private List<String> answers() {
+    private List<String> replies() {
         return node.clientReplies().stream()
                 .map(reply -> reply.block() == null
                         ? String.valueOf(reply.errorCode())
@@ -54,7 +54,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void others_of_its_slot_wait_in_order_and_see_what_it_wrote() {
+    void other_requests_of_the_slot_wait_in_order_and_see_the_scripts_writes() {
         node.client(eval(ADD));
         primary.send("GET " + A);
         primary.send("INCR " + A);
@@ -65,22 +65,22 @@ class LongOperationsTest {
         node.runScript();
         primary.acknowledgeAndConfirm();
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).containsExactlyInAnyOrder(":1", "1", "null", "2");
+        assertThat(replies()).containsExactlyInAnyOrder(":1", "1", "null", "2");
         assertThat(primary.records()).extracting(ReplicatedRecord::joined).containsOnly(false);
     }
 
     /** The primary is alive, so its clients need not look for another one. */
     @Test
-    void who_has_waited_behind_it_in_vain_may_try_again() {
+    void a_request_that_timed_out_waiting_for_a_script_may_be_retried() {
         node.client(eval(ADD).option(Option.TIMEOUT, "300ms"));
         node.milliseconds(5);
         node.client(Request.builder(Verb.GET).argument(A).option(Option.TIMEOUT, "300ms"));
         node.seconds(0.5);
-        assertThat(answers()).containsExactly("TOO_LARGE", "OVERLOADED");
+        assertThat(replies()).containsExactly("TOO_LARGE", "OVERLOADED");
     }
 
     @Test
-    void its_rows_are_asked_of_the_node_and_belong_together() {
+    void a_script_reads_its_rows_through_the_event_loop_and_writes_atomically() {
         primary.execute("PUT " + A + " 7");
         node.client(
                 eval(
@@ -97,7 +97,7 @@ class LongOperationsTest {
 
     /** Each read that is delegated to the event loop costs two thread switches. */
     @Test
-    void rows_that_it_only_replaces_are_read_many_at_a_time() {
+    void rows_that_a_script_only_replaces_are_read_in_batches() {
         String sets = "for i=1,4000 do redis.call('set','{user:alice}'..i,'x') end return 1";
         for (int round = 1; round <= 2; round++) {
             node.client(eval(sets));
@@ -111,18 +111,18 @@ class LongOperationsTest {
     }
 
     @Test
-    void it_happens_at_the_time_at_which_it_began() {
+    void a_script_sees_the_time_at_which_it_started() {
         String time = "local t=redis.call('time') return t[1]*1000+t[2]/1000";
         node.client(eval(WORK + time));
         long began = ScriptedPrimary.START_MS;
         node.seconds(1);
         node.runScript();
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).containsExactly(":" + began);
+        assertThat(replies()).containsExactly(":" + began);
     }
 
     @Test
-    void what_expires_meanwhile_is_deleted_behind_it() {
+    void no_key_of_the_slot_expires_while_a_script_runs() {
         primary.execute("PUT --ttl=1s " + A + " 1");
         node.client(eval(WORK + "return redis.call('persist',KEYS[1])"));
         node.seconds(1.5);
@@ -133,7 +133,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void a_delete_of_all_keys_lets_it_begin_anew() {
+    void a_delete_of_all_keys_restarts_a_script() {
         primary.execute("PUT " + A + " 7");
         node.client(eval(ADD));
         node.background.runNext();
@@ -150,12 +150,12 @@ class LongOperationsTest {
     }
 
     @Test
-    void it_ends_with_its_deadline_and_those_that_waited_go_on() {
+    void a_script_times_out_and_the_waiting_requests_continue() {
         node.client(eval(ADD).option(Option.TIMEOUT, "1s"));
         primary.send("INCR " + A);
         node.seconds(1.1);
         primary.acknowledgeAndConfirm();
-        assertThat(answers()).containsExactly("TOO_LARGE", "null");
+        assertThat(replies()).containsExactly("TOO_LARGE", "null");
         node.runScript();
         primary.acknowledgeAndConfirm();
         assertThat(node.clientReplies()).hasSize(2);
@@ -172,7 +172,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void script_kill_ends_it_and_asks_the_other_nodes() {
+    void script_kill_stops_a_script_and_is_sent_to_the_other_nodes() {
         node.client(eval("redis.call('set',KEYS[1],'1') while true do end"));
         assertThat(kill().field("ended")).isEqualTo("1");
         assertThat(node.lastClientReply().text()).contains("SCRIPT KILL; nothing was written");
@@ -183,7 +183,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void script_kill_answers_once_every_node_has() {
+    void script_kill_waits_for_the_other_nodes() {
         Request kill = Request.builder(Verb.SCRIPT).argument("KILL").build();
         node.turn(() -> node.core.request(node.now(), 77, 1, kill));
         node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok().with("ended", 0));
@@ -193,7 +193,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void it_begins_anew_in_the_next_term_before_those_that_waited() {
+    void a_script_restarts_in_the_next_term_ahead_of_the_waiting_requests() {
         node.client(eval(ADD));
         primary.send("INCR " + A);
         node.background.runNext();
@@ -210,7 +210,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void it_is_handed_over_when_its_node_stops() {
+    void a_script_is_forwarded_to_the_next_primary_when_its_node_stops() {
         node.client(eval(ADD));
         node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.seconds(0.1);
@@ -221,7 +221,7 @@ class LongOperationsTest {
     }
 
     @Test
-    void a_node_that_nobody_relieves_refuses_it_in_the_end() {
+    void a_stopping_node_without_a_successor_refuses_the_script_eventually() {
         node.client(eval(ADD));
         node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.coordinatorReplies(

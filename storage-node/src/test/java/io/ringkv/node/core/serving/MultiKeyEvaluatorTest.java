@@ -23,14 +23,14 @@ class MultiKeyEvaluatorTest {
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
     private Reply batch(String options, String... requests) {
-        return answerOf(primary, options, requests);
+        return batchOn(primary, options, requests);
     }
 
-    private static Reply answerOf(ScriptedPrimary asked, String options, String... requests) {
+    private static Reply batchOn(ScriptedPrimary target, String options, String... requests) {
         String lines = String.join("\n", requests)
                 .replace(" a", " {user:alice}a")
                 .replace(" b", " {user:alice}b");
-        return asked.execute("BATCH " + options + " --count=" + requests.length + "\n" + lines);
+        return target.execute("BATCH " + options + " --count=" + requests.length + "\n" + lines);
     }
 
     private String value(String key) {
@@ -43,7 +43,7 @@ class MultiKeyEvaluatorTest {
     }
 
     @Test
-    void its_rows_are_one_for_each_key_at_the_next_places_and_belong_together() {
+    void a_batch_writes_one_joined_record_per_key_at_consecutive_log_positions() {
         batch("", "PUT a 1", "INCR a", "PUT b 2", "DELETE b", "GET a");
         List<ReplicatedRecord> records = primary.records();
         assertThat(records).extracting(record -> record.row().sequence()).containsExactly(1L, 2L);
@@ -105,7 +105,7 @@ class MultiKeyEvaluatorTest {
      * absent.
      */
     @Test
-    void a_value_that_has_expired_is_deleted_with_what_was_decided_on_its_absence() {
+    void an_expired_value_is_deleted_together_with_the_writes_that_saw_it_as_absent() {
         primary.execute("PUT --ttl=1s {user:alice}a lock");
         primary.node.seconds(1.1);
         int before = primary.records().size();
@@ -116,14 +116,14 @@ class MultiKeyEvaluatorTest {
     }
 
     @Test
-    void a_value_whose_time_was_over_before_it_was_written_is_absent_for_the_rest() {
+    void a_value_written_with_a_past_expiry_is_absent_for_the_rest_of_the_batch() {
         Reply reply = batch("", "PUT --until=1 a old", "GET a", "PUT --if=absent a new");
         assertThat(statuses(reply)).containsExactly("OK", "NOT_FOUND", "OK");
         assertThat(value("a")).isEqualTo("new");
     }
 
     @Test
-    void a_refusal_that_rests_on_an_expired_value_deletes_it_too() {
+    void a_conflict_caused_by_an_expired_value_deletes_it_too() {
         primary.execute("PUT --ttl=1s {user:alice}b lock");
         primary.node.seconds(1.1);
         int before = primary.records().size();
@@ -140,7 +140,7 @@ class MultiKeyEvaluatorTest {
         assertThat(batch(ID + "1", "INCR a", "GET a").items()).hasToString(first);
         assertThat(value("a")).isEqualTo("70");
         ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
-        assertThat(answerOf(next, ID + "1", "INCR a", "GET a").items()).hasToString(first);
+        assertThat(batchOn(next, ID + "1", "INCR a", "GET a").items()).hasToString(first);
     }
 
     @Test
@@ -154,8 +154,8 @@ class MultiKeyEvaluatorTest {
 
     @Test
     void a_watched_key_stops_a_batch_once_it_has_changed() {
-        String place = primary.execute("WATCH {user:alice}a").field("place");
-        String watch = "WATCH --since=" + place + " a";
+        String position = primary.execute("WATCH {user:alice}a").field("place");
+        String watch = "WATCH --since=" + position + " a";
         assertThat(batch("--each", watch, "PUT b 1").isOk()).isTrue();
         primary.execute("PUT {user:alice}a 1");
         primary.execute("DELETE {user:alice}a");
@@ -166,14 +166,14 @@ class MultiKeyEvaluatorTest {
     @Test
     void a_watched_value_that_expires_has_changed() {
         primary.execute("PUT --ttl=1s {user:alice}a 1");
-        String place = primary.execute("WATCH {user:alice}a").field("place");
+        String position = primary.execute("WATCH {user:alice}a").field("place");
         primary.node.seconds(1.1);
-        assertThat(batch("", "WATCH --since=" + place + " a", "PUT b 2").status())
+        assertThat(batch("", "WATCH --since=" + position + " a", "PUT b 2").status())
                 .isEqualTo(Status.CONFLICT);
     }
 
     @Test
-    void a_key_gets_another_name_with_its_expiry() {
+    void a_renamed_key_keeps_its_expiry() {
         primary.execute("PUT --until=1800000000000 {user:alice}a 1");
         primary.execute("RENAME {user:alice}a {user:alice}b");
         assertThat(value("a")).isEqualTo("none");
@@ -189,16 +189,16 @@ class MultiKeyEvaluatorTest {
     }
 
     @Test
-    void a_value_that_is_written_anew_too_often_is_refused() {
-        String long1 = "APPEND a " + "x".repeat(7_000);
+    void a_batch_that_rewrites_a_value_too_often_is_refused() {
+        String largeAppend = "APPEND a " + "x".repeat(7_000);
         String[] many = new String[149];
-        Arrays.fill(many, long1);
+        Arrays.fill(many, largeAppend);
         assertThat(batch("", many).isError(ErrorCode.TOO_LARGE)).isTrue();
         assertThat(primary.records()).isEmpty();
     }
 
     @Test
-    void items_show_what_single_requests_answer() {
+    void items_match_the_replies_to_single_requests() {
         List<Item> items = batch("", "PUT a 1", "EXISTS a", "PERSIST a").items();
         assertThat(items.get(1).field("bytes")).isEqualTo("1");
         assertThat(items.get(2).field("changed")).isEqualTo("0");
