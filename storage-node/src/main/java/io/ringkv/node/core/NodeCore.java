@@ -189,7 +189,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** The last term of the slot that this node was in sync with; 0 while a slot transfer is partly applied. */
     public long syncedTerm(int slot) {
-        return parts.slots.get(slot).copying() ? 0 : parts.slots.get(slot).syncedTerm();
+        return parts.slots.get(slot).transferring() ? 0 : parts.slots.get(slot).syncedTerm();
     }
 
     /** The log position that this node reached in the last term that it was in sync with. */

@@ -16,7 +16,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.SlotsBehind;
+import io.ringkv.node.core.slot.LaggingSlots;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.Percentiles;
 import io.ringkv.protocol.Item;
@@ -41,7 +41,7 @@ final class NodeInfo {
     private final ViewKeeper views;
     private final DataRequests data;
     private final SuspectSlots suspectSlots;
-    private final SlotsBehind laggingSlots;
+    private final LaggingSlots laggingSlots;
     private final NodeDisk disk;
     private final List<StatsSource> statsSources;
 
@@ -63,7 +63,7 @@ final class NodeInfo {
         this.views = views;
         this.data = data;
         this.suspectSlots = suspectSlots;
-        this.laggingSlots = new SlotsBehind(config.disk(), slots);
+        this.laggingSlots = new LaggingSlots(config.disk(), slots);
         this.disk = disk;
         this.statsSources = statsSources;
     }

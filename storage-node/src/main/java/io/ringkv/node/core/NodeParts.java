@@ -49,7 +49,7 @@ import io.ringkv.node.core.serving.Purges;
 import io.ringkv.node.core.serving.ScriptKill;
 import io.ringkv.node.core.serving.SessionFloors;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.AskedSlots;
 import io.ringkv.node.core.sweep.Repair;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -128,7 +128,7 @@ final class NodeParts {
         AgreedClock clock = new AgreedClock(ports.clock());
         AskedSlots readRepairQueue = new AskedSlots();
         RoleTable roleTable = new RoleTable();
-        StoreRoom capacity = new StoreRoom(config, rows, slots.bytes());
+        StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
         AccessTimes accessTimes = new AccessTimes(config);
         data = new DataRequests(
                 config,

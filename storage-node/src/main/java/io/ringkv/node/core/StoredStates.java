@@ -23,7 +23,7 @@ public final class StoredStates {
             SlotScan scan = slot.isEmpty() ? null : new SlotScan(rows, slot).readAll();
             InvariantViolation.require(
                     scan == null
-                            || scan.isAsKept()
+                            || scan.matchesExpected()
                                     && scan.counts().keys() == slot.counts().keys(),
                     "the stored state of slot " + slot.number() + " is not that of its rows");
         }

@@ -17,10 +17,10 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.MarkCleanup;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotChanges;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.DirtySlots;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoredBytes;
@@ -62,7 +62,7 @@ class CopyTest {
     private static final class Replica {
         final MemoryStore store = new MemoryStore();
         final Rows rows = new Rows(store, 1 << 20);
-        final Slot slot = new Slot(SLOT, new SlotChanges(), new StoredBytes());
+        final Slot slot = new Slot(SLOT, new DirtySlots(), new StoredBytes());
 
         void apply(Key key, Row row, Version previous, @Nullable RememberedId id) {
             boolean replaces = !previous.equals(Version.NONE);
@@ -141,7 +141,7 @@ class CopyTest {
     private void assertSameContent() {
         target.rows.flush();
         assertThat(target.slot.digest()).isEqualTo(source.slot.digest());
-        assertThat(new SlotScan(target.rows, target.slot).readAll().isAsKept()).isTrue();
+        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected()).isTrue();
     }
 
     @Test
@@ -225,10 +225,10 @@ class CopyTest {
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.put(2, FIRST);
         applyChunk(TestChunks.read(new TransferReader(source.rows, 1, 1), source.slot, null, null));
-        assertThat(target.slot.isToBeCopied(OTHER_KEY.bytes())).isFalse();
-        assertThat(target.slot.isToBeCopied(KEY.bytes())).isTrue();
+        assertThat(target.slot.awaitsTransfer(OTHER_KEY.bytes())).isFalse();
+        assertThat(target.slot.awaitsTransfer(KEY.bytes())).isTrue();
         applyChunk(TestChunks.read(reader, source.slot, OTHER_KEY.bytes(), null));
-        assertThat(target.slot.isToBeCopied(KEY.bytes())).isFalse();
+        assertThat(target.slot.awaitsTransfer(KEY.bytes())).isFalse();
     }
 
     @Test
@@ -269,9 +269,9 @@ class CopyTest {
         StoredKey good = new StoredKey(KEY.bytes(), Replica.row(2, null).bytes(), List.of());
         StoredKey bad = new StoredKey(OTHER_KEY.bytes(), broken, List.of());
         TransferChunk chunk =
-                new TransferChunk(false, 2, 0, SlotMarks.NONE, null, null, List.of(bad, good));
+                new TransferChunk(false, 2, 0, SlotWatermarks.NONE, null, null, List.of(bad, good));
         assertThat(applyChunk(chunk)).isFalse();
-        assertThat(target.slot.copying()).isFalse();
+        assertThat(target.slot.transferring()).isFalse();
         assertThat(target.slot.digest()).isEqualTo(before);
         assertThat(target.rows.find(SLOT, KEY).sequence()).isEqualTo(9);
     }
@@ -304,7 +304,7 @@ class CopyTest {
                 false,
                 1,
                 0,
-                SlotMarks.NONE,
+                SlotWatermarks.NONE,
                 null,
                 null,
                 List.of(new StoredKey(KEY.bytes(), conflicting.bytes(), List.of())));
@@ -325,7 +325,7 @@ class CopyTest {
             batch.put(RowSpace.DATA, SLOT, KEY.bytes(), row);
             target.store.write(batch);
         }
-        assertThat(new SlotScan(target.rows, target.slot).readAll().isAsKept()).isFalse();
+        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected()).isFalse();
         assertThat(applyChunk(whole)).isTrue();
         assertSameContent();
     }
@@ -338,7 +338,7 @@ class CopyTest {
         source.apply(OTHER_KEY, tombstone, Version.NONE, null);
         source.note(3, 400);
         source.rows.flush();
-        MarkCleanup.raise(new Rows(recordingScans, 1 << 20), source.slot, SlotMarks.NONE.withFloor(500));
+        WatermarkCleanup.raise(new Rows(recordingScans, 1 << 20), source.slot, SlotWatermarks.NONE.withFloor(500));
         assertThat(scanned).containsExactly(RowSpace.REQUEST);
         assertThat(source.slot.sessions().mayHave(SECOND)).isTrue();
     }

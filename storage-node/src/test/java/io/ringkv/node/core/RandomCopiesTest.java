@@ -17,7 +17,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotChanges;
+import io.ringkv.node.core.slot.DirtySlots;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.StoredBytes;
 import io.ringkv.node.port.RowCursor;
@@ -52,7 +52,7 @@ class RandomCopiesTest {
     /** One of the replicas. */
     private static final class Replica {
         final Rows rows = new Rows(new MemoryStore(), 1 << 20);
-        final Slot slot = new Slot(SLOT, new SlotChanges(), new StoredBytes());
+        final Slot slot = new Slot(SLOT, new DirtySlots(), new StoredBytes());
 
         void apply(ReplicatedRecord record) {
             AppliedRecord.apply(rows, slot, new Key(SLOT, record.key()), record, false);
@@ -73,7 +73,7 @@ class RandomCopiesTest {
         }
 
         void assertConsistent(String which) {
-            assertThat(new SlotScan(rows, slot).readAll().isAsKept()).as(which).isTrue();
+            assertThat(new SlotScan(rows, slot).readAll().matchesExpected()).as(which).isTrue();
             assertThat(indexedTombstones()).as(which).isEqualTo(tombstones());
         }
 
@@ -137,7 +137,7 @@ class RandomCopiesTest {
                 target.apply(record);
                 other.apply(record);
             }
-            target.slot.label(term, sequence);
+            target.slot.markSynced(term, sequence);
             syncedRange =
                     random.nextBoolean() ? new SyncedRange(null, new Version(term, sequence)) : null;
             if (syncedRange == null) {
@@ -254,7 +254,7 @@ class RandomCopiesTest {
                 }
                 for (int i = random.nextInt(3); i > 0; i--) {
                     ReplicatedRecord between = writeAtSource();
-                    if (!target.slot.isToBeCopied(between.key())) {
+                    if (!target.slot.awaitsTransfer(between.key())) {
                         target.apply(between);
                     }
                     assertThatEachKeyIsOldOrNew();
@@ -271,7 +271,7 @@ class RandomCopiesTest {
                     reading.read(random.nextInt(1, 4));
                     if (random.nextInt(4) == 0) {
                         ReplicatedRecord between = writeAtSource();
-                        if (after != null && !target.slot.isToBeCopied(between.key())) {
+                        if (after != null && !target.slot.awaitsTransfer(between.key())) {
                             target.apply(between);
                         }
                     }

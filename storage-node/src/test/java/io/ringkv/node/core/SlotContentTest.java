@@ -11,11 +11,11 @@ import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.MarkCleanup;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotChanges;
+import io.ringkv.node.core.slot.DirtySlots;
 import io.ringkv.node.core.slot.SlotDigest;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoredBytes;
@@ -46,7 +46,7 @@ class SlotContentTest {
 
     private final MemoryStore store = new MemoryStore();
     private final Rows rows = new Rows(store, 1 << 20);
-    private final Slot slot = new Slot(SLOT, new SlotChanges(), new StoredBytes());
+    private final Slot slot = new Slot(SLOT, new DirtySlots(), new StoredBytes());
 
     private void apply(ReplicatedRecord record) {
         AppliedRecord.apply(rows, slot, KEY, record, true);
@@ -64,11 +64,11 @@ class SlotContentTest {
         assertThat(loaded.syncedTerm()).isEqualTo(slot.syncedTerm());
         assertThat(loaded.marks()).isEqualTo(slot.marks());
         assertThat(loaded.counts()).usingRecursiveComparison().isEqualTo(slot.counts());
-        assertThat(loaded.copying()).isEqualTo(slot.copying());
+        assertThat(loaded.transferring()).isEqualTo(slot.transferring());
     }
 
     private void inSyncInTerm5() {
-        slot.label(5, 0);
+        slot.markSynced(5, 0);
         rows.putLabel(slot.number(), slot.encodeLabel());
     }
 
@@ -114,7 +114,7 @@ class SlotContentTest {
     @Test
     void two_slots_that_differ_in_their_floor_alone_have_different_digests() {
         long before = slot.digest();
-        MarkCleanup.raise(rows, slot, slot.marks().withFloor(2000));
+        WatermarkCleanup.raise(rows, slot, slot.marks().withFloor(2000));
         assertThat(slot.digest()).isNotEqualTo(before);
     }
 
@@ -160,7 +160,7 @@ class SlotContentTest {
         assertThat(rows.find(SLOT, OTHER_KEY)).isNull();
         assertThat(slot.counts().tombstones()).isEqualTo(1);
         assertThat(slot.counts().unpurged()).isEqualTo(1);
-        assertThat(new SlotScan(rows, slot).readAll().isAsKept()).isTrue();
+        assertThat(new SlotScan(rows, slot).readAll().matchesExpected()).isTrue();
         assertSameAfterRestart();
     }
 
@@ -195,9 +195,9 @@ class SlotContentTest {
         inSyncInTerm5();
         apply(floor(1, 2000));
         byte[] label = slot.encodeLabel();
-        Slot read = new Slot(SLOT, new SlotChanges(), new StoredBytes());
+        Slot read = new Slot(SLOT, new DirtySlots(), new StoredBytes());
         read.restoreLabel(Arrays.copyOf(label, 25));
-        assertThat(read.marks()).isEqualTo(new SlotMarks(2000, Version.NONE));
+        assertThat(read.marks()).isEqualTo(new SlotWatermarks(2000, Version.NONE));
         assertThat(read.position()).isEqualTo(1);
     }
 
@@ -205,12 +205,12 @@ class SlotContentTest {
     void the_position_does_not_change_during_a_partial_transfer() {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
-        slot.startCopy(7);
+        slot.startTransfer(7);
         rows.putLabel(slot.number(), slot.encodeLabel());
         apply(record(7, 1, "b"));
         assertThat(slot.position()).isEqualTo(1);
         assertThat(slot.syncedTerm()).isEqualTo(5);
-        assertThat(slot.report().copying()).isTrue();
+        assertThat(slot.report().transferring()).isTrue();
     }
 
     @Test
@@ -229,7 +229,7 @@ class SlotContentTest {
         assertThat(scan.read(10)).isZero();
         assertThat(scan.rows()).isEqualTo(2);
         assertThat(scan.counts().keys()).isEqualTo(1);
-        assertThat(scan.isAsKept()).isTrue();
+        assertThat(scan.matchesExpected()).isTrue();
         assertThat(scan.report().digest()).isEqualTo(before).isNotEqualTo(slot.digest());
         assertThat(scan.report().position()).isEqualTo(2);
     }
@@ -258,8 +258,8 @@ class SlotContentTest {
             store.write(batch);
         }
         SlotScan scan = new SlotScan(rows, slot).readAll();
-        assertThat(scan.isAsKept()).isFalse();
-        assertThat(scan.report().digest()).isEqualTo(SlotDigest.of(SlotMarks.NONE));
+        assertThat(scan.matchesExpected()).isFalse();
+        assertThat(scan.report().digest()).isEqualTo(SlotDigest.of(SlotWatermarks.NONE));
     }
 
     @Test
@@ -277,7 +277,7 @@ class SlotContentTest {
 
     @Test
     void every_slot_of_a_suspect_store_is_suspect() {
-        assertThat(SlotTable.load(store, StoreHealth.DOUBTFUL).get(7).doubtful())
+        assertThat(SlotTable.load(store, StoreHealth.DOUBTFUL).get(7).suspect())
                 .isTrue();
     }
 }

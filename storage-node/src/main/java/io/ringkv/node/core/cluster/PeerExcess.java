@@ -1,6 +1,6 @@
 package io.ringkv.node.core.cluster;
 
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.Reply;
 
 /** How far a peer's store is over its size limit, in millionths of the limit, as reported in the peer's replies. */
@@ -9,7 +9,7 @@ public final class PeerExcess {
     private boolean isNew;
 
     public void update(Reply reply) {
-        reported = reply.longField(StoreRoom.EXCESS, 0);
+        reported = reply.longField(StoreCapacity.EXCESS, 0);
         isNew = true;
     }
 

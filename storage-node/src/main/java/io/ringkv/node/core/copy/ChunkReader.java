@@ -5,7 +5,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -31,7 +31,7 @@ public final class ChunkReader implements AutoCloseable {
     private final @Nullable Version newerThan;
     private final byte @Nullable [] last;
     private final int bytesMax;
-    private final SlotMarks marks;
+    private final SlotWatermarks marks;
     private final StoredKeys keys;
     private final Set<Key> changed;
     private final List<StoredKey> read = new ArrayList<>();

@@ -42,7 +42,7 @@ public final class StagedTransfers {
         this.rows = rows;
         try (RowCursor staged = rows.scanAll(RowSpace.COPY)) {
             while (staged.next()) {
-                if (!slots.get(staged.slot()).isReplaced()) {
+                if (!slots.get(staged.slot()).isInstalling()) {
                     rows.batch().delete(RowSpace.COPY, staged.slot(), staged.key());
                 }
             }
@@ -58,7 +58,7 @@ public final class StagedTransfers {
         if (chunk.first()) {
             drop(slot.number(), transfers.remove(slot.number()));
             transfers.put(slot.number(), new StagedTransfer(term));
-            slot.awaitCopy(term);
+            slot.awaitStagedTransfer(term);
         }
         StagedTransfer transfer = transferOf(slot);
         if (transfer == null
@@ -91,7 +91,7 @@ public final class StagedTransfers {
 
     private @Nullable StagedTransfer transferOf(Slot slot) {
         StagedTransfer transfer = transfers.get(slot.number());
-        return transfer == null || transfer.term != slot.copyTerm() ? null : transfer;
+        return transfer == null || transfer.term != slot.transferTerm() ? null : transfer;
     }
 
     private void put(Slot slot, StagedTransfer transfer, byte[] row) {

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.copy;
 
 import io.ringkv.node.core.rows.StoredKey;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.RememberedId;
 
@@ -23,14 +23,14 @@ public record TransferChunk(
         boolean incremental,
         long position,
         long digest,
-        SlotMarks marks,
+        SlotWatermarks marks,
         byte @Nullable [] after,
         byte @Nullable [] through,
         List<StoredKey> keys) {
 
     private static final int NONE = 0xffff;
     private static final int MARKS_AT = 17;
-    private static final int BOUNDS_AT = MARKS_AT + SlotMarks.BYTES;
+    private static final int BOUNDS_AT = MARKS_AT + SlotWatermarks.BYTES;
     private static final int LENGTHS_BYTES = 10;
 
     TransferChunk with(List<StoredKey> newKeys) {
@@ -111,7 +111,7 @@ public record TransferChunk(
         boolean incremental = reader.number(1) != 0;
         long position = Bytes.getLong(reader.take(8), 0);
         long digest = Bytes.getLong(reader.take(8), 0);
-        SlotMarks marks = SlotMarks.decode(reader.take(SlotMarks.BYTES), 0);
+        SlotWatermarks marks = SlotWatermarks.decode(reader.take(SlotWatermarks.BYTES), 0);
         byte[] after = reader.lengthPrefixed();
         byte[] through = reader.lengthPrefixed();
         List<StoredKey> keys = new ArrayList<>();

@@ -51,10 +51,10 @@ public final class TransferInstaller {
         this.writer = writer;
         this.bytesPerTurn = bytesPerTurn;
         for (Slot slot : slots.all()) {
-            if (slot.isReplaced() && slot.doubtful()) {
-                slot.endReplacing();
+            if (slot.isInstalling() && slot.suspect()) {
+                slot.abortInstalling();
                 rows.putLabel(slot.number(), slot.encodeLabel());
-            } else if (slot.isReplaced()) {
+            } else if (slot.isInstalling()) {
                 waiting.add(new Installation(slot, digestMatches -> {}));
             }
         }
@@ -67,7 +67,7 @@ public final class TransferInstaller {
 
     /** @param done receives whether the slot has reached the digest of the transfer */
     public void begin(Slot slot, Consumer<Boolean> done) {
-        slot.startReplacing();
+        slot.startInstalling();
         rows.putLabel(slot.number(), slot.encodeLabel());
         waiting.add(new Installation(slot, done));
     }
@@ -80,7 +80,7 @@ public final class TransferInstaller {
     public void endTurn() {
         if (!waiting.isEmpty()) {
             Installation next = waiting.element();
-            if (!next.slot.isReplaced() || apply(next)) {
+            if (!next.slot.isInstalling() || apply(next)) {
                 waiting.remove();
             }
         }
@@ -100,10 +100,10 @@ public final class TransferInstaller {
             installation.applied = entry.key;
         }
         if (!digestMatches) {
-            slot.endReplacing();
+            slot.abortInstalling();
             dropRest(slot.number());
         }
-        if (slot.isReplaced()) {
+        if (slot.isInstalling()) {
             return false;
         }
         rows.putLabel(slot.number(), slot.encodeLabel());
@@ -135,7 +135,7 @@ public final class TransferInstaller {
             return false;
         }
         if (chunk != null && chunk.last()) {
-            slot.label(entry.term(), chunk.position());
+            slot.markSynced(entry.term(), chunk.position());
         }
         return true;
     }

@@ -7,10 +7,10 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
-import io.ringkv.node.core.slot.CopiedRows;
-import io.ringkv.node.core.slot.MarkCleanup;
+import io.ringkv.node.core.slot.TransferAccounting;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.RememberedId;
@@ -58,7 +58,7 @@ public final class TransferWriter {
             return false;
         }
         if (chunk.first()) {
-            slot.startCopy(term);
+            slot.startTransfer(term);
             rows.putLabel(slot.number(), slot.encodeLabel());
         }
         raiseFloor(slot, chunk.marks().floorMs());
@@ -66,7 +66,7 @@ public final class TransferWriter {
             dropOldContent(slot, chunk);
         }
         chunk.keys().forEach(incomingKey -> put(slot, incomingKey));
-        slot.copiedThrough(chunk.through());
+        slot.transferredThrough(chunk.through());
         if (!chunk.last()) {
             return true;
         }
@@ -111,7 +111,7 @@ public final class TransferWriter {
      */
     private void raiseFloor(Slot slot, long floorMs) {
         if (floorMs > slot.marks().floorMs()) {
-            MarkCleanup.raise(rows, slot, slot.marks().withFloor(floorMs));
+            WatermarkCleanup.raise(rows, slot, slot.marks().withFloor(floorMs));
         }
     }
 
@@ -119,13 +119,13 @@ public final class TransferWriter {
      * Sets the slot's watermarks to the sender's. This replica may have applied a higher watermark that no recovery
      * found.
      */
-    private void raiseMarks(Slot slot, SlotMarks marks) {
+    private void raiseMarks(Slot slot, SlotWatermarks marks) {
         if (marks.equals(slot.marks())) {
             return;
         }
         if (marks.floorMs() >= slot.marks().floorMs()
                 && marks.purged().compareTo(slot.marks().purged()) >= 0) {
-            MarkCleanup.raise(rows, slot, marks);
+            WatermarkCleanup.raise(rows, slot, marks);
         } else {
             slot.marks(marks);
             recount(slot);
@@ -173,7 +173,7 @@ public final class TransferWriter {
     private void drop(Slot slot, StoredKey local, @Nullable StoredKey copy) {
         byte[] copiedRow = copy == null ? null : copy.row();
         Key key = new Key(slot.number(), local.key());
-        CopiedRows.removed(slot, key, local);
+        TransferAccounting.removed(slot, key, local);
         if (local.row() != null && Row.of(local.row()).isTombstone()) {
             rows.indexTombstone(slot.number(), key, Row.of(local.row()).version(), false);
         }
@@ -217,12 +217,12 @@ public final class TransferWriter {
         for (byte[] row : incomingKey.ids()) {
             rows.putRemembered(slot.number(), key, RememberedId.decode(row));
         }
-        CopiedRows.added(slot, key, incomingKey);
+        TransferAccounting.added(slot, key, incomingKey);
     }
 
     /** Drops everything below the watermarks, and then recomputes digest and counts from the rows. */
     public void recount(Slot slot) {
-        MarkCleanup.dropBelow(rows, slot, Version.NONE);
+        WatermarkCleanup.dropBelow(rows, slot, Version.NONE);
         SlotScan scan = new SlotScan(rows, slot).readAll();
         slot.digest(scan.report().digest());
         slot.counts(scan.counts());

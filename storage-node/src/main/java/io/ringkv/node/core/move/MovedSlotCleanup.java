@@ -95,7 +95,7 @@ public final class MovedSlotCleanup {
                     Slot slot = slots.get(number);
                     // A suspect slot may be empty because it lost its rows. That matters as long as
                     // the earlier replica set still counts for recovery.
-                    boolean isSuspect = slot.doubtful() && assignment.counts(self);
+                    boolean isSuspect = slot.suspect() && assignment.counts(self);
                     if (!slot.isEmpty() || isSuspect) {
                         remaining.add(number, assignment.term());
                     }
@@ -141,16 +141,16 @@ public final class MovedSlotCleanup {
      * is excluded from quorums.
      */
     private int drop(Slot slot, int rowsMax) {
-        if (slot.copyTerm() != 0 || !slot.copying() || slot.syncedTerm() > 0) {
+        if (slot.transferTerm() != 0 || !slot.transferring() || slot.syncedTerm() > 0) {
             InvariantViolation.require(
                     roles.of(slot.number()) == null, "a slot that is served here is not dropped");
-            slot.empty();
-            slot.startCopy(0);
+            slot.reset();
+            slot.startTransfer(0);
             rows.putLabel(slot.number(), slot.encodeLabel());
         }
         int deleted = rows.drop(slot.number(), rowsMax);
         if (deleted < rowsMax) {
-            slot.empty();
+            slot.reset();
             rows.dropLabel(slot.number());
         }
         return deleted + 1;

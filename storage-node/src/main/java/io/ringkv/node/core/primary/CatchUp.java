@@ -70,13 +70,13 @@ public final class CatchUp implements StatsSource {
             follower.outOfSync(0);
             return;
         }
-        boolean hasPrefix = report.syncedTerm() == role.term() && !report.copying();
+        boolean hasPrefix = report.syncedTerm() == role.term() && !report.transferring();
         if (follower.diverged()) {
             startTransfer(follower, report, null);
-        } else if (hasPrefix && !report.doubtful() && matchesPrimary(report, role)) {
+        } else if (hasPrefix && !report.suspect() && matchesPrimary(report, role)) {
             follower.inSyncFrom(follower.peer().nextPosition());
             follower.recordMatch(report.position());
-        } else if (!report.copying() && report.digest() == slot.digest()) {
+        } else if (!report.transferring() && report.digest() == slot.digest()) {
             termBumps.computeIfAbsent(follower.peer(), p -> new ArrayList<>()).add(follower);
             follower.markQueried();
         } else {
@@ -95,7 +95,7 @@ public final class CatchUp implements StatsSource {
         if (shared != null) {
             return new SyncedRange(null, shared);
         }
-        return report.copying() && !report.doubtful() ? follower.syncedRange() : null;
+        return report.transferring() && !report.suspect() ? follower.syncedRange() : null;
     }
 
     /**
@@ -121,7 +121,7 @@ public final class CatchUp implements StatsSource {
                 && report.position() <= recovered.position();
         Version reached = new Version(report.syncedTerm(), report.position());
         boolean hasTombstones = reached.compareTo(role.slot().marks().purged()) >= 0;
-        return !report.copying() && hasTombstones && (inThisTerm || inRecoveredTerm)
+        return !report.transferring() && hasTombstones && (inThisTerm || inRecoveredTerm)
                 ? reached
                 : null;
     }

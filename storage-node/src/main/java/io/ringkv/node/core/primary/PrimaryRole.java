@@ -470,7 +470,7 @@ public final class PrimaryRole {
 
     /** Prefetches the other objects that a write needs. */
     public long prefetchForWrite() {
-        long read = slot.touch() + prefetchForReply();
+        long read = slot.prefetch() + prefetchForReply();
         for (int i = 0; i < followers.size(); i++) {
             read += followers.get(i).matchSequence() + followers.get(i).state().ordinal();
         }

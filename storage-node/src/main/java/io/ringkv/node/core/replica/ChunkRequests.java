@@ -68,7 +68,7 @@ public final class ChunkRequests {
     }
 
     private boolean isValid(InboundPeer from, Slot slot, long term) {
-        return fence.isCurrent(from, slot.number(), term) && !slot.doubtful() && !slot.isReplaced();
+        return fence.isCurrent(from, slot.number(), term) && !slot.suspect() && !slot.isInstalling();
     }
 
     /**

@@ -6,7 +6,7 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -29,7 +29,7 @@ public final class ReplicaReports {
     private final ViewKeeper views;
     private final RowDigests rowDigests;
     private final DurableEffects durableEffects;
-    private final StoreRoom capacity;
+    private final StoreCapacity capacity;
     private final Network network;
     private final EarlyRequests early = new EarlyRequests();
 
@@ -40,7 +40,7 @@ public final class ReplicaReports {
             ViewKeeper views,
             RowDigests rowDigests,
             DurableEffects durableEffects,
-            StoreRoom capacity,
+            StoreCapacity capacity,
             Network network) {
         this.slots = slots;
         this.fence = fence;
@@ -82,7 +82,7 @@ public final class ReplicaReports {
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
                 if (fence.isCurrent(from, slot, entry.term())
-                        && !slots.get(slot).isReplaced()) {
+                        && !slots.get(slot).isInstalling()) {
                     reports.add(slots.get(slot).report());
                 }
             });
@@ -152,7 +152,7 @@ public final class ReplicaReports {
         if (fence.confirms(from, epoch)) {
             boolean wantsLease = GrantedLeases.MODE.equals(pending.request().option(Option.MODE));
             leases.confirmed(pending.at(), from, wantsLease, views.epoch());
-            reply = capacity.tell(wantsLease ? Reply.ok().with("lease", epoch) : Reply.ok());
+            reply = capacity.withExcess(wantsLease ? Reply.ok().with("lease", epoch) : Reply.ok());
         } else {
             reply = Reply.error(ErrorCode.STALE_EPOCH, "this replica cannot confirm that epoch")
                     .with("epoch", views.epoch());

@@ -15,7 +15,7 @@ import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -45,7 +45,7 @@ public final class ReplicaStream implements StatsSource {
     private final TransferInstaller installer;
     private final Fence fence;
     private final DurableEffects durableEffects;
-    private final StoreRoom capacity;
+    private final StoreCapacity capacity;
     private final Network network;
     private final Rules rules;
     private long applied;
@@ -64,7 +64,7 @@ public final class ReplicaStream implements StatsSource {
             TransferInstaller installer,
             Fence fence,
             DurableEffects durableEffects,
-            StoreRoom capacity,
+            StoreCapacity capacity,
             Network network,
             Rules rules) {
         this.slots = slots;
@@ -132,7 +132,7 @@ public final class ReplicaStream implements StatsSource {
     /** In this short loop the cache misses of many slots overlap. */
     private void prefetch(List<ReplicatedRecord> records) {
         for (int i = 0; i < records.size(); i++) {
-            prefetchSink += slots.get(records.get(i).slot()).touch();
+            prefetchSink += slots.get(records.get(i).slot()).prefetch();
         }
     }
 
@@ -174,8 +174,8 @@ public final class ReplicaStream implements StatsSource {
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {
-        boolean isStaged = slot.copyTerm() != 0 && staged.add(slot, record);
-        if (!isStaged && !slot.isToBeCopied(record.key())) {
+        boolean isStaged = slot.transferTerm() != 0 && staged.add(slot, record);
+        if (!isStaged && !slot.awaitsTransfer(record.key())) {
             AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
         }
     }
@@ -199,17 +199,17 @@ public final class ReplicaStream implements StatsSource {
             return false;
         }
         Slot slot = slots.get(record.slot());
-        if (slot.isReplaced()) {
+        if (slot.isInstalling()) {
             return false;
         }
         if (!rules.isEnabled(Rule.W0) || !rules.isEnabled(Rule.E4) && record.term() < slot.syncedTerm()) {
             return true;
         }
-        if (slot.copyTerm() == record.term()) {
+        if (slot.transferTerm() == record.term()) {
             return true;
         }
         return slot.syncedTerm() == record.term()
-                && !slot.copying()
+                && !slot.transferring()
                 && record.row().sequence() == slot.position() + 1;
     }
 
@@ -247,7 +247,7 @@ public final class ReplicaStream implements StatsSource {
     private boolean bumpTerm(InboundPeer from, SlotReport bumped) {
         Slot slot = slots.get(bumped.slot());
         if (!fence.isCurrent(from, bumped.slot(), bumped.syncedTerm())
-                || slot.copying()
+                || slot.transferring()
                 || slot.digest() != bumped.digest()
                 || slot.syncedTerm() > bumped.syncedTerm()) {
             return false;
@@ -259,13 +259,13 @@ public final class ReplicaStream implements StatsSource {
     private boolean applyChunk(InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isStaged) {
         if (!fence.isCurrent(from, slot.number(), term)
                 || slot.syncedTerm() > term
-                || slot.isReplaced()) {
+                || slot.isInstalling()) {
             return false;
         }
         if (isStaged) {
             return stage(slot, term, chunk);
         }
-        if (!chunk.first() && (slot.copyTerm() != term || !slot.isCopiedThrough(chunk.after()))) {
+        if (!chunk.first() && (slot.transferTerm() != term || !slot.isTransferredThrough(chunk.after()))) {
             return false;
         }
         if (!writer.apply(slot, term, chunk)) {
@@ -290,14 +290,14 @@ public final class ReplicaStream implements StatsSource {
     }
 
     private void markSynced(Slot slot, long term, long position) {
-        slot.label(term, position);
+        slot.markSynced(term, position);
         rows.putLabel(slot.number(), slot.encodeLabel());
     }
 
     private Item refuse(int slot, long term, long position) {
         refused++;
-        if (slots.get(slot).copyTerm() == term) {
-            slots.get(slot).endCopy();
+        if (slots.get(slot).transferTerm() == term) {
+            slots.get(slot).abortTransfer();
         }
         return Item.of("REFUSED").with("slot", slot).with("pos", position);
     }
@@ -319,7 +319,7 @@ public final class ReplicaStream implements StatsSource {
     private void acknowledge(InboundPeer from, long sequence, List<Item> refusals) {
         long position = from.nextPosition();
         durableEffects.afterTurn(() -> {
-            Reply reply = capacity.tell(Reply.ok().with("pos", position));
+            Reply reply = capacity.withExcess(Reply.ok().with("pos", position));
             network.sendReply(from.connection(), sequence, reply.withItems(refusals));
         });
     }

@@ -66,7 +66,7 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
                 journal.event(
                         "this disk has no record of its last start, so it is an older copy: it is excluded from quorums until it is brought in sync");
                 for (Slot slot : slots.all()) {
-                    slot.doubt();
+                    slot.markSuspect();
                 }
                 allCleared = false;
             }
@@ -85,15 +85,15 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
         for (View.Share share : views.view().shares()) {
             Assignment assignment = share.assignment();
             if (assignment.forced() && assignment.counts(self)) {
-                share.slots().forEach(number -> slots.get(number).doubtAccepted());
+                share.slots().forEach(number -> slots.get(number).acceptSuspect());
             }
         }
-        allCleared = Arrays.stream(slots.all()).noneMatch(Slot::doubtful);
+        allCleared = Arrays.stream(slots.all()).noneMatch(Slot::suspect);
     }
 
     /** Returns the assignment of a suspect slot; null for any other slot. */
     private @Nullable Assignment assignmentOf(Slot slot) {
-        return slot.doubtful() ? views.view().assignment(slot.number()) : null;
+        return slot.suspect() ? views.view().assignment(slot.number()) : null;
     }
 
     private boolean isSuspectVoter(Slot slot) {
@@ -124,7 +124,7 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
     }
 
     private int suspect(SlotSet slotSet) {
-        return slotSet.count(number -> slots.get(number).doubtful());
+        return slotSet.count(number -> slots.get(number).suspect());
     }
 
     public StoreDoubt storeState() {

@@ -23,7 +23,7 @@ import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.AskedSlots;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
@@ -101,7 +101,7 @@ public final class DataRequests implements StatsSource {
             SlotTable slots,
             RoleTable roles,
             Rows rows,
-            StoreRoom capacity,
+            StoreCapacity capacity,
             AccessTimes accessTimes,
             ViewKeeper views,
             Peers peers,
@@ -354,8 +354,8 @@ public final class DataRequests implements StatsSource {
     private boolean hasLiveReplica(Slot slot, Assignment assignment) {
         return assignment.voter(config.id()) != null
                 && slot.syncedTerm() > 0
-                && !slot.copying()
-                && !slot.doubtful();
+                && !slot.transferring()
+                && !slot.suspect();
     }
 
     private void execute(long now, Operation operation, PrimaryRole role) {

@@ -11,7 +11,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -33,7 +33,7 @@ public final class Evictions implements StatsSource {
     private static final long CACHE_NANOS = 100_000_000L;
 
     private final StoreLimit limit;
-    private final StoreRoom capacity;
+    private final StoreCapacity capacity;
     private final SlotTable slots;
     private final RoleKeeper roleKeeper;
     private final Peers peers;
@@ -48,7 +48,7 @@ public final class Evictions implements StatsSource {
 
     public Evictions(
             NodeConfig config,
-            StoreRoom capacity,
+            StoreCapacity capacity,
             SlotTable slots,
             Rows rows,
             AccessTimes accessTimes,
@@ -81,7 +81,7 @@ public final class Evictions implements StatsSource {
      * Frees the space required by this turn's writes and by the excess that other nodes report, in parts per million.
      */
     public void endTurn(long now) {
-        capacity.look();
+        capacity.updateFull();
         if (!capacity.evicts()) {
             return;
         }
@@ -120,7 +120,7 @@ public final class Evictions implements StatsSource {
                     roleKeeper.all(),
                     role -> isOverLimit || hasFullFollower(role),
                     ROWS_PER_SAMPLE);
-            capacity.nothingLeaves(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);
+            capacity.nothingEvictable(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);
             if (read == 0) {
                 nothingEvictableUntil = now + CACHE_NANOS;
                 return;

@@ -8,7 +8,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
@@ -113,7 +113,7 @@ public final class Purges implements StatsSource {
         if (replicatedSequence < 0 || !role.active() || role.switchingTerm() || role.hasEnded() || writes.isLocked(role)) {
             return 0;
         }
-        SlotMarks marks = role.slot().marks();
+        SlotWatermarks marks = role.slot().marks();
         if (mark.compareTo(marks.purged()) <= 0) {
             return 0;
         }

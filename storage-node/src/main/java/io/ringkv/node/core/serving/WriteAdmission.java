@@ -9,7 +9,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -22,14 +22,14 @@ import io.ringkv.protocol.Verb;
  */
 public final class WriteAdmission {
     private final Rows rows;
-    private final StoreRoom capacity;
+    private final StoreCapacity capacity;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
     private final NodeBounds bounds;
     private boolean diskFull;
 
     WriteAdmission(
-            Rows rows, StoreRoom capacity, ReadConfirmation reads, OperationReplies replies, NodeBounds bounds) {
+            Rows rows, StoreCapacity capacity, ReadConfirmation reads, OperationReplies replies, NodeBounds bounds) {
         this.rows = rows;
         this.capacity = capacity;
         this.reads = reads;
@@ -98,9 +98,9 @@ public final class WriteAdmission {
 
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
     private boolean isOverLimit(PrimaryRole role) {
-        boolean over = capacity.isTooMuch(capacity.excess());
+        boolean over = capacity.rejectsPutsAt(capacity.excess());
         for (Follower follower : role.followers()) {
-            over |= capacity.isTooMuch(follower.peer().excess().reported());
+            over |= capacity.rejectsPutsAt(follower.peer().excess().reported());
         }
         return over;
     }

@@ -18,9 +18,9 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
-import io.ringkv.node.core.slot.MarkCleanup;
-import io.ringkv.node.core.slot.SlotMarks;
-import io.ringkv.node.core.slot.StoreRoom;
+import io.ringkv.node.core.slot.WatermarkCleanup;
+import io.ringkv.node.core.slot.SlotWatermarks;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -61,7 +61,7 @@ public final class Writes {
             OperationReplies replies,
             ViewKeeper views,
             AgreedClock clock,
-            StoreRoom capacity,
+            StoreCapacity capacity,
             NodeBounds bounds,
             Scripts scripts,
             LongOperations longOperations,
@@ -371,12 +371,12 @@ public final class Writes {
      * Raises one of the slot's watermarks (session floor or purged version) with a record in the slot's log. No client
      * waits for this write.
      */
-    void raiseWatermark(PrimaryRole role, SlotMarks marks) {
+    void raiseWatermark(PrimaryRole role, SlotWatermarks marks) {
         int slot = role.slot().number();
         boolean isFloor = marks.floorMs() != role.slot().marks().floorMs();
         role.keptIds().dropBelow(marks.floorMs());
         if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
-            MarkCleanup.raise(rows, role.slot(), marks);
+            WatermarkCleanup.raise(rows, role.slot(), marks);
             return;
         }
         Version version = new Version(role.term(), role.nextSequence());

@@ -10,29 +10,29 @@ import io.ringkv.protocol.record.Row;
 public final class AppliedRecord {
     private AppliedRecord() {}
 
-    /** @param here whether this node is the primary that wrote the record, and so will probably read it soon */
-    public static void apply(Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean here) {
+    /** @param isPrimary whether this node is the primary that wrote the record, and so will probably read it soon */
+    public static void apply(Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
         if (row.isFloor() || row.isPurge()) {
             // Raising a watermark flushes the batch. Flush first, so that the slot state stored
             // with the earlier changes does not include this record.
             rows.flush();
         }
-        if (!slot.copying()) {
+        if (!slot.transferring()) {
             slot.applied(row.sequence());
         }
         slot.changed(key);
         if (row.isFloor()) {
-            MarkCleanup.raise(rows, slot, slot.marks().withFloor(row.floorMs()));
+            WatermarkCleanup.raise(rows, slot, slot.marks().withFloor(row.floorMs()));
         } else if (row.isPurge()) {
-            MarkCleanup.raise(rows, slot, slot.marks().withPurged(row.purgeMark()));
+            WatermarkCleanup.raise(rows, slot, slot.marks().withPurged(row.purgeMark()));
         } else if (!row.isNote()) {
-            applyRow(rows, slot, key, record, here);
+            applyRow(rows, slot, key, record, isPrimary);
         }
         for (int i = 0; i < record.forgotten().size(); i++) {
             RememberedId forgotten = record.forgotten().get(i);
             rows.dropRemembered(slot.number(), key, forgotten.id());
-            slot.sessions().forgot();
+            slot.sessions().removedId();
             slot.changeDigest(SlotDigest.of(key, forgotten), 0);
         }
         RememberedId remembered = record.remembered();
@@ -44,9 +44,9 @@ public final class AppliedRecord {
     }
 
     private static void applyRow(
-            Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean here) {
+            Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
-        if (here) {
+        if (isPrimary) {
             rows.put(slot.number(), key, row);
         } else {
             rows.apply(slot.number(), key, row);

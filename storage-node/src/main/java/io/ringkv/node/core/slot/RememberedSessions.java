@@ -19,7 +19,7 @@ public final class RememberedSessions {
     private long newestMs;
     private long ids;
     /** All untracked sessions started at this time or earlier. */
-    private long crowdedOutMs = -1;
+    private long evictedThroughMs = -1;
 
     /** Returns a lower bound for the start of every session with a stored id. */
     public long oldestMs() {
@@ -28,12 +28,12 @@ public final class RememberedSessions {
 
     /** Returns false only if no row has this id. */
     public boolean mayHave(RequestId id) {
-        if (id.sessionCreatedMs() <= crowdedOutMs) {
+        if (id.sessionCreatedMs() <= evictedThroughMs) {
             // The session may be tracked again, but only with the ids since its eviction.
             return true;
         }
-        int place = placeOf(id);
-        return place < highest.size() && id.number() <= highest.get(place).number();
+        int index = indexOf(id);
+        return index < highest.size() && id.number() <= highest.get(index).number();
     }
 
     /** Returns an upper bound for the start of every session with a stored id; 0 if there never was one. */
@@ -50,7 +50,7 @@ public final class RememberedSessions {
         if (state.sessionsEndMs() > 0) {
             sessions.oldestMs = state.oldestSessionMs();
             sessions.newestMs = state.sessionsEndMs() - 1;
-            sessions.crowdedOutMs = sessions.newestMs;
+            sessions.evictedThroughMs = sessions.newestMs;
         }
         return sessions;
     }
@@ -64,17 +64,17 @@ public final class RememberedSessions {
         ids++;
         oldestMs = Math.min(oldestMs, id.sessionCreatedMs());
         newestMs = Math.max(newestMs, id.sessionCreatedMs());
-        int place = placeOf(id);
-        if (place == highest.size()) {
+        int index = indexOf(id);
+        if (index == highest.size()) {
             highest.add(id);
-            crowdOutIfTooMany();
-        } else if (id.number() > highest.get(place).number()) {
-            highest.set(place, id);
+            evictIfTooMany();
+        } else if (id.number() > highest.get(index).number()) {
+            highest.set(index, id);
         }
     }
 
     /** Records that the row of an id that the client has acknowledged was deleted. */
-    void forgot() {
+    void removedId() {
         ids = Math.max(0, ids - 1);
     }
 
@@ -86,8 +86,8 @@ public final class RememberedSessions {
     void forgetBelow(long floorMs, long others) {
         highest.removeIf(id -> id.sessionCreatedMs() < floorMs);
         ids = Math.min(ids, others);
-        crowdedOutMs = crowdedOutMs < floorMs ? -1 : crowdedOutMs;
-        oldestMs = crowdedOutMs < 0
+        evictedThroughMs = evictedThroughMs < floorMs ? -1 : evictedThroughMs;
+        oldestMs = evictedThroughMs < 0
                 ? highest.stream()
                         .mapToLong(RequestId::sessionCreatedMs)
                         .min()
@@ -95,21 +95,21 @@ public final class RememberedSessions {
                 : floorMs;
     }
 
-    private int placeOf(RequestId id) {
-        int place = 0;
-        while (place < highest.size() && !id.isOfSession(highest.get(place))) {
-            place++;
+    private int indexOf(RequestId id) {
+        int index = 0;
+        while (index < highest.size() && !id.isOfSession(highest.get(index))) {
+            index++;
         }
-        return place;
+        return index;
     }
 
-    private void crowdOutIfTooMany() {
+    private void evictIfTooMany() {
         if (highest.size() > SESSIONS_MAX) {
             RequestId first = highest.stream()
                     .min(Comparator.comparingLong(RequestId::sessionCreatedMs))
                     .orElseThrow();
             highest.remove(first);
-            crowdedOutMs = Math.max(crowdedOutMs, first.sessionCreatedMs());
+            evictedThroughMs = Math.max(evictedThroughMs, first.sessionCreatedMs());
         }
     }
 }

@@ -21,39 +21,39 @@ import java.util.Set;
  * that a put writes a single row.
  */
 public final class Slot {
-    private static final long DIGEST_OF_NOTHING = SlotDigest.of(SlotMarks.NONE);
+    private static final long EMPTY_DIGEST = SlotDigest.of(SlotWatermarks.NONE);
     private static final RememberedSessions NO_SESSIONS = new RememberedSessions();
 
     private static final int MARKS_AT = 17;
-    private static final int LABEL_BYTES = MARKS_AT + SlotMarks.BYTES;
+    private static final int LABEL_BYTES = MARKS_AT + SlotWatermarks.BYTES;
     private static final byte COPYING = 1;
     private static final byte REPLACED = 2;
 
     private final int number;
-    private final SlotChanges changes;
-    private final StoredBytes all;
+    private final DirtySlots changes;
+    private final StoredBytes totalBytes;
     private long syncedTerm;
     private long position;
-    private boolean copying;
-    private long copyTerm;
-    private byte @Nullable [] copiedThrough;
-    private boolean replaced;
-    private boolean doubtful;
+    private boolean transferring;
+    private long transferTerm;
+    private byte @Nullable [] transferredThrough;
+    private boolean installing;
+    private boolean suspect;
     private long digest;
     private long bytes;
     private SlotCounts counts = new SlotCounts();
-    private SlotMarks marks = SlotMarks.NONE;
+    private SlotWatermarks marks = SlotWatermarks.NONE;
     /** Null until a request id is stored, so that writes by Redis clients, which send none, touch less memory. */
     private @Nullable RememberedSessions sessions;
 
-    private List<Set<Key>> collecting = List.of();
+    private List<Set<Key>> changeCollectors = List.of();
 
     /**
      * @param changes collects the slots that have changed
-     * @param all sums up the bytes of all slots
+     * @param totalBytes sums up the bytes of all slots
      */
-    public Slot(int number, SlotChanges changes, StoredBytes all) {
-        this.all = all;
+    public Slot(int number, DirtySlots changes, StoredBytes totalBytes) {
+        this.totalBytes = totalBytes;
         this.number = number;
         this.changes = changes;
     }
@@ -73,35 +73,35 @@ public final class Slot {
     }
 
     /** Marks the slot as in sync with this term, up to this sequence. */
-    public void label(long term, long newPosition) {
+    public void markSynced(long term, long newPosition) {
         InvariantViolation.require(term >= syncedTerm, "a synced term never falls");
         syncedTerm = term;
         position = newPosition;
-        copying = false;
-        copyTerm = 0;
-        replaced = false;
-        doubtful = false;
+        transferring = false;
+        transferTerm = 0;
+        installing = false;
+        suspect = false;
         changes.relabelled(number);
     }
 
     /** Returns a set that collects each key that a record changes from now on, until {@link #endCollecting}. */
     public Set<Key> collectChanges() {
         Set<Key> changed = new LinkedHashSet<>();
-        List<Set<Key>> more = new ArrayList<>(collecting);
+        List<Set<Key>> more = new ArrayList<>(changeCollectors);
         more.add(changed);
-        collecting = more;
+        changeCollectors = more;
         return changed;
     }
 
     public void endCollecting(Set<Key> changed) {
-        List<Set<Key>> fewer = new ArrayList<>(collecting);
-        fewer.removeIf(one -> one == changed);
-        collecting = fewer.isEmpty() ? List.of() : fewer;
+        List<Set<Key>> fewer = new ArrayList<>(changeCollectors);
+        fewer.removeIf(collector -> collector == changed);
+        changeCollectors = fewer.isEmpty() ? List.of() : fewer;
     }
 
     void changed(Key key) {
-        if (!collecting.isEmpty()) {
-            collecting.forEach(changed -> changed.add(key));
+        if (!changeCollectors.isEmpty()) {
+            changeCollectors.forEach(changed -> changed.add(key));
         }
     }
 
@@ -112,20 +112,20 @@ public final class Slot {
 
     /** Whether this disk has no data of the slot and was never in sync with it. */
     public boolean isEmpty() {
-        return syncedTerm == 0 && !copying && counts.keys() == 0 && digest == DIGEST_OF_NOTHING;
+        return syncedTerm == 0 && !transferring && counts.keys() == 0 && digest == EMPTY_DIGEST;
     }
 
     /** Resets the slot after it has moved away and its rows are gone. */
-    public void empty() {
+    public void reset() {
         syncedTerm = 0;
         position = 0;
-        copying = false;
-        copyTerm = 0;
-        replaced = false;
-        doubtful = false;
+        transferring = false;
+        transferTerm = 0;
+        installing = false;
+        suspect = false;
         changeBytes(-bytes);
         counts = new SlotCounts();
-        marks = SlotMarks.NONE;
+        marks = SlotWatermarks.NONE;
         sessions = null;
         digest = SlotDigest.of(marks);
         changes.relabelled(number);
@@ -134,89 +134,89 @@ public final class Slot {
     /**
      * Whether a transfer is partly applied. Position and synced term still have their values from before the transfer.
      */
-    public boolean copying() {
-        return copying;
+    public boolean transferring() {
+        return transferring;
     }
 
     /** Returns the term of the primary whose transfer this process is receiving; 0 for none. */
-    public long copyTerm() {
-        return copyTerm;
+    public long transferTerm() {
+        return transferTerm;
     }
 
     /** @param key the last transferred key; null for the end of the slot */
-    public void copiedThrough(byte @Nullable [] key) {
-        copiedThrough = key;
+    public void transferredThrough(byte @Nullable [] key) {
+        transferredThrough = key;
     }
 
     /**
      * Whether a later chunk of the transfer covers this key. Until then, records for the key are not applied, because
      * they build on the sender's state and not on this replica's.
      */
-    public boolean isToBeCopied(byte[] key) {
-        return copyTerm != 0
-                && copiedThrough != null
-                && Arrays.compareUnsigned(key, copiedThrough) > 0;
+    public boolean awaitsTransfer(byte[] key) {
+        return transferTerm != 0
+                && transferredThrough != null
+                && Arrays.compareUnsigned(key, transferredThrough) > 0;
     }
 
     /** Whether the transfer continues with the chunk after this key. */
-    public boolean isCopiedThrough(byte @Nullable [] key) {
-        return Arrays.equals(key, copiedThrough);
+    public boolean isTransferredThrough(byte @Nullable [] key) {
+        return Arrays.equals(key, transferredThrough);
     }
 
     /**
      * Aborts a transfer after this replica has refused a part of it. Later chunks are useless, and the transfer starts
      * again.
      */
-    public void endCopy() {
-        copyTerm = 0;
+    public void abortTransfer() {
+        transferTerm = 0;
     }
 
-    public void startCopy(long term) {
-        copying = true;
-        copyTerm = term;
+    public void startTransfer(long term) {
+        transferring = true;
+        transferTerm = term;
         changes.relabelled(number);
     }
 
     /** Expects a transfer from this term's primary that is staged apart from the slot until it is complete. */
-    public void awaitCopy(long term) {
-        copyTerm = term;
+    public void awaitStagedTransfer(long term) {
+        transferTerm = term;
     }
 
     /**
      * Whether a complete staged transfer is replacing the slot's content. The rows are then a mix of two states, so the
      * slot is excluded from quorums.
      */
-    public boolean isReplaced() {
-        return replaced;
+    public boolean isInstalling() {
+        return installing;
     }
 
-    public void startReplacing() {
-        copying = true;
-        replaced = true;
+    public void startInstalling() {
+        transferring = true;
+        installing = true;
         changes.relabelled(number);
     }
 
     /** Abandons the installation, which leaves the slot like any other with a partial transfer. */
-    public void endReplacing() {
-        replaced = false;
-        copyTerm = 0;
+    public void abortInstalling() {
+        installing = false;
+        transferTerm = 0;
     }
 
     /**
      * Whether the slot may lack its newest writes. It is then excluded from quorums until a primary brings it in sync.
      */
-    public boolean doubtful() {
-        return doubtful;
+    public boolean suspect() {
+        return suspect;
     }
 
-    public void doubt() {
-        doubtful = true;
+    public void markSuspect() {
+        suspect = true;
         changes.relabelled(number);
     }
 
     /** Counts this slot for quorums although it may lack writes, because too few trustworthy replicas are left. */
-    public void doubtAccepted() {
-        doubtful = false;
+    public void acceptSuspect() {
+        suspect = false;
         changes.relabelled(number);
     }
 
@@ -244,7 +244,7 @@ public final class Slot {
 
     void changeBytes(long change) {
         bytes += change;
-        all.add(change);
+        totalBytes.add(change);
         changes.changed(number);
     }
 
@@ -261,12 +261,12 @@ public final class Slot {
     void added(Row row) {
         counts.added(row, marks);
         if (row.isTombstone()) {
-            keeps(row);
+            trackRequestId(row);
         }
     }
 
     /** Tracks the request id that a tombstone may carry. */
-    public void keeps(Row tombstone) {
+    public void trackRequestId(Row tombstone) {
         RequestId id = tombstone.requestId();
         if (id != null) {
             sessions().add(id);
@@ -274,11 +274,11 @@ public final class Slot {
     }
 
     /** Returns the watermarks below which the slot needs no request ids and tombstones. */
-    public SlotMarks marks() {
+    public SlotWatermarks marks() {
         return marks;
     }
 
-    public void marks(SlotMarks newMarks) {
+    public void marks(SlotWatermarks newMarks) {
         marks = newMarks;
     }
 
@@ -294,12 +294,12 @@ public final class Slot {
     }
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
-    public long touch() {
+    public long prefetch() {
         return number + digest + counts.keys();
     }
 
     public SlotReport report() {
-        return new SlotReport(number, syncedTerm, position, copying, doubtful, digest);
+        return new SlotReport(number, syncedTerm, position, transferring, suspect, digest);
     }
 
     /** Returns everything that {@link #encodeLabel} leaves out. */
@@ -336,7 +336,7 @@ public final class Slot {
         byte[] row = new byte[LABEL_BYTES];
         Bytes.putLong(row, 0, syncedTerm);
         Bytes.putLong(row, 8, position);
-        row[16] = replaced ? REPLACED : copying ? COPYING : 0;
+        row[16] = installing ? REPLACED : transferring ? COPYING : 0;
         marks.encode(row, MARKS_AT);
         return row;
     }
@@ -344,10 +344,10 @@ public final class Slot {
     public void restoreLabel(byte[] row) {
         syncedTerm = Bytes.getLong(row, 0);
         position = Bytes.getLong(row, 8);
-        replaced = row[16] == REPLACED;
-        copying = replaced || row[16] == COPYING;
+        installing = row[16] == REPLACED;
+        transferring = installing || row[16] == COPYING;
         // A label of an earlier version ends after the session floor and has no purge watermark.
-        marks = SlotMarks.decode(Arrays.copyOf(row, LABEL_BYTES), MARKS_AT);
+        marks = SlotWatermarks.decode(Arrays.copyOf(row, LABEL_BYTES), MARKS_AT);
         digest = SlotDigest.of(marks);
         changes.relabelled(number);
     }

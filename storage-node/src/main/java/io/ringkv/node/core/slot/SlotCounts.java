@@ -46,7 +46,7 @@ public final class SlotCounts {
         firstExpiryMs = found;
     }
 
-    void added(Row row, SlotMarks marks) {
+    void added(Row row, SlotWatermarks marks) {
         if (row.isTombstone()) {
             tombstones++;
             unpurged += row.version().compareTo(marks.purged()) > 0 ? 1 : 0;
@@ -59,7 +59,7 @@ public final class SlotCounts {
     }
 
     /** @param version {@link Version#NONE} if there was no row */
-    void replaced(Version version, boolean hadValue, SlotMarks marks) {
+    void replaced(Version version, boolean hadValue, SlotWatermarks marks) {
         if (hadValue) {
             keys--;
         } else if (!version.isNone()) {

@@ -12,11 +12,11 @@ import java.util.Arrays;
  * a probability of 2^-64.
  */
 public final class SlotDigest {
-    private static final long ID_ROWS = 0x9E3779B97F4A7C15L;
+    private static final long ID_ROW_SALT = 0x9E3779B97F4A7C15L;
 
-    private static final long FLOORS = 0xD1B54A32D192ED03L;
+    private static final long FLOOR_SALT = 0xD1B54A32D192ED03L;
 
-    private static final long PURGES = 0xABC98388FB8FAC03L;
+    private static final long PURGE_SALT = 0xABC98388FB8FAC03L;
 
     private SlotDigest() {}
 
@@ -36,16 +36,16 @@ public final class SlotDigest {
                 ^ mix(remembered.id().sessionCreatedMs() + remembered.result().code());
         byte[] reply = remembered.reply();
         long replied = reply == null ? 0 : mix(Arrays.hashCode(reply));
-        return mix(of(key, remembered.version()) ^ mix(id + ID_ROWS + replied));
+        return mix(of(key, remembered.version()) ^ mix(id + ID_ROW_SALT + replied));
     }
 
     /** Returns the contribution of a slot's watermarks; 0 before the first one was raised. */
-    public static long of(SlotMarks marks) {
-        long floor = marks.floorMs() == 0 ? 0 : mix(mix(marks.floorMs()) ^ FLOORS);
+    public static long of(SlotWatermarks marks) {
+        long floor = marks.floorMs() == 0 ? 0 : mix(mix(marks.floorMs()) ^ FLOOR_SALT);
         Version purged = marks.purged();
         return purged.isNone()
                 ? floor
-                : floor + mix(mix(purged.term()) + mix(purged.sequence() ^ PURGES));
+                : floor + mix(mix(purged.term()) + mix(purged.sequence() ^ PURGE_SALT));
     }
 
     /** The finaliser of SplitMix64 (Steele, Lea, Flood 2014). */

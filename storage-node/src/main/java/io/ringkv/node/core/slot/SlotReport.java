@@ -9,11 +9,11 @@ import java.util.List;
  * A replica's report on one slot, in a promise or a digest reply: the last term in which it was in sync, its log
  * position in that term, and the digest of its content.
  *
- * @param copying a slot transfer is partly applied; the position is valid and the digest is not
- * @param doubtful the store may lack its newest writes; it is excluded from quorums, and no node fetches from it
+ * @param transferring a slot transfer is partly applied; the position is valid and the digest is not
+ * @param suspect the store may lack its newest writes; it is excluded from quorums, and no node fetches from it
  */
 public record SlotReport(
-        int slot, long syncedTerm, long position, boolean copying, boolean doubtful, long digest) {
+        int slot, long syncedTerm, long position, boolean transferring, boolean suspect, long digest) {
     private static final int BYTES = 2 + 8 + 8 + 1 + 8;
 
     public static byte[] encode(List<SlotReport> reports) {
@@ -24,7 +24,7 @@ public record SlotReport(
             block[at + 1] = (byte) r.slot;
             Bytes.putLong(block, at + 2, r.syncedTerm);
             Bytes.putLong(block, at + 10, r.position);
-            block[at + 18] = (byte) ((r.copying ? 1 : 0) | (r.doubtful ? 2 : 0));
+            block[at + 18] = (byte) ((r.transferring ? 1 : 0) | (r.suspect ? 2 : 0));
             Bytes.putLong(block, at + 19, r.digest);
             at += BYTES;
         }
@@ -55,6 +55,6 @@ public record SlotReport(
      * Whether both replicas have the same content. Equal positions do not prove it, because a disk may have lost a row.
      */
     public boolean sameContentAs(SlotReport other) {
-        return !copying && !other.copying && digest == other.digest;
+        return !transferring && !other.transferring && digest == other.digest;
     }
 }

@@ -15,14 +15,14 @@ import io.ringkv.protocol.record.Row;
  */
 public final class SlotScan {
     /** Reading this many bytes costs as much as finding one row. */
-    private static final int BYTES_OF_A_STEP = 4_096;
+    private static final int BYTES_PER_STEP = 4_096;
 
-    private final Slot of;
+    private final Slot scannedSlot;
     private final int slot;
-    private final SlotReport kept;
+    private final SlotReport expected;
     private final RowCursor data;
     private final RowCursor ids;
-    private final SlotMarks marks;
+    private final SlotWatermarks marks;
     private final SlotCounts counts = new SlotCounts();
     private final SlotCounts countsBefore;
     private final long bytesBefore;
@@ -33,11 +33,11 @@ public final class SlotScan {
     private boolean done;
 
     public SlotScan(Rows rows, Slot slot) {
-        this.of = slot;
+        this.scannedSlot = slot;
         this.slot = slot.number();
         this.countsBefore = slot.counts();
         this.bytesBefore = slot.bytes();
-        this.kept = slot.report();
+        this.expected = slot.report();
         this.marks = slot.marks();
         this.digest = SlotDigest.of(marks);
         this.data = rows.scan(RowSpace.DATA, slot.number(), null);
@@ -53,7 +53,7 @@ public final class SlotScan {
         while (!done && steps < stepsMax) {
             steps++;
             if (!dataRead && data.next()) {
-                steps += addRow() / BYTES_OF_A_STEP;
+                steps += addRow() / BYTES_PER_STEP;
             } else {
                 dataRead = true;
                 addIdOrEnd();
@@ -92,8 +92,8 @@ public final class SlotScan {
      * then.
      */
     private void correctBytes() {
-        if (of.counts() == countsBefore) {
-            of.changeBytes(bytes - bytesBefore);
+        if (scannedSlot.counts() == countsBefore) {
+            scannedSlot.changeBytes(bytes - bytesBefore);
         }
     }
 
@@ -129,23 +129,23 @@ public final class SlotScan {
     }
 
     /** Returns the slot's in-memory report at the time of the snapshot. */
-    public SlotReport kept() {
-        return kept;
+    public SlotReport expected() {
+        return expected;
     }
 
     /** Returns the same report with the digest of the rows; valid only when the scan is done. */
     public SlotReport report() {
         return new SlotReport(
-                kept.slot(),
-                kept.syncedTerm(),
-                kept.position(),
-                kept.copying(),
-                kept.doubtful(),
+                expected.slot(),
+                expected.syncedTerm(),
+                expected.position(),
+                expected.transferring(),
+                expected.suspect(),
                 digest);
     }
 
     /** Whether the rows match the digest in memory; valid only when the scan is done. */
-    public boolean isAsKept() {
-        return digest == kept.digest();
+    public boolean matchesExpected() {
+        return digest == expected.digest();
     }
 }

@@ -30,21 +30,21 @@ record SlotState(
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
-    /** @param room a scratch buffer of {@link #BYTES_MAX} bytes */
-    byte[] encode(byte[] room) {
-        Bytes.putLong(room, 0, digest);
+    /** @param buffer a scratch buffer of {@link #BYTES_MAX} bytes */
+    byte[] encode(byte[] buffer) {
+        Bytes.putLong(buffer, 0, digest);
         int end = Long.BYTES;
-        end = put(room, end, term);
-        end = put(room, end, position);
-        end = put(room, end, bytes);
-        end = put(room, end, keys);
-        end = put(room, end, tombstones);
-        end = put(room, end, unpurged);
-        end = put(room, end, firstExpiryMs);
-        end = put(room, end, ids);
-        end = put(room, end, oldestSessionMs);
-        end = put(room, end, sessionsEndMs);
-        return Arrays.copyOf(room, end);
+        end = put(buffer, end, term);
+        end = put(buffer, end, position);
+        end = put(buffer, end, bytes);
+        end = put(buffer, end, keys);
+        end = put(buffer, end, tombstones);
+        end = put(buffer, end, unpurged);
+        end = put(buffer, end, firstExpiryMs);
+        end = put(buffer, end, ids);
+        end = put(buffer, end, oldestSessionMs);
+        end = put(buffer, end, sessionsEndMs);
+        return Arrays.copyOf(buffer, end);
     }
 
     private static int put(byte[] to, int at, long number) {

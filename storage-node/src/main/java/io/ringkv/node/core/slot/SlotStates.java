@@ -18,11 +18,11 @@ final class SlotStates {
     private static final byte[] NO_ROW = {};
 
     private final Slot[] slots;
-    private final SlotChanges changes;
-    private final byte[] room = new byte[SlotState.BYTES_MAX];
+    private final DirtySlots changes;
+    private final byte[] buffer = new byte[SlotState.BYTES_MAX];
     private boolean isComplete;
 
-    SlotStates(Slot[] slots, SlotChanges changes) {
+    SlotStates(Slot[] slots, DirtySlots changes) {
         this.slots = slots;
         this.changes = changes;
     }
@@ -53,7 +53,7 @@ final class SlotStates {
     }
 
     /** Makes the next batch store the states of all slots, because the stored ones may be wrong. */
-    void renew(KeyValueStore store) {
+    void markAllUnsaved(KeyValueStore store) {
         isComplete = false;
         for (int i = 0; store.keepsSlotStates() && i < slots.length; i++) {
             changes.changed(i);
@@ -66,7 +66,7 @@ final class SlotStates {
             if (slots[i].isEmpty()) {
                 batch.delete(RowSpace.SLOT, i, STATE_KEY);
             } else {
-                batch.put(RowSpace.SLOT, i, STATE_KEY, slots[i].state().encode(room));
+                batch.put(RowSpace.SLOT, i, STATE_KEY, slots[i].state().encode(buffer));
             }
         });
         if (!isComplete) {

@@ -21,7 +21,7 @@ import java.util.List;
 /** All slots of a node. At startup it restores their labels (synced term, position and watermarks) and states. */
 public final class SlotTable {
     private final Slot[] slots = new Slot[SlotSet.SLOTS];
-    private final SlotChanges changes = new SlotChanges();
+    private final DirtySlots changes = new DirtySlots();
     private final StoredBytes bytes = new StoredBytes();
     private final SlotStates states = new SlotStates(slots, changes);
 
@@ -37,11 +37,11 @@ public final class SlotTable {
         SlotTable table = new SlotTable();
         if (health == StoreHealth.DOUBTFUL || !table.states.restore(store)) {
             table.readAll(store);
-            table.states.renew(store);
+            table.states.markAllUnsaved(store);
         }
         if (health == StoreHealth.DOUBTFUL) {
             for (Slot slot : table.slots) {
-                slot.doubt();
+                slot.markSuspect();
             }
         }
         return table;
@@ -104,7 +104,7 @@ public final class SlotTable {
 
     /** Raises the position. Everything applied after the label was stored has left its version in some row. */
     private static void advance(Slot slot, long term, long sequence) {
-        if (!slot.copying() && term == slot.syncedTerm() && sequence > slot.position()) {
+        if (!slot.transferring() && term == slot.syncedTerm() && sequence > slot.position()) {
             slot.applied(sequence);
         }
     }
@@ -127,9 +127,9 @@ public final class SlotTable {
     }
 
     /** Returns the slots in ascending order. */
-    public List<Slot> of(SlotSet some) {
-        List<Slot> found = new ArrayList<>(some.size());
-        some.forEach(number -> found.add(slots[number]));
+    public List<Slot> of(SlotSet slotSet) {
+        List<Slot> found = new ArrayList<>(slotSet.size());
+        slotSet.forEach(number -> found.add(slots[number]));
         return found;
     }
 

@@ -56,12 +56,12 @@ final class RowVerdicts {
         distrusted = true;
         disk.distrust(new StoreException(
                 StoreException.Kind.CORRUPT,
-                "the rows of slot " + own.kept().slot() + " on this disk are not those that were"
+                "the rows of slot " + own.expected().slot() + " on this disk are not those that were"
                         + " written here up to "
-                        + own.kept().syncedTerm() + "." + own.kept().position()
+                        + own.expected().syncedTerm() + "." + own.expected().position()
                         + ": their digest is "
                         + Long.toHexString(own.report().digest()) + ", not "
-                        + Long.toHexString(own.kept().digest())
+                        + Long.toHexString(own.expected().digest())
                         + "; check this disk, then start the node again: it keeps its data, and is excluded from quorums until it has been brought in sync"));
     }
 }

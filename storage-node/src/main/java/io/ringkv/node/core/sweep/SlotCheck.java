@@ -125,8 +125,8 @@ final class SlotCheck {
     private static boolean isAtTheSamePlace(SlotReport one, SlotReport other) {
         return one.syncedTerm() == other.syncedTerm()
                 && one.position() == other.position()
-                && !one.copying()
-                && !one.doubtful();
+                && !one.transferring()
+                && !one.suspect();
     }
 
     /** Whether there is a result for each voter, or the check has timed out. */

@@ -113,7 +113,7 @@ final class SlotChecks {
             SlotScan own = check.scan();
             if (own != null) {
                 tally.read(own.rows());
-                if (!own.isAsKept()) {
+                if (!own.matchesExpected()) {
                     verdicts.contradicts(own);
                     return;
                 }

@@ -48,7 +48,7 @@ record RecoveredState(
         }
         // At equal positions, a complete slot wins over one with a partly applied transfer.
         return report.position() > best.position()
-                || report.position() == best.position() && best.copying() && !report.copying();
+                || report.position() == best.position() && best.transferring() && !report.transferring();
     }
 
     private static @Nullable Disk whoContradicts(Promises promises, SlotReport own) {
@@ -58,8 +58,8 @@ record RecoveredState(
                     report.syncedTerm() == own.syncedTerm() && report.position() == own.position();
             if (asFar
                     && own.syncedTerm() > 0
-                    && !own.copying()
-                    && !report.copying()
+                    && !own.transferring()
+                    && !report.transferring()
                     && report.digest() != own.digest()) {
                 return promise.voter();
             }
@@ -68,7 +68,7 @@ record RecoveredState(
     }
 
     private static @Nullable Version sharedThrough(@Nullable SlotReport own, SlotReport best) {
-        return own != null && !own.copying() && own.syncedTerm() == best.syncedTerm()
+        return own != null && !own.transferring() && own.syncedTerm() == best.syncedTerm()
                 ? new Version(own.syncedTerm(), own.position())
                 : null;
     }

@@ -119,14 +119,14 @@ public final class TakeOver implements StatsSource {
 
     /** Adds this node's own promise to a role that collects promises. */
     private void promiseHere(PrimaryRole role) {
-        if (!role.slot().doubtful() && !role.slot().isReplaced()) {
+        if (!role.slot().suspect() && !role.slot().isInstalling()) {
             role.promises().add(self, role.slot().report());
         }
         chooseIfEnough(role);
     }
 
     private void promised(PrimaryRole role, Disk voter, SlotReport report) {
-        if (role.phase() == PrimaryRole.Phase.PROMISES && !report.doubtful()) {
+        if (role.phase() == PrimaryRole.Phase.PROMISES && !report.suspect()) {
             role.promises().add(voter, report);
             chooseIfEnough(role);
         }
@@ -217,7 +217,7 @@ public final class TakeOver implements StatsSource {
     /** Makes the recovered state, which this node now has, the initial state of this term. */
     private void recovered(PrimaryRole role) {
         Slot slot = role.slot();
-        slot.label(role.term(), 0);
+        slot.markSynced(role.term(), 0);
         rows.putLabel(slot.number(), slot.encodeLabel());
         role.phase(PrimaryRole.Phase.SYNCING);
         recovered.add(role);

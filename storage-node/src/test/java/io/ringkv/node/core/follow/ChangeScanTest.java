@@ -15,10 +15,10 @@ import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.MarkCleanup;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotChanges;
-import io.ringkv.node.core.slot.SlotMarks;
+import io.ringkv.node.core.slot.DirtySlots;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.StoredBytes;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.record.ReplicatedRecord;
@@ -38,7 +38,7 @@ class ChangeScanTest {
     private static final int SLOT = 7;
 
     private final Rows rows = new Rows(new MemoryStore(), 1 << 20);
-    private final Slot slot = new Slot(SLOT, new SlotChanges(), new StoredBytes());
+    private final Slot slot = new Slot(SLOT, new DirtySlots(), new StoredBytes());
     private final List<Disk> voters = TestViews.voters("n1");
     private final PrimaryRole role = new PrimaryRole(
             new RoleTable(),
@@ -82,7 +82,7 @@ class ChangeScanTest {
         apply("c", Row.tombstone(SLOT, "c".getBytes(US_ASCII), version(4), null), version(3));
         ChangeScan reading = new ChangeScan(rows, role, new Scope(0, new byte[0]), version(1));
         assertThat(words(reading.read(2))).containsExactly("CHANGED b");
-        MarkCleanup.raise(rows, slot, SlotMarks.NONE.withPurged(version(4)));
+        WatermarkCleanup.raise(rows, slot, SlotWatermarks.NONE.withPurged(version(4)));
         SlotChangeBatch rest = reading.read(10);
         assertThat(rest.isAfterGap()).isTrue();
         assertThat(words(rest)).containsExactly("CHANGED a", "CHANGED b");

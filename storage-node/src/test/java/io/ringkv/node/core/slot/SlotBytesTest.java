@@ -28,7 +28,7 @@ class SlotBytesTest {
 
     @BeforeEach
     void in_sync() {
-        slot.label(5, 0);
+        slot.markSynced(5, 0);
         rows.putLabel(SLOT, slot.encodeLabel());
     }
 
@@ -87,14 +87,14 @@ class SlotBytesTest {
         apply(KEY, first, Version.NONE, ReplicatedRecord.UNTOLD);
         Row tombstone = Row.tombstone(SLOT, KEY.bytes(), new Version(5, 2), null);
         apply(KEY, tombstone, first.version(), first.bytes().length);
-        MarkCleanup.raise(rows, slot, slot.marks().withPurged(new Version(5, 2)));
+        WatermarkCleanup.raise(rows, slot, slot.marks().withPurged(new Version(5, 2)));
         assertThat(slot.bytes()).isZero();
     }
 
     @Test
     void a_slot_that_was_emptied_has_no_bytes() {
         apply(KEY, put(KEY, 1, 10), Version.NONE, ReplicatedRecord.UNTOLD);
-        slot.empty();
+        slot.reset();
         assertThat(table.bytes().sum()).isZero();
     }
 

@@ -188,7 +188,7 @@ class SlotStatesTest {
 
     private void writeMuch() {
         for (int number : SLOTS) {
-            slots.get(number).label(TERM, 0);
+            slots.get(number).markSynced(TERM, 0);
             rows.putLabel(number, slots.get(number).encodeLabel());
         }
         Writer writer = new Writer();

@@ -10,32 +10,32 @@ import java.util.BitSet;
  * Finds the slots that this disk holds, and the assigned slots that are not in sync here. Every heartbeat reports them.
  * Only slots whose assignment or sync state has changed are checked again.
  */
-public final class SlotsBehind {
+public final class LaggingSlots {
     private final Disk self;
     private final SlotTable slots;
-    private final BitSet behind = new BitSet(SlotSet.SLOTS);
+    private final BitSet lagging = new BitSet(SlotSet.SLOTS);
     private final BitSet held = new BitSet(SlotSet.SLOTS);
-    private View judged = View.none();
+    private View checkedView = View.none();
 
-    public SlotsBehind(Disk self, SlotTable slots) {
+    public LaggingSlots(Disk self, SlotTable slots) {
         this.self = self;
         this.slots = slots;
     }
 
     public SlotSet in(View view) {
-        SlotSet changed = slots.takeRelabelled().union(view.changedSince(judged));
-        judged = view;
-        changed.removeFrom(behind);
+        SlotSet changed = slots.takeRelabelled().union(view.changedSince(checkedView));
+        checkedView = view;
+        changed.removeFrom(lagging);
         changed.forEach(number -> held.set(number, slots.get(number).syncedTerm() > 0));
         for (View.Share share : view.shares()) {
             if (share.assignment().holds(self) && share.slots().intersects(changed)) {
                 long term = share.assignment().term();
                 share.slots()
                         .intersection(changed)
-                        .forEach(number -> behind.set(number, isBehind(slots.get(number), term)));
+                        .forEach(number -> lagging.set(number, isLagging(slots.get(number), term)));
             }
         }
-        return SlotSet.of(behind);
+        return SlotSet.of(lagging);
     }
 
     /** Returns the slots that this disk holds. */
@@ -44,7 +44,7 @@ public final class SlotsBehind {
         return SlotSet.of(held);
     }
 
-    private static boolean isBehind(Slot slot, long term) {
-        return slot.syncedTerm() < term || slot.copying() || slot.doubtful();
+    private static boolean isLagging(Slot slot, long term) {
+        return slot.syncedTerm() < term || slot.transferring() || slot.suspect();
     }
 }

@@ -11,17 +11,17 @@ import io.ringkv.protocol.record.Version;
  *     since 1970 (rule I2)
  * @param purged tombstones at or below this version are on all replicas and can be removed (rule D1)
  */
-public record SlotMarks(long floorMs, Version purged) {
-    public static final SlotMarks NONE = new SlotMarks(0, Version.NONE);
+public record SlotWatermarks(long floorMs, Version purged) {
+    public static final SlotWatermarks NONE = new SlotWatermarks(0, Version.NONE);
 
     public static final int BYTES = 3 * Long.BYTES;
 
-    public SlotMarks withFloor(long newFloorMs) {
-        return new SlotMarks(newFloorMs, purged);
+    public SlotWatermarks withFloor(long newFloorMs) {
+        return new SlotWatermarks(newFloorMs, purged);
     }
 
-    public SlotMarks withPurged(Version mark) {
-        return new SlotMarks(floorMs, mark);
+    public SlotWatermarks withPurged(Version mark) {
+        return new SlotWatermarks(floorMs, mark);
     }
 
     public void encode(byte[] to, int at) {
@@ -30,8 +30,8 @@ public record SlotMarks(long floorMs, Version purged) {
         Bytes.putLong(to, at + 16, purged.sequence());
     }
 
-    public static SlotMarks decode(byte[] from, int at) {
-        return new SlotMarks(
+    public static SlotWatermarks decode(byte[] from, int at) {
+        return new SlotWatermarks(
                 Bytes.getLong(from, at),
                 new Version(Bytes.getLong(from, at + 8), Bytes.getLong(from, at + 16)));
     }

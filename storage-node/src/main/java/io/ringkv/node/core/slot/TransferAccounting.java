@@ -9,8 +9,8 @@ import io.ringkv.protocol.record.Row;
  * Maintains a slot's digest, counts and size while a slot transfer replaces its rows. The end of a transfer then needs
  * no scan, which would block the node for a second per million keys.
  */
-public final class CopiedRows {
-    private CopiedRows() {}
+public final class TransferAccounting {
+    private TransferAccounting() {}
 
     /** Accounts for rows that are added to the slot. */
     public static void added(Slot slot, Key key, StoredKey rows) {
@@ -39,7 +39,7 @@ public final class CopiedRows {
         }
         for (byte[] id : rows.ids()) {
             slot.changeDigest(SlotDigest.of(key, RememberedId.decode(id)), 0);
-            slot.sessions().forgot();
+            slot.sessions().removedId();
         }
     }
 

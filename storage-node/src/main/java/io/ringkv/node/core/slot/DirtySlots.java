@@ -6,11 +6,11 @@ import java.util.BitSet;
 import java.util.function.IntConsumer;
 
 /** Tracks the numbers of the slots that have changed, until a consumer takes them. */
-public final class SlotChanges {
+public final class DirtySlots {
     private final BitSet relabelled = new BitSet(SlotSet.SLOTS);
     private final BitSet unsaved = new BitSet(SlotSet.SLOTS);
     /** The same slots as a list, because a batch changes few of them. */
-    private final int[] listed = new int[SlotSet.SLOTS];
+    private final int[] unsavedList = new int[SlotSet.SLOTS];
 
     private int count;
 
@@ -24,7 +24,7 @@ public final class SlotChanges {
     void changed(int slot) {
         if (!unsaved.get(slot)) {
             unsaved.set(slot);
-            listed[count++] = slot;
+            unsavedList[count++] = slot;
         }
     }
 
@@ -36,10 +36,10 @@ public final class SlotChanges {
     }
 
     /** Passes each slot with an unsaved state to the consumer, once. */
-    void takeUnsaved(IntConsumer taker) {
+    void takeUnsaved(IntConsumer consumer) {
         for (int i = 0; i < count; i++) {
-            unsaved.clear(listed[i]);
-            taker.accept(listed[i]);
+            unsaved.clear(unsavedList[i]);
+            consumer.accept(unsavedList[i]);
         }
         count = 0;
     }

@@ -15,11 +15,11 @@ import io.ringkv.protocol.record.Version;
  * below the purge watermark (rule D2). A tombstone stays while it carries a request id that is still recognised. The
  * primary and the replicas do this at the same log position, so their digests stay equal.
  */
-public final class MarkCleanup {
-    private MarkCleanup() {}
+public final class WatermarkCleanup {
+    private WatermarkCleanup() {}
 
-    public static void raise(Rows rows, Slot slot, SlotMarks marks) {
-        SlotMarks before = slot.marks();
+    public static void raise(Rows rows, Slot slot, SlotWatermarks marks) {
+        SlotWatermarks before = slot.marks();
         slot.changeDigest(SlotDigest.of(before), SlotDigest.of(marks));
         slot.marks(marks);
         if (marks.floorMs() == before.floorMs()) {

@@ -10,7 +10,7 @@ import io.ringkv.protocol.Reply;
  * The free capacity under this node's store limit. Replicas of other primaries' slots use it too, and only those
  * primaries can evict their keys. So each reply to another node reports how far this node is over its limit.
  */
-public final class StoreRoom {
+public final class StoreCapacity {
     /** The reply field with this node's {@link #excess}. A node within its limit omits it. */
     public static final String EXCESS = "excess";
 
@@ -19,19 +19,19 @@ public final class StoreRoom {
      * Eviction lags behind writes. Puts are refused if the excess is above 1/8 of the limit plus two maximum-size
      * values.
      */
-    private static final int BEHIND_PART = 8;
+    private static final int EVICTION_LAG_DIVISOR = 8;
     /** If this node has nothing to evict, it tolerates 1/64 of the limit while other primaries find keys to evict. */
-    private static final int SMALL_PART = 64;
+    private static final int SMALL_MARGIN_DIVISOR = 64;
 
     private final StoreLimit limit;
     private final Rows rows;
     private final StoredBytes stored;
     private final long reserveBytes;
-    private final long behindMax;
-    private boolean nothingLeaves;
+    private final long evictionLagMax;
+    private boolean nothingEvictable;
     private boolean full;
 
-    public StoreRoom(NodeConfig config, Rows rows, StoredBytes stored) {
+    public StoreCapacity(NodeConfig config, Rows rows, StoredBytes stored) {
         this.limit = config.storeLimit();
         this.rows = rows;
         this.stored = stored;
@@ -39,7 +39,7 @@ public final class StoreRoom {
         // is reached.
         this.reserveBytes = config.bounds().storeReserveBytes() * (evicts() ? 2 : 1);
         double values = 2.0 * config.bounds().limits().valueBytesMax();
-        this.behindMax = MILLION / BEHIND_PART + (long) (values / limit.bytesMax() * MILLION);
+        this.evictionLagMax = MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
     }
 
     public boolean evicts() {
@@ -47,40 +47,40 @@ public final class StoreRoom {
     }
 
     /** Returns the space for further values, negative while the store is over its limit. */
-    private long left() {
+    private long bytesFree() {
         return Math.min(rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum());
     }
 
     /** Returns how far the store is over its limit, in millionths of the limit. */
     public long excess() {
-        long over = -left();
+        long over = -bytesFree();
         return over <= 0 ? 0 : 1 + (long) ((double) over / limit.bytesMax() * MILLION);
     }
 
     /** Sets whether this node's primary slots have no evictable key. */
-    public void nothingLeaves(boolean none) {
-        nothingLeaves = none;
+    public void nothingEvictable(boolean none) {
+        nothingEvictable = none;
     }
 
-    public boolean isTooMuch(long excess) {
+    public boolean rejectsPutsAt(long excess) {
         return excess > tolerated();
     }
 
     private long tolerated() {
-        return !evicts() ? 0 : nothingLeaves ? MILLION / SMALL_PART : behindMax;
+        return !evicts() ? 0 : nothingEvictable ? MILLION / SMALL_MARGIN_DIVISOR : evictionLagMax;
     }
 
     /** Adds the excess to a reply to another node. */
-    public Reply tell(Reply reply) {
+    public Reply withExcess(Reply reply) {
         long excess = excess();
         return excess == 0 ? reply : reply.with(EXCESS, excess);
     }
 
     /** Updates whether the node is reported as full, with hysteresis. */
-    public void look() {
+    public void updateFull() {
         boolean staysFull =
-                evicts() ? excess() > tolerated() / 2 : left() < limit.bytesMax() / SMALL_PART;
-        full = isTooMuch(excess()) || full && staysFull;
+                evicts() ? excess() > tolerated() / 2 : bytesFree() < limit.bytesMax() / SMALL_MARGIN_DIVISOR;
+        full = rejectsPutsAt(excess()) || full && staysFull;
     }
 
     public boolean full() {
