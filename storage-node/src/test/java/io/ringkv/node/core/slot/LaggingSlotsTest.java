@@ -12,32 +12,32 @@ import io.ringkv.protocol.view.View;
 import org.junit.jupiter.api.Test;
 
 class LaggingSlotsTest {
-    private static final SlotSet IT = SlotSet.parse("" + SLOT);
+    private static final SlotSet ONLY_SLOT = SlotSet.parse("" + SLOT);
 
     private final SlotTable slots = new SlotTable();
-    private final LaggingSlots slotsBehind = new LaggingSlots(new Disk("n1", "d1"), slots);
+    private final LaggingSlots lagging = new LaggingSlots(new Disk("n1", "d1"), slots);
 
     @Test
-    void a_slot_is_behind_from_the_view_of_a_term_until_it_has_its_label() {
+    void a_slot_lags_from_the_start_of_a_term_until_it_is_synced_in_that_term() {
         View term5 = view(5, 5, "n2", "n2");
-        assertThat(slotsBehind.in(View.none())).isEqualTo(SlotSet.NONE);
-        assertThat(slotsBehind.in(term5)).isEqualTo(IT);
+        assertThat(lagging.in(View.none())).isEqualTo(SlotSet.NONE);
+        assertThat(lagging.in(term5)).isEqualTo(ONLY_SLOT);
         slots.get(SLOT).markSynced(5, 0);
-        assertThat(slotsBehind.in(term5)).isEqualTo(SlotSet.NONE);
-        assertThat(slotsBehind.in(view(6, 6, "n3", "n2"))).isEqualTo(IT);
+        assertThat(lagging.in(term5)).isEqualTo(SlotSet.NONE);
+        assertThat(lagging.in(view(6, 6, "n3", "n2"))).isEqualTo(ONLY_SLOT);
     }
 
     @Test
-    void a_slot_is_behind_while_it_is_copied_whatever_its_label() {
+    void a_slot_lags_during_a_transfer_whatever_its_synced_term() {
         View term5 = view(5, 5, "n2", "n2");
         slots.get(SLOT).markSynced(5, 0);
-        assertThat(slotsBehind.in(term5)).isEqualTo(SlotSet.NONE);
+        assertThat(lagging.in(term5)).isEqualTo(SlotSet.NONE);
         slots.get(SLOT).startTransfer(5);
-        assertThat(slotsBehind.in(term5)).isEqualTo(IT);
+        assertThat(lagging.in(term5)).isEqualTo(ONLY_SLOT);
     }
 
     @Test
-    void a_slot_that_this_disk_is_not_to_hold_is_not_behind() {
+    void a_slot_that_is_not_assigned_to_this_disk_does_not_lag() {
         LaggingSlots another = new LaggingSlots(new Disk("n1", "d9"), slots);
         assertThat(another.in(view(5, 5, "n2", "n2"))).isEqualTo(SlotSet.NONE);
     }

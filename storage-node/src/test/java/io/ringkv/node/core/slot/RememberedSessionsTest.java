@@ -27,13 +27,13 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void sessions_of_the_same_moment_are_told_apart() {
+    void sessions_with_the_same_creation_time_are_distinguished() {
         sessions.add(id(1000, 5));
         assertThat(sessions.mayHave(new RequestId(1000, 8, 5))).isFalse();
     }
 
     @Test
-    void any_id_of_a_session_that_was_crowded_out_may_be_there_and_of_those_before_it() {
+    void any_id_of_an_evicted_or_older_session_may_be_present() {
         for (int i = 0; i <= RememberedSessions.SESSIONS_MAX; i++) {
             sessions.add(id(1000 + i, 1));
         }
@@ -45,7 +45,7 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void a_session_that_was_crowded_out_may_have_more_than_what_came_of_it_since() {
+    void an_evicted_session_may_have_more_ids_than_were_added_since() {
         for (int i = 0; i < RememberedSessions.SESSIONS_MAX; i++) {
             sessions.add(new RequestId(1000, i, 5));
         }
@@ -55,7 +55,7 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void one_that_began_before_all_that_have_a_place_gets_none() {
+    void a_session_older_than_all_tracked_ones_is_not_tracked() {
         for (int i = 0; i < RememberedSessions.SESSIONS_MAX; i++) {
             sessions.add(id(1000 + i, 1));
         }
@@ -65,7 +65,7 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void whatever_was_added_may_be_there() {
+    void there_are_no_false_negatives() {
         Random random = new Random(1);
         Set<RequestId> added = new HashSet<>();
         for (int i = 0; i < 10_000; i++) {
@@ -78,7 +78,7 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void sessions_that_began_before_the_floor_are_over_and_the_others_stay() {
+    void sessions_before_the_floor_are_dropped_and_the_others_stay() {
         sessions.add(id(1000, 5));
         sessions.add(id(2000, 5));
         sessions.forgetBelow(1500, 3);
@@ -89,7 +89,7 @@ class RememberedSessionsTest {
     }
 
     @Test
-    void what_was_crowded_out_is_over_once_the_floor_is_above_it() {
+    void an_evicted_session_is_dropped_once_the_floor_passes_it() {
         for (int i = 0; i <= RememberedSessions.SESSIONS_MAX; i++) {
             sessions.add(id(1000 + i, 1));
         }

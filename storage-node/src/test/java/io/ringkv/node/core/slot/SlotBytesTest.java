@@ -99,7 +99,7 @@ class SlotBytesTest {
     }
 
     @Test
-    void a_scan_corrects_the_sum_after_records_that_did_not_tell_a_length() {
+    void a_scan_corrects_the_sum_after_records_without_the_replaced_length() {
         apply(KEY, put(KEY, 1, 10), Version.NONE, ReplicatedRecord.UNTOLD);
         apply(OTHER, put(OTHER, 2, 500), Version.NONE, ReplicatedRecord.UNTOLD);
         apply(KEY, put(KEY, 3, 20), new Version(5, 1), ReplicatedRecord.UNTOLD);

@@ -35,7 +35,7 @@ class SlotStatesTest {
     private final MemoryStore memory = new MemoryStore();
     private final Store store = new Store();
     private SlotTable slots = SlotTable.load(store, StoreHealth.WHOLE);
-    private Rows rows = begin();
+    private Rows rows = newRows();
     private int reads;
 
     /**
@@ -59,7 +59,7 @@ class SlotStatesTest {
         public void write(StoreBatch batch) {
             memory.write(batch);
             if (keepsStates && !lacksRows) {
-                requireStatesAsRows();
+                requireStatesMatchRows();
             }
         }
 
@@ -105,13 +105,13 @@ class SlotStatesTest {
         }
     }
 
-    private Rows begin() {
-        Rows begun = new Rows(store, 1 << 20);
-        begun.beforeWriting(slots::addStatesTo);
-        return begun;
+    private Rows newRows() {
+        Rows created = new Rows(store, 1 << 20);
+        created.beforeWriting(slots::addStatesTo);
+        return created;
     }
 
-    private void requireStatesAsRows() {
+    private void requireStatesMatchRows() {
         SlotTable loaded = SlotTable.load(store, StoreHealth.WHOLE);
         for (int number : SLOTS) {
             Slot slot = loaded.get(number);
@@ -139,9 +139,9 @@ class SlotStatesTest {
         final long[] sequences = new long[3];
 
         void write() {
-            int place = random.nextInt(SLOTS.size());
-            Slot slot = slots.get(SLOTS.get(place));
-            Version version = new Version(TERM, ++sequences[place]);
+            int index = random.nextInt(SLOTS.size());
+            Slot slot = slots.get(SLOTS.get(index));
+            Version version = new Version(TERM, ++sequences[index]);
             int kind = random.nextInt(12);
             if (kind < 2) {
                 byte[] none = {};
@@ -157,7 +157,7 @@ class SlotStatesTest {
                 return;
             }
             // No key belongs to two slots of one database.
-            byte[] name = {(byte) place, (byte) random.nextInt(9)};
+            byte[] name = {(byte) index, (byte) random.nextInt(9)};
             Key key = new Key(slot.number(), name);
             RequestId id = new RequestId(slot.marks().floorMs(), 3, version.sequence());
             Row row = kind < 6
@@ -186,7 +186,7 @@ class SlotStatesTest {
         }
     }
 
-    private void writeMuch() {
+    private void writeRandomRecords() {
         for (int number : SLOTS) {
             slots.get(number).markSynced(TERM, 0);
             rows.putLabel(number, slots.get(number).encodeLabel());
@@ -210,7 +210,7 @@ class SlotStatesTest {
 
     @Test
     void a_start_restores_the_states_and_reads_no_rows() {
-        writeMuch();
+        writeRandomRecords();
         reads = 0;
         SlotTable restored = SlotTable.load(store, StoreHealth.WHOLE);
         assertThat(reads).isZero();
@@ -220,8 +220,8 @@ class SlotStatesTest {
 
     /** Otherwise the slot would have the same digest as the other replicas, and never get the lost row back. */
     @Test
-    void a_doubtful_store_tells_what_its_rows_are_and_not_what_they_were() {
-        writeMuch();
+    void a_suspect_store_recomputes_its_states_from_the_rows() {
+        writeRandomRecords();
         try (StoreBatch batch = memory.newBatch();
                 RowCursor rows = memory.scan(RowSpace.DATA, 7, null)) {
             assertThat(rows.next()).isTrue();
@@ -234,7 +234,7 @@ class SlotStatesTest {
         slots = SlotTable.load(store, StoreHealth.DOUBTFUL);
         assertThat(slots.get(7).digest()).isNotEqualTo(before);
         store.lacksRows = false;
-        rows = begin();
+        rows = newRows();
         rows.putLabel(0, slots.get(0).encodeLabel());
         rows.flush();
         assertThat(SlotTable.load(store, StoreHealth.WHOLE).get(7).digest())
@@ -242,15 +242,15 @@ class SlotStatesTest {
     }
 
     @Test
-    void states_that_another_store_did_not_keep_up_are_not_trusted() {
-        writeMuch();
+    void states_that_another_kind_of_store_did_not_maintain_are_not_trusted() {
+        writeRandomRecords();
         store.keepsStates = false;
         SlotTable unused = SlotTable.load(store, StoreHealth.WHOLE);
         store.keepsStates = true;
         reads = 0;
         slots = SlotTable.load(store, StoreHealth.WHOLE);
         assertThat(reads).isPositive();
-        rows = begin();
+        rows = newRows();
         rows.putLabel(0, slots.get(0).encodeLabel());
         rows.flush();
         reads = 0;
