@@ -50,7 +50,7 @@ import io.ringkv.node.core.serving.ScriptKill;
 import io.ringkv.node.core.serving.SessionFloors;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.sweep.AskedSlots;
+import io.ringkv.node.core.sweep.ReadRepairQueue;
 import io.ringkv.node.core.sweep.Repair;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.node.core.takeover.TakeOver;
@@ -126,7 +126,7 @@ final class NodeParts {
         frameReceiver = new FrameReceiver(network);
         replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()));
         AgreedClock clock = new AgreedClock(ports.clock());
-        AskedSlots readRepairQueue = new AskedSlots();
+        ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
         AccessTimes accessTimes = new AccessTimes(config);

@@ -61,7 +61,7 @@ final class RequestRouter {
                         sequence,
                         UserReplies.fullTable(parts.users.users(), isServer(connection)));
             case REPAIR ->
-                parts.network.sendReply(connection, sequence, parts.repair.answer(now, request));
+                parts.network.sendReply(connection, sequence, parts.repair.handle(now, request));
             case GET_VIEW ->
                 parts.network.sendReply(
                         connection,

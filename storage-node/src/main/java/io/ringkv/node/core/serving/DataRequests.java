@@ -24,7 +24,7 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.sweep.AskedSlots;
+import io.ringkv.node.core.sweep.ReadRepairQueue;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -74,7 +74,7 @@ public final class DataRequests implements StatsSource {
     private final ViewKeeper views;
     private final Peers peers;
     private final OperationReplies replies;
-    private final AskedSlots readRepairQueue;
+    private final ReadRepairQueue readRepairQueue;
     private final AgreedClock clock;
     private final Forwarding forwarding;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
@@ -108,7 +108,7 @@ public final class DataRequests implements StatsSource {
             FrameSender frames,
             OperationReplies replies,
             AgreedClock clock,
-            AskedSlots readRepairQueue) {
+            ReadRepairQueue readRepairQueue) {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
@@ -370,7 +370,7 @@ public final class DataRequests implements StatsSource {
         }
         readCount++;
         if (operation.level() == Operation.Level.ALL) {
-            readRepairQueue.ask(operation.slot());
+            readRepairQueue.request(operation.slot());
         }
         Row row = writes.newest(now, operation, role);
         if (operation.verb() == Verb.WATCH) {

@@ -28,10 +28,10 @@ import java.util.Map;
  */
 final class CheckBatch {
     private final Rows rows;
-    private final Map<SlotCheck, List<Follower>> asked = new LinkedHashMap<>();
-    private final Map<Peer, List<Follower>> questions = new LinkedHashMap<>();
+    private final Map<SlotCheck, List<Follower>> queriedFollowers = new LinkedHashMap<>();
+    private final Map<Peer, List<Follower>> followersByPeer = new LinkedHashMap<>();
     private final Map<Follower, SlotReport> reports = new LinkedHashMap<>();
-    private int unanswered;
+    private int pendingReplies;
     private boolean abandoned;
 
     CheckBatch(Rows rows) {
@@ -39,15 +39,15 @@ final class CheckBatch {
     }
 
     Collection<SlotCheck> checks() {
-        return asked.keySet();
+        return queriedFollowers.keySet();
     }
 
     /** Adds a slot and starts to read its rows. Returns the steps taken. */
     int add(long now, SlotCheck check, int stepsMax) {
         List<Follower> followers = check.begin(now, rows);
-        asked.put(check, followers);
+        queriedFollowers.put(check, followers);
         for (Follower follower : followers) {
-            questions
+            followersByPeer
                     .computeIfAbsent(follower.peer(), peer -> new ArrayList<>())
                     .add(follower);
         }
@@ -56,43 +56,43 @@ final class CheckBatch {
     }
 
     /** Sends the requests to all peers, in the turn in which the slots were added. */
-    void ask() {
-        questions.forEach((peer, followers) -> {
-            SlotTerms question = new SlotTerms();
+    void sendRequests() {
+        followersByPeer.forEach((peer, followers) -> {
+            SlotTerms slotTerms = new SlotTerms();
             for (Follower follower : followers) {
-                question.add(follower.role().slot().number(), follower.role().term());
+                slotTerms.add(follower.role().slot().number(), follower.role().term());
             }
-            unanswered++;
+            pendingReplies++;
             peer.flush();
             peer.sendRequest(
                     Request.builder(Verb.DIGEST)
                             .option(Option.MODE, RowDigests.MODE)
-                            .value(question.encode())
+                            .value(slotTerms.encode())
                             .build(),
-                    new Digests(followers));
+                    new DigestHandler(followers));
         });
     }
 
     /** Continues the local scans. */
     void read(int stepsMax) {
-        int left = stepsMax;
+        int stepBudget = stepsMax;
         for (SlotCheck check : checks()) {
             SlotScan scan = check.scan();
-            left -= scan == null ? 0 : scan.read(left);
+            stepBudget -= scan == null ? 0 : scan.read(stepBudget);
         }
     }
 
     /** Whether the local scans are done and no peer's reply is pending. */
     boolean isDone() {
-        return unanswered == 0
+        return pendingReplies == 0
                 && checks().stream()
                         .map(SlotCheck::scan)
                         .allMatch(scan -> scan == null || scan.done());
     }
 
     /** Returns the followers that were queried about this slot. */
-    List<Follower> asked(SlotCheck check) {
-        return asked.getOrDefault(check, List.of());
+    List<Follower> queriedFollowers(SlotCheck check) {
+        return queriedFollowers.getOrDefault(check, List.of());
     }
 
     /** Returns the follower's report; null if there is none. */
@@ -112,16 +112,16 @@ final class CheckBatch {
         }
     }
 
-    private final class Digests implements Peer.ReplyHandler {
+    private final class DigestHandler implements Peer.ReplyHandler {
         private final List<Follower> followers;
 
-        Digests(List<Follower> followers) {
+        DigestHandler(List<Follower> followers) {
             this.followers = followers;
         }
 
         @Override
         public void reply(Reply reply) {
-            unanswered--;
+            pendingReplies--;
             byte[] block = reply.block();
             if (abandoned || !reply.isOk() || block == null) {
                 return;
@@ -138,7 +138,7 @@ final class CheckBatch {
 
         @Override
         public void lost() {
-            unanswered--;
+            pendingReplies--;
         }
     }
 }

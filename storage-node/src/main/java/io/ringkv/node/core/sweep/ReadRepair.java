@@ -11,34 +11,34 @@ import org.jspecify.annotations.Nullable;
  * Checks the slots of reads at level {@code all} earlier than the scrub would, and counts the results. The reads do not
  * wait for the check. However many such reads there are, it takes no more steps in a tick than a background scrub.
  */
-final class ReadRepair implements SlotChecks.Asker, StatsSource {
+final class ReadRepair implements SlotChecks.CheckSource, StatsSource {
     private static final String MATCH = "read-match";
     private static final String REPAIRED = "read-repaired";
     private static final String NOT_COMPARABLE = "read-not-comparable";
 
     private final RoleTable roles;
-    private final AskedSlots asked;
+    private final ReadRepairQueue queue;
     private final SlotChecks checks;
 
-    ReadRepair(RoleTable roles, AskedSlots asked, Rows rows, RowVerdicts verdicts) {
+    ReadRepair(RoleTable roles, ReadRepairQueue queue, Rows rows, MismatchHandler mismatches) {
         this.roles = roles;
-        this.asked = asked;
-        this.checks = new SlotChecks(rows, verdicts, this);
+        this.queue = queue;
+        this.checks = new SlotChecks(rows, mismatches, this);
     }
 
     void tick(long now) {
-        checks.tick(now, SlotChecks.LEISURE_STEPS_IN_A_TICK);
+        checks.tick(now, SlotChecks.BACKGROUND_STEPS_PER_TICK);
     }
 
     @Override
     public @Nullable SlotCheck next(long now) {
-        Integer slot = asked.take(now);
+        Integer slot = queue.take(now);
         return slot == null ? null : new SlotCheck(roles, slot);
     }
 
     @Override
-    public void over(long now, SlotCheck check) {
-        asked.over(now, check.slot());
+    public void onFinished(long now, SlotCheck check) {
+        queue.finished(now, check.slot());
     }
 
     @Override

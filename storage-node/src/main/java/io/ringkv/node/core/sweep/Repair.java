@@ -17,56 +17,56 @@ import java.util.Locale;
  * all} request the checks. This class handles {@code REPAIR} and makes no decisions itself.
  */
 public final class Repair implements StatsSource {
-    private final RowVerdicts verdicts;
-    private final Sweep sweep;
-    private final ReadRepair reads;
+    private final MismatchHandler mismatches;
+    private final Scrub scrub;
+    private final ReadRepair readRepair;
 
-    /** @param asked the slots of reads at level {@code all} */
+    /** @param readRepairQueue the slots of reads at level {@code all} */
     public Repair(
             RoleTable roles,
             Rows rows,
             CatchUp catchUp,
-            AskedSlots asked,
+            ReadRepairQueue readRepairQueue,
             NodePorts ports,
             NodeTiming timing) {
-        this.verdicts = new RowVerdicts(catchUp, ports.disk(), ports.journal());
-        this.sweep = new Sweep(roles, rows, verdicts, ports.journal(), timing);
-        this.reads = new ReadRepair(roles, asked, rows, verdicts);
+        this.mismatches = new MismatchHandler(catchUp, ports.disk(), ports.journal());
+        this.scrub = new Scrub(roles, rows, mismatches, ports.journal(), timing);
+        this.readRepair = new ReadRepair(roles, readRepairQueue, rows, mismatches);
     }
 
     /** Returns the number of replicas whose rows differed from this node's since the process started. */
     public long differing() {
-        return verdicts.differing();
+        return mismatches.differing();
     }
 
     /** Call once, at process startup. */
     public void start(long now) {
-        sweep.start(now);
+        scrub.start(now);
     }
 
     /** Does a few steps, so that clients are not delayed. */
     public void tick(long now) {
-        if (!verdicts.distrusted()) {
-            reads.tick(now);
+        if (!mismatches.localRowsCorrupt()) {
+            readRepair.tick(now);
         }
-        sweep.tick(now);
+        scrub.tick(now);
     }
 
     /** Handles {@code REPAIR STATUS} and {@code REPAIR START}. */
-    public Reply answer(long now, Request request) {
+    public Reply handle(long now, Request request) {
         Reply reply = switch (request.argument(0).toUpperCase(Locale.ROOT)) {
-            case "STATUS" -> sweep.status(now);
-            case "START" -> sweep.startNow(now);
+            case "STATUS" -> scrub.status(now);
+            case "START" -> scrub.startNow(now);
             default ->
                 Reply.error(
                         ErrorCode.BAD_ARGUMENT,
                         "REPAIR knows STATUS and START, not " + request.argument(0));
         };
-        return reply.isOk() ? reads.addedTo(reply) : reply;
+        return reply.isOk() ? readRepair.addedTo(reply) : reply;
     }
 
     @Override
     public Reply addStats(Reply stats) {
-        return reads.addStats(stats).withItem(StatsSource.count("copies-differing", differing()));
+        return readRepair.addStats(stats).withItem(StatsSource.count("copies-differing", differing()));
     }
 }

@@ -28,18 +28,18 @@ final class SlotCheck {
         REPAIRED
     }
 
-    private static final long LOOK_AGAIN_NANOS = 500_000_000L;
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long RETRY_NANOS = 500_000_000L;
+    private static final long TIMEOUT_NANOS = 5_000_000_000L;
     /** The longer timeout leaves time for a slot transfer. */
-    private static final long REPAIR_PATIENCE_NANOS = 120_000_000_000L;
+    private static final long REPAIR_TIMEOUT_NANOS = 120_000_000_000L;
 
     private final RoleTable roles;
     private final int slot;
     private final Map<Disk, Outcome> outcomes = new LinkedHashMap<>(4);
     private @Nullable PrimaryRole role;
     private @Nullable SlotScan scan;
-    private long lookAt;
-    private long giveUpAt = Long.MAX_VALUE;
+    private long retryAt;
+    private long deadline = Long.MAX_VALUE;
 
     SlotCheck(RoleTable roles, int slot) {
         this.roles = roles;
@@ -55,17 +55,17 @@ final class SlotCheck {
      * own rows, if one is needed, belongs to the same position.
      */
     List<Follower> begin(long now, Rows rows) {
-        lookAt = now + LOOK_AGAIN_NANOS;
-        giveUpAt = Math.min(giveUpAt, now + PATIENCE_NANOS);
+        retryAt = now + RETRY_NANOS;
+        deadline = Math.min(deadline, now + TIMEOUT_NANOS);
         scan = null;
-        List<Follower> asked = new ArrayList<>(2);
+        List<Follower> toQuery = new ArrayList<>(2);
         PrimaryRole current = roles.of(slot);
         if (current != role) {
             role = current;
             outcomes.clear();
         }
         if (current == null || !current.active()) {
-            return asked;
+            return toQuery;
         }
         boolean isFirst = outcomes.isEmpty();
         for (Follower follower : current.followers()) {
@@ -73,13 +73,13 @@ final class SlotCheck {
             if (known == Outcome.DIFFERS && !follower.diverged()) {
                 outcomes.put(follower.voter(), Outcome.REPAIRED);
             } else if (known == null && isInSync(follower)) {
-                asked.add(follower);
+                toQuery.add(follower);
             }
         }
-        if (isFirst || !asked.isEmpty()) {
+        if (isFirst || !toQuery.isEmpty()) {
             scan = new SlotScan(rows, current.slot());
         }
-        return asked;
+        return toQuery;
     }
 
     private static boolean isInSync(Follower follower) {
@@ -87,8 +87,8 @@ final class SlotCheck {
     }
 
     /** Returns the time of the next attempt. */
-    long lookAt() {
-        return lookAt;
+    long retryAt() {
+        return retryAt;
     }
 
     /** Returns the scan of this node's own rows from the last {@link #begin}; null if there was nothing to compare. */
@@ -105,24 +105,24 @@ final class SlotCheck {
      */
     boolean compare(long now, Follower follower, @Nullable SlotReport report) {
         SlotScan read = scan;
-        boolean stands = follower.role() == role && roles.of(slot) == role;
-        if (!stands || read == null || report == null) {
+        boolean roleUnchanged = follower.role() == role && roles.of(slot) == role;
+        if (!roleUnchanged || read == null || report == null) {
             return false;
         }
-        boolean byPlace = follower.role().rules().isEnabled(Rule.B2);
-        SlotReport own = byPlace ? read.report() : follower.role().slot().report();
-        if (byPlace && !isAtTheSamePlace(report, own)) {
+        boolean requireSamePosition = follower.role().rules().isEnabled(Rule.B2);
+        SlotReport own = requireSamePosition ? read.report() : follower.role().slot().report();
+        if (requireSamePosition && !isAtSamePosition(report, own)) {
             return false;
         }
         boolean differs = report.digest() != own.digest();
         outcomes.put(follower.voter(), differs ? Outcome.DIFFERS : Outcome.MATCH);
         if (differs) {
-            giveUpAt = now + REPAIR_PATIENCE_NANOS;
+            deadline = now + REPAIR_TIMEOUT_NANOS;
         }
         return differs;
     }
 
-    private static boolean isAtTheSamePlace(SlotReport one, SlotReport other) {
+    private static boolean isAtSamePosition(SlotReport one, SlotReport other) {
         return one.syncedTerm() == other.syncedTerm()
                 && one.position() == other.position()
                 && !one.transferring()
@@ -130,31 +130,31 @@ final class SlotCheck {
     }
 
     /** Whether there is a result for each voter, or the check has timed out. */
-    boolean isOver(long now) {
-        return now >= giveUpAt || isServedHere() && openVoters() == 0;
+    boolean isFinished(long now) {
+        return now >= deadline || isServedHere() && unresolvedVoters() == 0;
     }
 
     private boolean isServedHere() {
         return role != null && role.active() && roles.of(slot) == role;
     }
 
-    private int openVoters() {
-        int open = 0;
+    private int unresolvedVoters() {
+        int unresolved = 0;
         if (role != null) {
             for (Follower follower : role.followers()) {
                 Outcome known = outcomes.get(follower.voter());
-                boolean isOpen = known == null ? follower.isVoter() : known == Outcome.DIFFERS;
-                open += isOpen ? 1 : 0;
+                boolean isUnresolved = known == null ? follower.isVoter() : known == Outcome.DIFFERS;
+                unresolved += isUnresolved ? 1 : 0;
             }
         }
-        return open;
+        return unresolved;
     }
 
     /** Adds the results of a finished check. A slot whose role has moved away counts as not comparable. */
     void addTo(CheckTally tally) {
         int matches = count(Outcome.MATCH);
         int repairs = count(Outcome.REPAIRED);
-        tally.checked(slot, matches, repairs, isServedHere() ? openVoters() : 1);
+        tally.checked(slot, matches, repairs, isServedHere() ? unresolvedVoters() : 1);
     }
 
     private int count(Outcome wanted) {

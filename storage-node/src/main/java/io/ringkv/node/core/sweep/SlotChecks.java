@@ -13,37 +13,37 @@ import java.util.List;
 /**
  * Runs the replica checks of one source, a batch at a time and a few steps in each tick. It retries checks of replicas
  * that could not be compared yet or are being repaired. The source chooses the slots and the time, and {@link
- * RowVerdicts} reacts to the results.
+ * MismatchHandler} reacts to the results.
  */
 final class SlotChecks {
     /** Few enough steps that clients hardly notice. */
-    static final int LEISURE_STEPS_IN_A_TICK = 200;
+    static final int BACKGROUND_STEPS_PER_TICK = 200;
 
-    private static final int SLOTS_IN_A_BATCH = 128;
+    private static final int SLOTS_PER_BATCH = 128;
 
     /** Requests checks of slots. */
-    interface Asker {
+    interface CheckSource {
         /** Returns the next check that is due; null if there is none now. */
         @Nullable
         SlotCheck next(long now);
 
         /** Called when a check has finished and its results have been counted. */
-        void over(long now, SlotCheck check);
+        void onFinished(long now, SlotCheck check);
     }
 
     private final Rows rows;
-    private final RowVerdicts verdicts;
-    private final Asker asker;
+    private final MismatchHandler mismatches;
+    private final CheckSource source;
     /** Checks with replicas that could not be compared yet or are being repaired. */
-    private final Deque<SlotCheck> again = new ArrayDeque<>();
+    private final Deque<SlotCheck> retries = new ArrayDeque<>();
 
     private @Nullable CheckBatch batch;
     private CheckTally tally = new CheckTally();
 
-    SlotChecks(Rows rows, RowVerdicts verdicts, Asker asker) {
+    SlotChecks(Rows rows, MismatchHandler mismatches, CheckSource source) {
         this.rows = rows;
-        this.verdicts = verdicts;
-        this.asker = asker;
+        this.mismatches = mismatches;
+        this.source = source;
     }
 
     CheckTally tally() {
@@ -56,13 +56,13 @@ final class SlotChecks {
             batch.abandon();
             batch = null;
         }
-        again.clear();
+        retries.clear();
         tally = new CheckTally();
     }
 
     /** Whether no check is in progress. */
     boolean isIdle() {
-        return batch == null && again.isEmpty();
+        return batch == null && retries.isEmpty();
     }
 
     void tick(long now, int stepsMax) {
@@ -72,38 +72,38 @@ final class SlotChecks {
         } else {
             current.read(stepsMax);
         }
-        settle(now);
+        evaluateBatch(now);
     }
 
     private void next(long now, int stepsMax) {
         CheckBatch next = new CheckBatch(rows);
-        int left = stepsMax;
-        int room = SLOTS_IN_A_BATCH;
-        while (!again.isEmpty() && left > 0 && room > 0 && again.element().lookAt() <= now) {
-            SlotCheck check = again.remove();
-            if (check.isOver(now)) {
+        int stepBudget = stepsMax;
+        int slotBudget = SLOTS_PER_BATCH;
+        while (!retries.isEmpty() && stepBudget > 0 && slotBudget > 0 && retries.element().retryAt() <= now) {
+            SlotCheck check = retries.remove();
+            if (check.isFinished(now)) {
                 end(now, check);
-                left--;
+                stepBudget--;
             } else {
-                left -= next.add(now, check, left);
-                room -= check.scan() == null ? 0 : 1;
+                stepBudget -= next.add(now, check, stepBudget);
+                slotBudget -= check.scan() == null ? 0 : 1;
             }
         }
-        while (left > 0 && room > 0) {
-            SlotCheck check = asker.next(now);
+        while (stepBudget > 0 && slotBudget > 0) {
+            SlotCheck check = source.next(now);
             if (check == null) {
                 break;
             }
-            left -= next.add(now, check, left);
-            room--;
+            stepBudget -= next.add(now, check, stepBudget);
+            slotBudget--;
         }
         if (!next.checks().isEmpty()) {
             batch = next;
-            next.ask();
+            next.sendRequests();
         }
     }
 
-    private void settle(long now) {
+    private void evaluateBatch(long now) {
         CheckBatch current = batch;
         if (current == null || !current.isDone()) {
             return;
@@ -114,30 +114,30 @@ final class SlotChecks {
             if (own != null) {
                 tally.read(own.rows());
                 if (!own.matchesExpected()) {
-                    verdicts.contradicts(own);
+                    mismatches.onLocalMismatch(own);
                     return;
                 }
             }
             compare(now, current, check);
-            if (check.isOver(now)) {
+            if (check.isFinished(now)) {
                 end(now, check);
             } else {
-                again.add(check);
+                retries.add(check);
             }
         }
     }
 
     private void compare(long now, CheckBatch current, SlotCheck check) {
-        List<Follower> asked = current.asked(check);
-        for (Follower follower : asked) {
+        List<Follower> queried = current.queriedFollowers(check);
+        for (Follower follower : queried) {
             if (check.compare(now, follower, current.report(follower))) {
-                verdicts.differs(follower);
+                mismatches.onReplicaMismatch(follower);
             }
         }
     }
 
     private void end(long now, SlotCheck check) {
         check.addTo(tally);
-        asker.over(now, check);
+        source.onFinished(now, check);
     }
 }

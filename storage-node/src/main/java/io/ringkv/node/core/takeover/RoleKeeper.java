@@ -14,7 +14,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.sweep.AskedSlots;
+import io.ringkv.node.core.sweep.ReadRepairQueue;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
@@ -41,7 +41,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
     private final OperationReplies answers;
     private final CatchUp catchUp;
     private final FollowersOutOfSync followersOutOfSync;
-    private final AskedSlots asked;
+    private final ReadRepairQueue asked;
     private final Journal journal;
     private long expireAt;
     private final List<PrimaryRole> roles = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
             Peers peers,
             OperationReplies answers,
             CatchUp catchUp,
-            AskedSlots asked,
+            ReadRepairQueue asked,
             Journal journal) {
         this.config = config;
         this.slots = slots;
@@ -200,7 +200,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
                 if (follower.keepsRefusingSync(streamPosition)) {
                     // This node's own rows may be corrupt, so that its transfers are wrong. A check
                     // will read them.
-                    asked.ask(slot);
+                    asked.request(slot);
                 }
                 follower.refused(now, config.timing().reconnectNanos());
             }

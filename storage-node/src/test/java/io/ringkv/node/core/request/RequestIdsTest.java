@@ -11,7 +11,7 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.sweep.SweepTest;
+import io.ringkv.node.core.sweep.ScrubTest;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
@@ -61,7 +61,7 @@ class RequestIdsTest {
 
     @Test
     void a_retry_at_level_all_waits_for_all_replicas() {
-        ScriptedNode inSync = SweepTest.primary();
+        ScriptedNode inSync = ScrubTest.primary();
         int before = inSync.clientReplies().size();
         inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
@@ -75,7 +75,7 @@ class RequestIdsTest {
 
     @Test
     void a_repeated_write_that_all_hold_does_not_wait_for_a_later_one() {
-        ScriptedNode inSync = SweepTest.primary();
+        ScriptedNode inSync = ScrubTest.primary();
         inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
         inSync.acknowledges("n3", 3);

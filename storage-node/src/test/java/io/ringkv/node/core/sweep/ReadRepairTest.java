@@ -4,12 +4,12 @@ import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.view;
-import static io.ringkv.node.core.sweep.SweepTest.digestOf;
-import static io.ringkv.node.core.sweep.SweepTest.holds;
-import static io.ringkv.node.core.sweep.SweepTest.loseTheRow;
-import static io.ringkv.node.core.sweep.SweepTest.primary;
-import static io.ringkv.node.core.sweep.SweepTest.repair;
-import static io.ringkv.node.core.sweep.SweepTest.says;
+import static io.ringkv.node.core.sweep.ScrubTest.digestOf;
+import static io.ringkv.node.core.sweep.ScrubTest.holds;
+import static io.ringkv.node.core.sweep.ScrubTest.loseTheRow;
+import static io.ringkv.node.core.sweep.ScrubTest.primary;
+import static io.ringkv.node.core.sweep.ScrubTest.repair;
+import static io.ringkv.node.core.sweep.ScrubTest.says;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

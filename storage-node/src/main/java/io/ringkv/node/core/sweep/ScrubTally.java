@@ -9,8 +9,8 @@ import io.ringkv.protocol.Reply;
  * @param slots the number of slots to check, including those of databases 1–15
  * @param databases how many of these slots belong to databases 1–15
  */
-record SweepTally(long number, int slots, int databases, CheckTally checks) {
-    boolean allWell() {
+record ScrubTally(long number, int slots, int databases, CheckTally checks) {
+    boolean allMatch() {
         return checks.repaired() == 0 && checks.notComparable() == 0;
     }
 

@@ -18,33 +18,33 @@ import java.util.Deque;
  * and replies) starts and how fast it runs, and reports its results. {@link SlotChecks} compares the slots with their
  * replicas.
  */
-final class Sweep implements SlotChecks.Asker {
-    private static final int FULL_STEPS_IN_A_TICK = 2_000;
+final class Scrub implements SlotChecks.CheckSource {
+    private static final int FULL_SPEED_STEPS_PER_TICK = 2_000;
     /** The maximum pause between two slots, and before the first scrub, however long the interval is. */
     private static final long PAUSE_NANOS_MAX = 60_000_000_000L;
 
     private final RoleTable roles;
-    private final RowVerdicts verdicts;
+    private final MismatchHandler mismatches;
     private final Journal journal;
     private final long intervalNanos;
     private final SlotChecks checks;
     private final Deque<Integer> waiting = new ArrayDeque<>();
 
-    private SweepTally tally;
+    private ScrubTally tally;
     private boolean running;
-    private boolean atFullPace;
+    private boolean atFullSpeed;
     private long startedAt;
-    private long begun;
+    private long slotsStarted;
     private long nextAt;
-    private long wholeAt = -1;
+    private long completedAt = -1;
 
-    Sweep(RoleTable roles, Rows rows, RowVerdicts verdicts, Journal journal, NodeTiming timing) {
+    Scrub(RoleTable roles, Rows rows, MismatchHandler mismatches, Journal journal, NodeTiming timing) {
         this.roles = roles;
-        this.verdicts = verdicts;
+        this.mismatches = mismatches;
         this.journal = journal;
         this.intervalNanos = timing.housekeeping().scrubIntervalNanos();
-        this.checks = new SlotChecks(rows, verdicts, this);
-        this.tally = new SweepTally(0, 0, 0, checks.tally());
+        this.checks = new SlotChecks(rows, mismatches, this);
+        this.tally = new ScrubTally(0, 0, 0, checks.tally());
     }
 
     /** Call once, at process startup. */
@@ -54,13 +54,13 @@ final class Sweep implements SlotChecks.Asker {
 
     /** Handles {@code REPAIR START}. */
     Reply startNow(long now) {
-        if (running && atFullPace) {
+        if (running && atFullSpeed) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
                     "sweep " + tally.number()
                             + " of this node was started and still runs; REPAIR STATUS shows its progress");
         }
-        if (verdicts.distrusted()) {
+        if (mismatches.localRowsCorrupt()) {
             return Reply.error(
                     ErrorCode.STORE_ERROR, "the rows of this node are not what it wrote");
         }
@@ -72,9 +72,9 @@ final class Sweep implements SlotChecks.Asker {
     Reply status(long now) {
         Reply reply = tally.addedTo(Reply.ok().with("state", running ? "running" : "idle"));
         if (running) {
-            reply = reply.with("pace", atFullPace ? "full" : "leisure");
+            reply = reply.with("pace", atFullSpeed ? "full" : "leisure");
         }
-        return wholeAt < 0 ? reply : reply.with("seconds-since", (now - wholeAt) / 1_000_000_000L);
+        return completedAt < 0 ? reply : reply.with("seconds-since", (now - completedAt) / 1_000_000_000L);
     }
 
     private void begin(long now, boolean full) {
@@ -83,17 +83,17 @@ final class Sweep implements SlotChecks.Asker {
         waiting.addAll(roles.slots());
         int databases = (int)
                 waiting.stream().filter(slot -> Slots.databaseOf(slot) > 0).count();
-        tally = new SweepTally(tally.number() + 1, waiting.size(), databases, checks.tally());
+        tally = new ScrubTally(tally.number() + 1, waiting.size(), databases, checks.tally());
         running = true;
-        atFullPace = full;
+        atFullSpeed = full;
         startedAt = now;
-        begun = 0;
+        slotsStarted = 0;
         nextAt = now + intervalNanos;
     }
 
     /** Does a few steps, so that clients are not delayed. */
     void tick(long now) {
-        if (verdicts.distrusted()) {
+        if (mismatches.localRowsCorrupt()) {
             running = false;
             return;
         }
@@ -103,8 +103,8 @@ final class Sweep implements SlotChecks.Asker {
         if (!running) {
             return;
         }
-        checks.tick(now, atFullPace ? FULL_STEPS_IN_A_TICK : SlotChecks.LEISURE_STEPS_IN_A_TICK);
-        if (verdicts.distrusted()) {
+        checks.tick(now, atFullSpeed ? FULL_SPEED_STEPS_PER_TICK : SlotChecks.BACKGROUND_STEPS_PER_TICK);
+        if (mismatches.localRowsCorrupt()) {
             running = false;
         } else if (waiting.isEmpty() && checks.isIdle()) {
             end(now);
@@ -115,23 +115,23 @@ final class Sweep implements SlotChecks.Asker {
     @Override
     public @Nullable SlotCheck next(long now) {
         long pause = Math.min(PAUSE_NANOS_MAX, intervalNanos / Math.max(1, tally.slots()));
-        boolean isDue = atFullPace || now - startedAt >= begun * pause;
+        boolean isDue = atFullSpeed || now - startedAt >= slotsStarted * pause;
         if (waiting.isEmpty() || !isDue) {
             return null;
         }
-        begun++;
+        slotsStarted++;
         return new SlotCheck(roles, waiting.remove());
     }
 
     @Override
-    public void over(long now, SlotCheck check) {
+    public void onFinished(long now, SlotCheck check) {
         // The check has been counted, and the scrub continues by itself.
     }
 
     private void end(long now) {
         running = false;
-        wholeAt = now;
-        if (atFullPace || !tally.allWell()) {
+        completedAt = now;
+        if (atFullSpeed || !tally.allMatch()) {
             journal.event(tally.toString());
         }
     }

@@ -11,10 +11,10 @@ import java.util.List;
  * However many reads request a repair, the queued and in-flight slots are bounded, and each slot is checked at most
  * once a second.
  */
-class AskedSlotsTest {
+class ReadRepairQueueTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final AskedSlots asked = new AskedSlots();
+    private final ReadRepairQueue asked = new ReadRepairQueue();
 
     private List<Integer> takeAll(long now) {
         List<Integer> taken = new ArrayList<>();
@@ -26,7 +26,7 @@ class AskedSlotsTest {
 
     private void ask(int... slots) {
         for (int slot : slots) {
-            asked.ask(slot);
+            asked.request(slot);
         }
     }
 
@@ -39,21 +39,21 @@ class AskedSlotsTest {
 
     @Test
     void more_than_there_is_room_for_do_not_wait() {
-        for (int slot = 0; slot < 2 * AskedSlots.SLOTS_MAX; slot++) {
-            asked.ask(slot);
+        for (int slot = 0; slot < 2 * ReadRepairQueue.SLOTS_MAX; slot++) {
+            asked.request(slot);
         }
-        assertThat(takeAll(0)).hasSize(AskedSlots.SLOTS_MAX).endsWith(AskedSlots.SLOTS_MAX - 1);
+        assertThat(takeAll(0)).hasSize(ReadRepairQueue.SLOTS_MAX).endsWith(ReadRepairQueue.SLOTS_MAX - 1);
     }
 
     @Test
     void nor_are_more_than_that_under_way() {
-        for (int slot = 0; slot < AskedSlots.SLOTS_MAX; slot++) {
-            asked.ask(slot);
+        for (int slot = 0; slot < ReadRepairQueue.SLOTS_MAX; slot++) {
+            asked.request(slot);
         }
-        assertThat(takeAll(0)).hasSize(AskedSlots.SLOTS_MAX);
+        assertThat(takeAll(0)).hasSize(ReadRepairQueue.SLOTS_MAX);
         ask(5_000, 5_001);
         assertThat(takeAll(0)).isEmpty();
-        asked.over(0, 17);
+        asked.finished(0, 17);
         assertThat(takeAll(0)).containsExactly(5_000);
     }
 
@@ -63,7 +63,7 @@ class AskedSlotsTest {
         assertThat(takeAll(0)).containsExactly(7);
         ask(7);
         assertThat(takeAll(9 * SECOND)).as("under way").isEmpty();
-        asked.over(9 * SECOND, 7);
+        asked.finished(9 * SECOND, 7);
         ask(7);
         assertThat(takeAll(10 * SECOND - 1)).as("at rest").isEmpty();
         assertThat(takeAll(10 * SECOND)).containsExactly(7);
@@ -73,7 +73,7 @@ class AskedSlotsTest {
     void one_that_nobody_asked_for_again_does_not_come_again() {
         ask(7);
         assertThat(takeAll(0)).containsExactly(7);
-        asked.over(0, 7);
+        asked.finished(0, 7);
         assertThat(takeAll(5 * SECOND)).isEmpty();
         ask(7);
         assertThat(takeAll(5 * SECOND)).containsExactly(7);

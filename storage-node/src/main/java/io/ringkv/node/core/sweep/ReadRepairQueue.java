@@ -15,21 +15,21 @@ import java.util.Set;
  * at most once, is checked at most once at a time, and has a cooldown of a second after a check. If the queue is full,
  * further slots are left to the regular scrub.
  */
-public final class AskedSlots {
+public final class ReadRepairQueue {
     static final int SLOTS_MAX = 1_024;
-    private static final long REST_NANOS = 1_000_000_000L;
+    private static final long COOLDOWN_NANOS = 1_000_000_000L;
 
     private final Set<Integer> waiting = new LinkedHashSet<>();
-    private final Set<Integer> underWay = new LinkedHashSet<>();
+    private final Set<Integer> inProgress = new LinkedHashSet<>();
     /** The end of each slot's cooldown, the earliest first. */
-    private final Map<Integer, Long> resting = new LinkedHashMap<>();
+    private final Map<Integer, Long> coolingDown = new LinkedHashMap<>();
     /** Slots that were requested again during their check or cooldown. */
-    private final Set<Integer> again = new LinkedHashSet<>();
+    private final Set<Integer> requestedAgain = new LinkedHashSet<>();
 
     /** Requests a check of the slot. */
-    public void ask(int slot) {
-        if (underWay.contains(slot) || resting.containsKey(slot)) {
-            again.add(slot);
+    public void request(int slot) {
+        if (inProgress.contains(slot) || coolingDown.containsKey(slot)) {
+            requestedAgain.add(slot);
         } else if (waiting.size() < SLOTS_MAX) {
             waiting.add(slot);
         }
@@ -37,36 +37,36 @@ public final class AskedSlots {
 
     /** Returns the next slot, whose check starts now; null if there is none. */
     public @Nullable Integer take(long now) {
-        endRests(now);
+        endCooldowns(now);
         Iterator<Integer> next = waiting.iterator();
-        if (!next.hasNext() || underWay.size() >= SLOTS_MAX) {
+        if (!next.hasNext() || inProgress.size() >= SLOTS_MAX) {
             return null;
         }
         Integer slot = next.next();
         next.remove();
-        underWay.add(slot);
+        inProgress.add(slot);
         return slot;
     }
 
-    private void endRests(long now) {
-        Queue<Integer> rested = new ArrayDeque<>();
-        for (Map.Entry<Integer, Long> rest : resting.entrySet()) {
-            if (rest.getValue() > now) {
+    private void endCooldowns(long now) {
+        Queue<Integer> cooledDown = new ArrayDeque<>();
+        for (Map.Entry<Integer, Long> cooldown : coolingDown.entrySet()) {
+            if (cooldown.getValue() > now) {
                 break;
             }
-            rested.add(rest.getKey());
+            cooledDown.add(cooldown.getKey());
         }
-        for (Integer slot : rested) {
-            resting.remove(slot);
-            if (again.remove(slot)) {
-                ask(slot);
+        for (Integer slot : cooledDown) {
+            coolingDown.remove(slot);
+            if (requestedAgain.remove(slot)) {
+                request(slot);
             }
         }
     }
 
     /** Finishes the check of a slot and starts its cooldown. */
-    public void over(long now, int slot) {
-        underWay.remove(slot);
-        resting.put(slot, now + REST_NANOS);
+    public void finished(long now, int slot) {
+        inProgress.remove(slot);
+        coolingDown.put(slot, now + COOLDOWN_NANOS);
     }
 }

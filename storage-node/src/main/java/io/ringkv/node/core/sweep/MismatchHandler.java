@@ -12,14 +12,14 @@ import io.ringkv.node.port.StoreException;
  * transfer that replaces its rows (rule T8). A node whose own rows differ from what it wrote repairs no replicas. It
  * exits, and restarts with a suspect store that must be resynced.
  */
-final class RowVerdicts {
+final class MismatchHandler {
     private final CatchUp catchUp;
     private final NodeDisk disk;
     private final Journal journal;
-    private boolean distrusted;
+    private boolean localRowsCorrupt;
     private long differing;
 
-    RowVerdicts(CatchUp catchUp, NodeDisk disk, Journal journal) {
+    MismatchHandler(CatchUp catchUp, NodeDisk disk, Journal journal) {
         this.catchUp = catchUp;
         this.disk = disk;
         this.journal = journal;
@@ -31,15 +31,15 @@ final class RowVerdicts {
     }
 
     /** Whether this node's own rows are wrong. No replica is compared with them any more. */
-    boolean distrusted() {
-        return distrusted;
+    boolean localRowsCorrupt() {
+        return localRowsCorrupt;
     }
 
     /**
      * Handles a replica with different rows. Two checks of one slot may find the same difference, and one transfer is
      * enough.
      */
-    void differs(Follower follower) {
+    void onReplicaMismatch(Follower follower) {
         if (follower.diverged() && follower.state() != Follower.State.IN_SYNC) {
             return;
         }
@@ -52,8 +52,8 @@ final class RowVerdicts {
     }
 
     /** Handles wrong rows on this node's own disk. They must not be transferred to other replicas. */
-    void contradicts(SlotScan own) {
-        distrusted = true;
+    void onLocalMismatch(SlotScan own) {
+        localRowsCorrupt = true;
         disk.distrust(new StoreException(
                 StoreException.Kind.CORRUPT,
                 "the rows of slot " + own.expected().slot() + " on this disk are not those that were"

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A scrub of the only slot: n1 is its primary in term 5, or a replica of n2. */
-public class SweepTest {
+public class ScrubTest {
     private static final byte[] KEY = ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8);
 
     private static ScriptedNode replica() {
