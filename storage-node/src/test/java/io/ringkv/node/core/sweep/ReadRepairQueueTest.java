@@ -14,68 +14,68 @@ import java.util.List;
 class ReadRepairQueueTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final ReadRepairQueue asked = new ReadRepairQueue();
+    private final ReadRepairQueue queue = new ReadRepairQueue();
 
     private List<Integer> takeAll(long now) {
         List<Integer> taken = new ArrayList<>();
-        for (Integer slot = asked.take(now); slot != null; slot = asked.take(now)) {
+        for (Integer slot = queue.take(now); slot != null; slot = queue.take(now)) {
             taken.add(slot);
         }
         return taken;
     }
 
-    private void ask(int... slots) {
+    private void enqueue(int... slots) {
         for (int slot : slots) {
-            asked.request(slot);
+            queue.request(slot);
         }
     }
 
     @Test
-    void slots_come_in_the_order_in_which_they_were_asked_for_and_each_once() {
-        ask(7, 3, 7, 5, 3);
+    void slots_are_taken_in_request_order_without_duplicates() {
+        enqueue(7, 3, 7, 5, 3);
         assertThat(takeAll(0)).containsExactly(7, 3, 5);
         assertThat(takeAll(0)).isEmpty();
     }
 
     @Test
-    void more_than_there_is_room_for_do_not_wait() {
+    void the_queue_is_bounded() {
         for (int slot = 0; slot < 2 * ReadRepairQueue.SLOTS_MAX; slot++) {
-            asked.request(slot);
+            queue.request(slot);
         }
         assertThat(takeAll(0)).hasSize(ReadRepairQueue.SLOTS_MAX).endsWith(ReadRepairQueue.SLOTS_MAX - 1);
     }
 
     @Test
-    void nor_are_more_than_that_under_way() {
+    void the_number_of_slots_in_flight_is_bounded() {
         for (int slot = 0; slot < ReadRepairQueue.SLOTS_MAX; slot++) {
-            asked.request(slot);
+            queue.request(slot);
         }
         assertThat(takeAll(0)).hasSize(ReadRepairQueue.SLOTS_MAX);
-        ask(5_000, 5_001);
+        enqueue(5_000, 5_001);
         assertThat(takeAll(0)).isEmpty();
-        asked.finished(0, 17);
+        queue.finished(0, 17);
         assertThat(takeAll(0)).containsExactly(5_000);
     }
 
     @Test
-    void one_that_is_under_way_or_was_a_moment_ago_waits_for_a_second() {
-        ask(7);
+    void a_slot_in_flight_or_just_finished_waits_for_a_second() {
+        enqueue(7);
         assertThat(takeAll(0)).containsExactly(7);
-        ask(7);
+        enqueue(7);
         assertThat(takeAll(9 * SECOND)).as("under way").isEmpty();
-        asked.finished(9 * SECOND, 7);
-        ask(7);
+        queue.finished(9 * SECOND, 7);
+        enqueue(7);
         assertThat(takeAll(10 * SECOND - 1)).as("at rest").isEmpty();
         assertThat(takeAll(10 * SECOND)).containsExactly(7);
     }
 
     @Test
-    void one_that_nobody_asked_for_again_does_not_come_again() {
-        ask(7);
+    void a_slot_is_not_checked_again_without_a_new_request() {
+        enqueue(7);
         assertThat(takeAll(0)).containsExactly(7);
-        asked.finished(0, 7);
+        queue.finished(0, 7);
         assertThat(takeAll(5 * SECOND)).isEmpty();
-        ask(7);
+        enqueue(7);
         assertThat(takeAll(5 * SECOND)).containsExactly(7);
     }
 }

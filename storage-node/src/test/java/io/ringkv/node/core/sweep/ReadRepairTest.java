@@ -5,11 +5,11 @@ import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.sweep.ScrubTest.digestOf;
-import static io.ringkv.node.core.sweep.ScrubTest.holds;
+import static io.ringkv.node.core.sweep.ScrubTest.reportOf;
 import static io.ringkv.node.core.sweep.ScrubTest.loseTheRow;
 import static io.ringkv.node.core.sweep.ScrubTest.primary;
 import static io.ringkv.node.core.sweep.ScrubTest.repair;
-import static io.ringkv.node.core.sweep.ScrubTest.says;
+import static io.ringkv.node.core.sweep.ScrubTest.replyOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,8 +28,8 @@ import java.util.List;
 
 /** Reads at level {@code all} of the only key: n1 is its primary in term 5, and n2 and n3 have it. */
 class ReadRepairTest {
-    private static final SlotReport WHOLE = holds(5, 1, digestOf(1));
-    private static final SlotReport WITHOUT_ROWS = holds(5, 1, 0);
+    private static final SlotReport INTACT = reportOf(5, 1, digestOf(1));
+    private static final SlotReport WITHOUT_ROWS = reportOf(5, 1, 0);
 
     private final ScriptedNode node = primary();
 
@@ -38,63 +38,63 @@ class ReadRepairTest {
         node.seconds(0.05);
     }
 
-    private List<Request> questions(String peer) {
+    private List<Request> digestRequests(String peer) {
         return node.sentTo(peer, Verb.DIGEST).stream()
-                .filter(question -> "rows".equals(question.option(Option.MODE)))
+                .filter(request -> "rows".equals(request.option(Option.MODE)))
                 .toList();
     }
 
-    private void told(String peer, SlotReport... reports) {
-        List<Request> questions = questions(peer);
-        node.replies(peer, questions.get(questions.size() - 1), says(reports));
+    private void replyWith(String peer, SlotReport... reports) {
+        List<Request> digestRequests = digestRequests(peer);
+        node.replies(peer, digestRequests.get(digestRequests.size() - 1), replyOf(reports));
     }
 
-    private void assertCounted(int match, int repaired, int neither) {
+    private void assertCounted(int match, int repaired, int notComparable) {
         List<Item> stats = node.send(9, Request.of(Verb.STATS)).items();
         assertThat(stats)
                 .contains(
                         Item.of("read-match", "" + match),
                         Item.of("read-repaired", "" + repaired),
-                        Item.of("read-not-comparable", "" + neither));
+                        Item.of("read-not-comparable", "" + notComparable));
         Reply status = repair(node, "STATUS");
         assertThat(status.longField("read-match", -1)).isEqualTo(match);
         assertThat(status.longField("read-repaired", -1)).isEqualTo(repaired);
-        assertThat(status.longField("read-not-comparable", -1)).isEqualTo(neither);
+        assertThat(status.longField("read-not-comparable", -1)).isEqualTo(notComparable);
         assertThat(status.longField("match", -1)).as("of the sweep").isZero();
     }
 
     @Test
     void replicas_whose_rows_are_the_same_match() {
         read("all");
-        told("n2", WHOLE);
-        told("n3", WHOLE);
+        replyWith("n2", INTACT);
+        replyWith("n3", INTACT);
         node.seconds(0.1);
         assertCounted(2, 0, 0);
         assertThat(node.core.mismatchCount()).isZero();
     }
 
     @Test
-    void whether_a_key_exists_is_a_read_as_well() {
+    void exists_triggers_a_read_repair_too() {
         node.client(Request.builder(Verb.EXISTS)
                 .argument(ScriptedNode.KEY)
                 .option(Option.LEVEL, "all"));
         node.seconds(0.05);
-        assertThat(questions("n2")).hasSize(1);
+        assertThat(digestRequests("n2")).hasSize(1);
     }
 
     @Test
-    void reads_at_other_levels_and_writes_have_nothing_compared() {
+    void reads_at_other_levels_and_writes_trigger_no_comparison() {
         read("quorum");
         read("one");
         node.client(get());
         node.client(put("b").option(Option.LEVEL, "all"));
         node.seconds(0.5);
-        assertThat(questions("n2")).isEmpty();
-        assertThat(questions("n3")).isEmpty();
+        assertThat(digestRequests("n2")).isEmpty();
+        assertThat(digestRequests("n3")).isEmpty();
     }
 
     @Test
-    void the_answer_waits_for_no_comparison() {
+    void the_reply_waits_for_no_comparison() {
         read("all");
         node.confirms("n2");
         assertThat(node.lastClientReply().status()).isEqualTo(Status.VALUE);
@@ -102,15 +102,15 @@ class ReadRepairTest {
     }
 
     @Test
-    void a_replica_that_differs_stops_counting_until_a_copy_of_everything_is_there() {
+    void a_diverged_replica_does_not_count_until_its_full_sync_completes() {
         read("all");
-        told("n2", WHOLE);
-        told("n3", WITHOUT_ROWS);
+        replyWith("n2", INTACT);
+        replyWith("n3", WITHOUT_ROWS);
         node.seconds(0.1);
         assertThat(node.core.describe(SLOT)).contains("n3/d3 ASKED");
-        node.replies("n3", node.newestTo("n3", Verb.DIGEST), says(WHOLE));
-        List<Request> copy = node.sentTo("n3", Verb.SYNC_SLOT);
-        assertThat(copy.get(copy.size() - 1).has(Option.SLOT)).isTrue();
+        node.replies("n3", node.newestTo("n3", Verb.DIGEST), replyOf(INTACT));
+        List<Request> transfer = node.sentTo("n3", Verb.SYNC_SLOT);
+        assertThat(transfer.get(transfer.size() - 1).has(Option.SLOT)).isTrue();
         node.seconds(1);
         assertCounted(0, 0, 0);
         node.acknowledges("n3", 3);
@@ -123,8 +123,8 @@ class ReadRepairTest {
     void rows_of_another_position_are_not_comparable_even_if_they_are_equal() {
         read("all");
         for (int i = 0; i < 10; i++) {
-            told("n2", WHOLE);
-            told("n3", holds(5, 2, digestOf(1)));
+            replyWith("n2", INTACT);
+            replyWith("n3", reportOf(5, 2, digestOf(1)));
             node.seconds(0.6);
         }
         assertCounted(1, 0, 1);
@@ -135,42 +135,42 @@ class ReadRepairTest {
         for (int i = 0; i < 10; i++) {
             read("all");
         }
-        assertThat(questions("n2")).hasSize(1);
-        told("n2", WHOLE);
-        told("n3", WHOLE);
+        assertThat(digestRequests("n2")).hasSize(1);
+        replyWith("n2", INTACT);
+        replyWith("n3", INTACT);
         node.seconds(0.5);
-        assertThat(questions("n2")).hasSize(1);
+        assertThat(digestRequests("n2")).hasSize(1);
         node.seconds(0.6);
-        assertThat(questions("n2")).hasSize(2);
-        told("n2", WHOLE);
-        told("n3", WHOLE);
+        assertThat(digestRequests("n2")).hasSize(2);
+        replyWith("n2", INTACT);
+        replyWith("n3", INTACT);
         node.seconds(1.5);
-        assertThat(questions("n2")).hasSize(2);
+        assertThat(digestRequests("n2")).hasSize(2);
         assertCounted(4, 0, 0);
     }
 
     @Test
-    void a_sweep_that_finds_the_same_has_no_second_copy_made() {
+    void a_scrub_that_finds_the_same_divergence_starts_no_second_transfer() {
         read("all");
-        Request ofTheRead = questions("n3").get(0);
-        told("n2", WHOLE);
+        Request readRepairRequest = digestRequests("n3").get(0);
+        replyWith("n2", INTACT);
         repair(node, "START");
         node.seconds(0.05);
-        assertThat(questions("n3")).hasSize(2);
-        told("n2", WHOLE);
-        told("n3", WITHOUT_ROWS);
+        assertThat(digestRequests("n3")).hasSize(2);
+        replyWith("n2", INTACT);
+        replyWith("n3", WITHOUT_ROWS);
         node.seconds(0.05);
-        node.replies("n3", ofTheRead, says(WITHOUT_ROWS));
+        node.replies("n3", readRepairRequest, replyOf(WITHOUT_ROWS));
         node.seconds(0.05);
         assertThat(node.core.mismatchCount()).isEqualTo(1);
     }
 
     @Test
-    void a_primary_whose_own_rows_are_not_what_it_wrote_repairs_nobody_and_ends() {
+    void a_primary_with_corrupt_rows_repairs_no_replica_and_exits() {
         loseTheRow(node);
         read("all");
-        told("n2", WHOLE);
-        told("n3", WHOLE);
+        replyWith("n2", INTACT);
+        replyWith("n3", INTACT);
         node.seconds(0.1);
         assertThat(node.corruptionReason()).contains("slot " + SLOT).contains("up to 5.1");
         assertThat(node.core.describe(SLOT)).contains("n2/d2 IN_SYNC").contains("n3/d3 IN_SYNC");
@@ -181,9 +181,9 @@ class ReadRepairTest {
     @Test
     void a_slot_that_another_node_serves_now_is_not_comparable() {
         read("all");
-        Request ofN2 = questions("n2").get(0);
+        Request requestToN2 = digestRequests("n2").get(0);
         node.push(view(6, 6, "n2", "n2"));
-        node.replies("n2", ofN2, says(WHOLE));
+        node.replies("n2", requestToN2, replyOf(INTACT));
         node.seconds(6);
         assertCounted(0, 0, 1);
     }

@@ -45,7 +45,7 @@ public class ScrubTest {
         node.becomesPrimary();
         node.seconds(0.3);
         Request digest = node.newestTo("n3", Verb.DIGEST);
-        node.replies("n3", digest, says(new SlotReport(SLOT, 0, 0, false, false, 0)));
+        node.replies("n3", digest, replyOf(new SlotReport(SLOT, 0, 0, false, false, 0)));
         node.acknowledges("n3", 1);
         node.client(put("a"));
         node.acknowledges("n2", 2);
@@ -53,11 +53,11 @@ public class ScrubTest {
         return node;
     }
 
-    static Reply says(SlotReport... reports) {
+    static Reply replyOf(SlotReport... reports) {
         return Reply.ok().withBlock(SlotReport.encode(List.of(reports)));
     }
 
-    static SlotReport holds(long term, long position, long digest) {
+    static SlotReport reportOf(long term, long position, long digest) {
         return new SlotReport(SLOT, term, position, false, false, digest);
     }
 
@@ -80,62 +80,62 @@ public class ScrubTest {
         damage(node, batch -> batch.delete(RowSpace.DATA, SLOT, KEY));
     }
 
-    private static Request question(ScriptedNode node, String peer) {
-        Request question = node.newestTo(peer, Verb.DIGEST);
-        assertThat(question.option(Option.MODE)).isEqualTo("rows");
-        return question;
+    private static Request digestRequest(ScriptedNode node, String peer) {
+        Request digestRequest = node.newestTo(peer, Verb.DIGEST);
+        assertThat(digestRequest.option(Option.MODE)).isEqualTo("rows");
+        return digestRequest;
     }
 
-    private static void sweepOfOneWrite(ScriptedNode node, SlotReport ofN2, SlotReport ofN3) {
+    private static void scrubOneWrite(ScriptedNode node, SlotReport ofN2, SlotReport ofN3) {
         repair(node, "START");
         node.seconds(0.1);
-        node.replies("n2", question(node, "n2"), says(ofN2));
-        node.replies("n3", question(node, "n3"), says(ofN3));
+        node.replies("n2", digestRequest(node, "n2"), replyOf(ofN2));
+        node.replies("n3", digestRequest(node, "n3"), replyOf(ofN3));
         node.seconds(0.1);
     }
 
-    private static void assertOutcome(ScriptedNode node, int match, int repaired, int neither) {
+    private static void assertOutcome(ScriptedNode node, int match, int repaired, int notComparable) {
         Reply status = repair(node, "STATUS");
         assertThat(status.field("state")).isEqualTo("idle");
         assertThat(status.longField("checked", -1)).isEqualTo(1);
         assertThat(status.longField("match", -1)).isEqualTo(match);
         assertThat(status.longField("repaired", -1)).isEqualTo(repaired);
-        assertThat(status.longField("not-comparable", -1)).isEqualTo(neither);
+        assertThat(status.longField("not-comparable", -1)).isEqualTo(notComparable);
     }
 
     // ---- the replica
 
-    private static List<SlotReport> ofRows(ScriptedNode node, String asker, long term) {
-        SlotTerms question = new SlotTerms();
-        question.add(SLOT, term);
+    private static List<SlotReport> rowDigests(ScriptedNode node, String sender, long term) {
+        SlotTerms digestRequest = new SlotTerms();
+        digestRequest.add(SLOT, term);
         Request request = Request.builder(Verb.DIGEST)
                 .option(Option.MODE, "rows")
-                .value(question.encode())
+                .value(digestRequest.encode())
                 .build();
-        return SlotReport.decode(node.requestFrom(asker, request).block());
+        return SlotReport.decode(node.requestFrom(sender, request).block());
     }
 
     @Test
-    void a_replica_tells_what_its_rows_are_now_and_not_what_they_were_when_written() {
+    void a_replica_computes_the_digest_from_its_stored_rows() {
         ScriptedNode node = replica();
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
-        assertThat(ofRows(node, "n2", 5)).containsExactly(holds(5, 1, digestOf(1)));
+        assertThat(rowDigests(node, "n2", 5)).containsExactly(reportOf(5, 1, digestOf(1)));
         loseTheRow(node);
-        assertThat(ofRows(node, "n2", 5)).containsExactly(holds(5, 1, 0));
+        assertThat(rowDigests(node, "n2", 5)).containsExactly(reportOf(5, 1, 0));
         assertThat(node.core.digest(SLOT)).as("from memory").isEqualTo(digestOf(1));
     }
 
     @Test
-    void a_row_with_a_bit_that_is_another_one_counts_as_none() {
+    void a_row_with_a_flipped_bit_counts_as_absent() {
         ScriptedNode node = replica();
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         byte[] row = record(5, 1, "a").row().bytes().clone();
         row[row.length - 5] ^= 1;
         damage(node, batch -> batch.put(RowSpace.DATA, SLOT, KEY, row));
-        assertThat(ofRows(node, "n2", 5)).containsExactly(holds(5, 1, 0));
+        assertThat(rowDigests(node, "n2", 5)).containsExactly(reportOf(5, 1, 0));
     }
 
-    private static void fillWithMoreThanATickReads(ScriptedNode node) {
+    private static void fillBeyondTickBudget(ScriptedNode node) {
         damage(node, batch -> {
             for (int i = 0; i < 2_500; i++) {
                 byte[] key = ("key" + i).getBytes(StandardCharsets.UTF_8);
@@ -145,23 +145,23 @@ public class ScrubTest {
     }
 
     @Test
-    void a_large_slot_is_read_in_several_ticks_and_answered_as_it_was_at_the_question() {
+    void a_large_slot_is_scanned_over_several_ticks_from_a_snapshot() {
         ScriptedNode node = replica();
-        fillWithMoreThanATickReads(node);
-        assertThatThrownBy(() -> ofRows(node, "n2", 5)).hasMessageContaining("no answer");
+        fillBeyondTickBudget(node);
+        assertThatThrownBy(() -> rowDigests(node, "n2", 5)).hasMessageContaining("no answer");
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         int before = node.network.repliesOn(ScriptedNode.from("n2")).size();
         node.seconds(0.02);
-        List<Reply> answers = node.network.repliesOn(ScriptedNode.from("n2"));
-        assertThat(answers).hasSize(before + 1);
-        assertThat(SlotReport.decode(answers.get(before).block())).containsExactly(holds(5, 0, 0));
+        List<Reply> replies = node.network.repliesOn(ScriptedNode.from("n2"));
+        assertThat(replies).hasSize(before + 1);
+        assertThat(SlotReport.decode(replies.get(before).block())).containsExactly(reportOf(5, 0, 0));
     }
 
     @Test
     void nothing_more_is_read_for_a_primary_whose_connection_broke() {
         ScriptedNode node = replica();
-        fillWithMoreThanATickReads(node);
-        assertThatThrownBy(() -> ofRows(node, "n2", 5)).hasMessageContaining("no answer");
+        fillBeyondTickBudget(node);
+        assertThatThrownBy(() -> rowDigests(node, "n2", 5)).hasMessageContaining("no answer");
         int before = node.network.repliesOn(ScriptedNode.from("n2")).size();
         node.disconnect(ScriptedNode.from("n2"));
         node.seconds(0.1);
@@ -169,10 +169,10 @@ public class ScrubTest {
     }
 
     @Test
-    void whoever_is_not_the_primary_of_the_term_is_told_nothing() {
+    void only_the_primary_of_the_term_gets_a_digest() {
         ScriptedNode node = replica();
-        assertThat(ofRows(node, "n3", 5)).isEmpty();
-        assertThat(ofRows(node, "n2", 4)).isEmpty();
+        assertThat(rowDigests(node, "n3", 5)).isEmpty();
+        assertThat(rowDigests(node, "n2", 4)).isEmpty();
     }
 
     // ---- the primary
@@ -180,21 +180,21 @@ public class ScrubTest {
     @Test
     void replicas_whose_rows_are_the_same_match() {
         ScriptedNode node = primary();
-        sweepOfOneWrite(node, holds(5, 1, digestOf(1)), holds(5, 1, digestOf(1)));
+        scrubOneWrite(node, reportOf(5, 1, digestOf(1)), reportOf(5, 1, digestOf(1)));
         assertOutcome(node, 2, 0, 0);
         assertThat(repair(node, "STATUS").longField("rows", -1)).isEqualTo(1);
         assertThat(repair(node, "STATUS").longField("seconds-since", -1)).isZero();
     }
 
     @Test
-    void a_replica_that_differs_stops_counting_until_a_copy_of_everything_is_there() {
+    void a_diverged_replica_does_not_count_until_its_full_sync_completes() {
         ScriptedNode node = primary();
-        sweepOfOneWrite(node, holds(5, 1, digestOf(1)), holds(5, 1, 0));
+        scrubOneWrite(node, reportOf(5, 1, digestOf(1)), reportOf(5, 1, 0));
         assertThat(repair(node, "STATUS").field("state")).isEqualTo("running");
         assertThat(node.core.describe(SLOT)).contains("n3/d3 ASKED");
-        node.replies("n3", node.newestTo("n3", Verb.DIGEST), says(holds(5, 1, digestOf(1))));
-        List<Request> copy = node.sentTo("n3", Verb.SYNC_SLOT);
-        assertThat(copy.get(copy.size() - 1).has(Option.SLOT))
+        node.replies("n3", node.newestTo("n3", Verb.DIGEST), replyOf(reportOf(5, 1, digestOf(1))));
+        List<Request> transfer = node.sentTo("n3", Verb.SYNC_SLOT);
+        assertThat(transfer.get(transfer.size() - 1).has(Option.SLOT))
                 .as("it is not believed")
                 .isTrue();
         node.seconds(1);
@@ -208,11 +208,11 @@ public class ScrubTest {
     @Test
     void rows_of_another_position_or_term_are_not_comparable_even_if_they_are_equal() {
         ScriptedNode node = primary();
-        sweepOfOneWrite(node, holds(5, 2, digestOf(1)), holds(4, 1, digestOf(1)));
+        scrubOneWrite(node, reportOf(5, 2, digestOf(1)), reportOf(4, 1, digestOf(1)));
         for (int i = 0; i < 10; i++) {
             node.seconds(0.6);
-            node.replies("n2", question(node, "n2"), says(holds(5, 2, digestOf(1))));
-            node.replies("n3", question(node, "n3"), says());
+            node.replies("n2", digestRequest(node, "n2"), replyOf(reportOf(5, 2, digestOf(1))));
+            node.replies("n3", digestRequest(node, "n3"), replyOf());
         }
         node.seconds(0.6);
         assertOutcome(node, 0, 0, 2);
@@ -223,20 +223,20 @@ public class ScrubTest {
         ScriptedNode node = primary();
         repair(node, "START");
         node.seconds(0.1);
-        Request ofN2 = question(node, "n2");
+        Request ofN2 = digestRequest(node, "n2");
         node.client(put("b"));
-        node.replies("n2", ofN2, says(holds(5, 1, digestOf(1))));
-        node.replies("n3", question(node, "n3"), says(holds(5, 1, digestOf(1))));
+        node.replies("n2", ofN2, replyOf(reportOf(5, 1, digestOf(1))));
+        node.replies("n3", digestRequest(node, "n3"), replyOf(reportOf(5, 1, digestOf(1))));
         node.seconds(0.1);
         assertOutcome(node, 2, 0, 0);
     }
 
     @Test
-    void a_replica_that_is_away_is_not_comparable() {
+    void a_disconnected_replica_is_not_comparable() {
         ScriptedNode node = primary();
         repair(node, "START");
         node.seconds(0.1);
-        node.replies("n2", question(node, "n2"), says(holds(5, 1, digestOf(1))));
+        node.replies("n2", digestRequest(node, "n2"), replyOf(reportOf(5, 1, digestOf(1))));
         node.disconnect(node.to("n3"));
         node.seconds(6);
         assertOutcome(node, 1, 0, 1);
@@ -247,25 +247,25 @@ public class ScrubTest {
         ScriptedNode node = primary();
         repair(node, "START");
         node.seconds(0.1);
-        Request ofN2 = question(node, "n2");
+        Request ofN2 = digestRequest(node, "n2");
         node.push(view(6, 6, "n2", "n2"));
-        node.replies("n2", ofN2, says(holds(5, 1, digestOf(1))));
+        node.replies("n2", ofN2, replyOf(reportOf(5, 1, digestOf(1))));
         node.seconds(6);
         assertOutcome(node, 0, 0, 1);
     }
 
     @Test
-    void a_primary_whose_own_rows_are_not_what_it_wrote_repairs_nobody_and_ends() {
+    void a_primary_with_corrupt_rows_repairs_no_replica_and_exits() {
         ScriptedNode node = primary();
         loseTheRow(node);
-        sweepOfOneWrite(node, holds(5, 1, digestOf(1)), holds(5, 1, digestOf(1)));
+        scrubOneWrite(node, reportOf(5, 1, digestOf(1)), reportOf(5, 1, digestOf(1)));
         assertThat(node.corruptionReason()).contains("slot " + SLOT).contains("up to 5.1");
         assertThat(node.core.describe(SLOT)).contains("n2/d2 IN_SYNC").contains("n3/d3 IN_SYNC");
         assertThat(repair(node, "START").errorCode()).isEqualTo("STORE_ERROR");
     }
 
     @Test
-    void one_that_was_started_is_not_started_again_while_it_runs() {
+    void a_second_scrub_is_refused_while_one_runs() {
         ScriptedNode node = primary();
         assertThat(repair(node, "start").longField("sweep", -1)).isEqualTo(1);
         Reply refused = repair(node, "START");
@@ -275,7 +275,7 @@ public class ScrubTest {
     }
 
     @Test
-    void without_being_asked_it_begins_within_a_minute_and_again_after_the_interval() {
+    void a_scrub_starts_automatically_within_a_minute_and_again_after_the_interval() {
         ScriptedNode node = primary();
         assertThat(repair(node, "STATUS").longField("sweep", -1)).isZero();
         node.seconds(62);
