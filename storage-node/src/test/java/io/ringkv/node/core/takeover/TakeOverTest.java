@@ -24,7 +24,7 @@ import java.util.List;
 class TakeOverTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
-    private static SlotReport holds(long syncedTerm, long position, long digest) {
+    private static SlotReport report(long syncedTerm, long position, long digest) {
         return new SlotReport(SLOT, syncedTerm, position, false, false, digest);
     }
 
@@ -43,12 +43,12 @@ class TakeOverTest {
     }
 
     @Test
-    void a_new_primary_answers_nothing_before_a_majority_stands_in_its_term() {
+    void a_new_primary_replies_to_nothing_before_a_majority_is_in_its_term() {
         node.client(put("a"));
         node.client(get());
         node.seconds(0.1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
-        node.promiseFrom("n2", holds(0, 0, 0));
+        node.promiseFrom("n2", report(0, 0, 0));
         assertThat(node.core.recovering()).as("promised, and not raised yet").isEqualTo(1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).as("behind the raise").hasSize(1);
         node.confirms("n2");
@@ -62,7 +62,7 @@ class TakeOverTest {
     }
 
     @Test
-    void while_requests_wait_only_so_much_is_held_of_what_they_write() {
+    void the_values_of_waiting_writes_are_bounded() {
         byte[] value = new byte[1 << 20];
         for (int i = 0; i < 65; i++) {
             node.client(Request.builder(Verb.PUT).argument(ScriptedNode.KEY).value(value));
@@ -75,15 +75,15 @@ class TakeOverTest {
     }
 
     @Test
-    void nothing_is_carried_out_before_those_who_promised_are_sent_what_it_stands_on() {
-        node.promiseFrom("n2", holds(4, 9, 77));
+    void nothing_is_executed_before_the_recovered_state_is_sent_to_the_replicas() {
+        node.promiseFrom("n2", report(4, 9, 77));
         node.client(put("a"));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
     }
 
     @Test
-    void a_term_that_follows_at_once_is_asked_for_at_once() {
+    void recovery_of_the_next_term_starts_at_once() {
         assertThat(node.sentTo("n2", Verb.TAKE_OVER)).hasSize(1);
         node.push(view(6, 6, "n1", "n1"));
         assertThat(node.sentTo("n2", Verb.TAKE_OVER)).hasSize(2);
@@ -102,7 +102,7 @@ class TakeOverTest {
     }
 
     @Test
-    void active_terms_are_reported_again_to_whoever_is_the_coordinator_now() {
+    void active_terms_are_reported_again_after_reconnecting_to_a_coordinator() {
         node.becomesPrimary();
         node.coordinatorReplies(node.toCoordinator(Verb.ACTIVE), Reply.ok());
         node.disconnect(node.coordinator());
@@ -113,7 +113,7 @@ class TakeOverTest {
     }
 
     @Test
-    void a_promise_with_a_doubtful_store_does_not_count() {
+    void a_promise_with_a_suspect_store_does_not_count() {
         node.promiseFrom("n2", new SlotReport(SLOT, 4, 9, false, true, 77));
         assertThat(node.core.recovering()).isEqualTo(1);
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
@@ -121,7 +121,7 @@ class TakeOverTest {
 
     @Test
     void the_state_of_the_highest_synced_term_is_fetched_whole() {
-        node.promiseFrom("n3", holds(4, 9, 77));
+        node.promiseFrom("n3", report(4, 9, 77));
         Request fetch = node.newestTo("n3", Verb.FETCH_SLOT);
         assertThat(fetch.longOption(Option.SLOT, -1)).isEqualTo(SLOT);
         assertThat(fetch.longOption(Option.TERM, -1)).isEqualTo(5);
@@ -130,65 +130,65 @@ class TakeOverTest {
 
     @Test
     void within_one_synced_term_the_longest_position_wins() {
-        ScriptedNode five = afterAMove();
-        five.promiseFrom("n2", holds(4, 3, 33));
-        five.promiseFrom("n3", holds(4, 9, 99));
-        assertThat(five.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
-        assertThat(five.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
+        ScriptedNode recovering = afterAMove();
+        recovering.promiseFrom("n2", report(4, 3, 33));
+        recovering.promiseFrom("n3", report(4, 9, 99));
+        assertThat(recovering.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
+        assertThat(recovering.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
     }
 
     @Test
-    void of_a_term_that_this_node_was_in_sync_with_only_what_it_lacks_is_fetched() {
+    void the_fetch_is_incremental_within_a_term_that_this_node_was_in_sync_with() {
         node.becomesPrimary();
         node.client(put("a"));
         node.push(view(6, 6, "n2", "n1"));
         node.push(view(7, 7, "n1", "n1"));
-        node.promiseFrom("n2", holds(5, 3, 33));
+        node.promiseFrom("n2", report(5, 3, 33));
         assertThat(node.newestTo("n2", Verb.FETCH_SLOT).option(Option.VERSION)).isEqualTo("5.1");
         node.push(view(8, 8, "n2", "n1"));
         node.push(view(9, 9, "n1", "n1"));
-        node.promiseFrom("n2", holds(6, 3, 33));
+        node.promiseFrom("n2", report(6, 3, 33));
         assertThat(node.newestTo("n2", Verb.FETCH_SLOT).has(Option.VERSION)).isFalse();
     }
 
     @Test
-    void a_majority_of_every_list_since_the_base_must_promise() {
+    void a_majority_of_every_replica_set_since_the_last_active_term_must_promise() {
         ScriptedNode moved = afterAMove();
-        moved.promiseFrom("n2", holds(4, 3, 33));
+        moved.promiseFrom("n2", report(4, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT))
                 .as("n1 and n2 are a majority of the new list, not of the old one")
                 .isEmpty();
-        moved.promiseFrom("n3", holds(4, 3, 33));
+        moved.promiseFrom("n3", report(4, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
-    void a_list_is_settled_once_somebody_was_in_sync_with_a_newer_term() {
+    void a_prior_replica_set_is_superseded_once_a_replica_was_in_sync_in_a_newer_term() {
         ScriptedNode moved = ScriptedNode.in(
                 view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(list(6, "n4", "n5", "n6"))));
-        moved.promiseFrom("n2", holds(6, 3, 33));
+        moved.promiseFrom("n2", report(6, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
         ScriptedNode later = ScriptedNode.in(
                 view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(list(6, "n4", "n5", "n6"))));
-        later.promiseFrom("n2", holds(7, 3, 33));
+        later.promiseFrom("n2", report(7, 3, 33));
         assertThat(later.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
     void promises_of_a_peer_that_was_lost_are_asked_for_again() {
         ScriptedNode moved = afterAMove();
-        moved.promiseFrom("n2", holds(4, 3, 33));
+        moved.promiseFrom("n2", report(4, 3, 33));
         moved.disconnect(moved.to("n2"));
-        moved.promiseFrom("n3", holds(4, 3, 33));
+        moved.promiseFrom("n3", report(4, 3, 33));
         assertThat(moved.sentTo("n3", Verb.FETCH_SLOT)).isEmpty();
     }
 
     @Test
-    void of_two_that_came_equally_far_the_one_that_is_not_being_mended_wins() {
-        ScriptedNode five = afterAMove();
-        five.promiseFrom("n2", new SlotReport(SLOT, 4, 9, true, false, 22));
-        five.promiseFrom("n3", holds(4, 9, 33));
-        assertThat(five.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
-        assertThat(five.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
+    void of_two_equal_replicas_the_one_without_a_partial_transfer_wins() {
+        ScriptedNode recovering = afterAMove();
+        recovering.promiseFrom("n2", new SlotReport(SLOT, 4, 9, true, false, 22));
+        recovering.promiseFrom("n3", report(4, 9, 33));
+        assertThat(recovering.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
+        assertThat(recovering.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
     }
 }
