@@ -279,7 +279,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.termRecovery.endTurn(now);
         parts.chunkRequests.endTurn();
         parts.catchUp.endTurn(now);
-        List<PrimaryRole> serving = parts.termRecovery.letServe();
+        List<PrimaryRole> serving = parts.termRecovery.startServing();
         if (!serving.isEmpty()) {
             parts.data.startServing(now, serving);
         }

@@ -53,7 +53,7 @@ import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.ReadRepairQueue;
 import io.ringkv.node.core.sweep.Repair;
 import io.ringkv.node.core.takeover.RoleKeeper;
-import io.ringkv.node.core.takeover.TakeOver;
+import io.ringkv.node.core.takeover.TermRecovery;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.actor.Network;
 
@@ -80,7 +80,7 @@ final class NodeParts {
     final StagedTransfers stagedTransfers;
     final TransferInstaller transferInstaller;
     final MoveThrottle moveThrottle;
-    final TakeOver termRecovery;
+    final TermRecovery termRecovery;
     final ReplicaStream stream;
     final PeerRequests peerRequests;
     final PeerReplies peerReplies;
@@ -152,7 +152,7 @@ final class NodeParts {
         roleKeeper = new RoleKeeper(
                 config, slots, roleTable, peers, replies, catchUp, readRepairQueue, ports.journal());
         leases = new GrantedLeases(config);
-        termRecovery = new TakeOver(
+        termRecovery = new TermRecovery(
                 config,
                 roleTable,
                 views,
@@ -165,8 +165,8 @@ final class NodeParts {
                 durableEffects,
                 catchUp,
                 this::activated);
-        leases.whenExpired(termRecovery::lookAgain);
-        roleKeeper.takeOverBy(termRecovery);
+        leases.whenExpired(termRecovery::recheck);
+        roleKeeper.setRecovery(termRecovery);
         Fence fence = new Fence(views, config.rules());
         stream = new ReplicaStream(
                 slots,
@@ -281,7 +281,7 @@ final class NodeParts {
         views.listen(suspectSlots);
         views.listen(peers);
         views.listen(roleKeeper);
-        views.listen((now, before, view) -> termRecovery.lookAgain());
+        views.listen((now, before, view) -> termRecovery.recheck());
         views.listen((now, before, view) -> reports.viewAdopted());
         views.listen((now, before, view) -> data.viewAdopted(now));
         views.listen(accessTimes::adopted);
@@ -300,7 +300,7 @@ final class NodeParts {
      */
     private void registered() {
         suspectSlots.clearForced();
-        termRecovery.lookAgain();
+        termRecovery.recheck();
         for (PrimaryRole role : roleKeeper.all()) {
             if (role.active()) {
                 coordinator.active(role.slot().number(), role.term());

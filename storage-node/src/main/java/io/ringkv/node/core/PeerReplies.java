@@ -5,7 +5,7 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
 import io.ringkv.node.core.serving.ReadConfirmation;
 import io.ringkv.node.core.takeover.RoleKeeper;
-import io.ringkv.node.core.takeover.TakeOver;
+import io.ringkv.node.core.takeover.TermRecovery;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 
@@ -13,14 +13,14 @@ import io.ringkv.protocol.Reply;
 final class PeerReplies {
     private final Peers peers;
     private final RoleKeeper roleKeeper;
-    private final TakeOver recovery;
+    private final TermRecovery recovery;
     private final ReadConfirmation reads;
     private final ViewFetch fetch;
 
     PeerReplies(
             Peers peers,
             RoleKeeper roleKeeper,
-            TakeOver recovery,
+            TermRecovery recovery,
             ReadConfirmation reads,
             ViewFetch fetch) {
         this.peers = peers;

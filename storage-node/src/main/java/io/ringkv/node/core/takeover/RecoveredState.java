@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the disk that has the state
  * @param report the report of that disk
- * @param contradicts if this node is the source, a disk at the same position but with another digest; null if there is
+ * @param conflicting if this node is the source, a disk at the same position but with another digest; null if there is
  *     none. One of the two disks has lost a row. An existing row wins over a missing one (rule B2), so this node
  *     fetches the rows that it lacks and keeps those that the other disk lacks
- * @param sharedThrough the version up to which this node has the same content as the source, because both were in sync
+ * @param commonVersion the version up to which this node has the same content as the source, because both were in sync
  *     with the same term; null if that is unknown. Only newer keys are then fetched, which are usually few. This node's
  *     rows stay, even if the source has lost one of them. If the version is wrong, the digest shows it, and the next
  *     fetch takes the whole slot
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 record RecoveredState(
         Disk source,
         SlotReport report,
-        @Nullable Disk contradicts,
-        @Nullable Version sharedThrough) {
+        @Nullable Disk conflicting,
+        @Nullable Version commonVersion) {
     /** @param byTerm false if rule T2 is switched off, so that only positions count */
     static RecoveredState among(Promises promises, Disk self, int slot, boolean byTerm) {
         SlotReport own = promises.of(self);
@@ -38,8 +38,8 @@ record RecoveredState(
             }
         }
         return source.equals(self)
-                ? new RecoveredState(self, best, whoContradicts(promises, best), null)
-                : new RecoveredState(source, best, null, sharedThrough(own, best));
+                ? new RecoveredState(self, best, findConflicting(promises, best), null)
+                : new RecoveredState(source, best, null, commonVersion(own, best));
     }
 
     private static boolean isAhead(SlotReport report, SlotReport best, boolean byTerm) {
@@ -51,12 +51,12 @@ record RecoveredState(
                 || report.position() == best.position() && best.transferring() && !report.transferring();
     }
 
-    private static @Nullable Disk whoContradicts(Promises promises, SlotReport own) {
+    private static @Nullable Disk findConflicting(Promises promises, SlotReport own) {
         for (Promises.Promise promise : promises.all()) {
             SlotReport report = promise.report();
-            boolean asFar =
+            boolean samePosition =
                     report.syncedTerm() == own.syncedTerm() && report.position() == own.position();
-            if (asFar
+            if (samePosition
                     && own.syncedTerm() > 0
                     && !own.transferring()
                     && !report.transferring()
@@ -67,7 +67,7 @@ record RecoveredState(
         return null;
     }
 
-    private static @Nullable Version sharedThrough(@Nullable SlotReport own, SlotReport best) {
+    private static @Nullable Version commonVersion(@Nullable SlotReport own, SlotReport best) {
         return own != null && !own.transferring() && own.syncedTerm() == best.syncedTerm()
                 ? new Version(own.syncedTerm(), own.position())
                 : null;

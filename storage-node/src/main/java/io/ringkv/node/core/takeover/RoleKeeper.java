@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * connections change.
  */
 public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, StatsSource {
-    private static final long EXPIRE_NANOS = 50_000_000L;
+    private static final long EXPIRE_INTERVAL_NANOS = 50_000_000L;
 
     private final NodeConfig config;
     private final SlotTable slots;
@@ -41,18 +41,18 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
     private final OperationReplies answers;
     private final CatchUp catchUp;
     private final FollowersOutOfSync followersOutOfSync;
-    private final ReadRepairQueue asked;
+    private final ReadRepairQueue readRepairQueue;
     private final Journal journal;
     private long expireAt;
     private final List<PrimaryRole> roles = new ArrayList<>();
     /** Roles with pending writes. Some of them may have none left. */
     private final List<PrimaryRole> busy = new ArrayList<>();
 
-    private final Consumer<PrimaryRole> listBusy = busy::add;
+    private final Consumer<PrimaryRole> markBusy = busy::add;
 
-    private @Nullable TakeOver takeOver;
+    private @Nullable TermRecovery recovery;
 
-    /** @param asked collects slots whose transfers reach another digest than expected */
+    /** @param readRepairQueue collects slots whose transfers reach another digest than expected */
     public RoleKeeper(
             NodeConfig config,
             SlotTable slots,
@@ -60,7 +60,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
             Peers peers,
             OperationReplies answers,
             CatchUp catchUp,
-            ReadRepairQueue asked,
+            ReadRepairQueue readRepairQueue,
             Journal journal) {
         this.config = config;
         this.slots = slots;
@@ -69,13 +69,13 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         this.answers = answers;
         this.catchUp = catchUp;
         this.followersOutOfSync = catchUp.followersOutOfSync();
-        this.asked = asked;
+        this.readRepairQueue = readRepairQueue;
         this.journal = journal;
     }
 
     /** A setter, because the term recovery itself depends on this object. */
-    public void takeOverBy(TakeOver newTakeOver) {
-        takeOver = newTakeOver;
+    public void setRecovery(TermRecovery newRecovery) {
+        recovery = newRecovery;
     }
 
     public List<PrimaryRole> all() {
@@ -90,30 +90,30 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
     @Override
     public void adopted(long now, View before, View view) {
         answers.epoch(view.epoch());
-        int begun = 0;
+        int started = 0;
         int ended = 0;
         for (Slot slot : slots.of(view.changedSince(before))) {
             Assignment assignment = view.assignment(slot.number());
             PrimaryRole role = table.of(slot.number());
-            boolean isOver =
+            boolean termEnded =
                     role != null && (assignment == null || assignment.term() != role.term());
-            if (assignment != null && (role == null || isOver) && isMine(assignment)) {
+            if (assignment != null && (role == null || termEnded) && isMine(assignment)) {
                 begin(slot, assignment, role);
-                begun++;
-            } else if (role != null && isOver) {
+                started++;
+            } else if (role != null && termEnded) {
                 role.stepDown();
             } else if (role != null && assignment != null) {
                 changeLearners(role, assignment);
             }
-            ended += isOver ? 1 : 0;
+            ended += termEnded ? 1 : 0;
         }
         if (ended > 0) {
             roles.removeIf(PrimaryRole::hasEnded);
             followersOutOfSync.removeEnded();
         }
-        if (begun + ended > 0) {
+        if (started + ended > 0) {
             journal.event("epoch " + view.epoch() + ": primary of " + roles.size() + " slots, "
-                    + begun + " terms start here, " + ended + " end");
+                    + started + " terms start here, " + ended + " end");
         }
     }
 
@@ -126,7 +126,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
     private void begin(Slot slot, Assignment assignment, @Nullable PrimaryRole before) {
         Disk self = config.disk();
         PrimaryRole role =
-                new PrimaryRole(table, slot, assignment, self, answers, config.rules(), listBusy);
+                new PrimaryRole(table, slot, assignment, self, answers, config.rules(), markBusy);
         InvariantViolation.require(role.inOwnReplicaSet(), "a primary is a voter of its own replica set");
         List<Follower> voters = new ArrayList<>();
         for (int i = 0; i < assignment.voters().size(); i++) {
@@ -141,8 +141,8 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         }
         table.begin(role);
         roles.add(role);
-        if (takeOver != null) {
-            takeOver.begin(role);
+        if (recovery != null) {
+            recovery.begin(role);
         }
     }
 
@@ -182,8 +182,8 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
                 }
             }
         }
-        if (takeOver != null) {
-            takeOver.peerLost(peer);
+        if (recovery != null) {
+            recovery.peerLost(peer);
         }
     }
 
@@ -200,7 +200,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
                 if (follower.keepsRefusingSync(streamPosition)) {
                     // This node's own rows may be corrupt, so that its transfers are wrong. A check
                     // will read them.
-                    asked.request(slot);
+                    readRepairQueue.request(slot);
                 }
                 follower.refused(now, config.timing().reconnectNanos());
             }
@@ -212,7 +212,7 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         if (now < expireAt) {
             return;
         }
-        expireAt = now + EXPIRE_NANOS;
+        expireAt = now + EXPIRE_INTERVAL_NANOS;
         busy.removeIf(role -> role.expire(now));
     }
 }

@@ -27,14 +27,14 @@ import java.util.function.Consumer;
 
 /** Fetches recovered slots from other replicas, in chunks and a few slots at a time. */
 final class SlotFetch {
-    private static final int AT_ONCE = 32;
+    private static final int CONCURRENT_FETCHES = 32;
 
-    private final boolean whole;
+    private final boolean atomic;
 
     private final Peers peers;
     private final TransferWriter writer;
-    private final StagedTransfers kept;
-    private final TransferInstaller replacements;
+    private final StagedTransfers staged;
+    private final TransferInstaller installer;
     private final Consumer<PrimaryRole> done;
     private final Consumer<PrimaryRole> failed;
     private final Deque<Fetch> queued = new ArrayDeque<>();
@@ -44,16 +44,16 @@ final class SlotFetch {
     SlotFetch(
             Peers peers,
             TransferWriter writer,
-            StagedTransfers kept,
-            TransferInstaller replacements,
+            StagedTransfers staged,
+            TransferInstaller installer,
             Consumer<PrimaryRole> done,
             Consumer<PrimaryRole> failed,
             Rules rules) {
-        this.whole = rules.isEnabled(Rule.G3);
+        this.atomic = rules.isEnabled(Rule.G3);
         this.peers = peers;
         this.writer = writer;
-        this.kept = kept;
-        this.replacements = replacements;
+        this.staged = staged;
+        this.installer = installer;
         this.done = done;
         this.failed = failed;
     }
@@ -68,7 +68,7 @@ final class SlotFetch {
      * Adds the source's rows to this node's; of each key, the newer row stays. If the source is gone, this node's rows
      * are used as they are.
      */
-    void complete(PrimaryRole role, Disk source) {
+    void mergeFrom(PrimaryRole role, Disk source) {
         queued.add(new Fetch(role, source, Version.NONE, done));
         startQueued();
     }
@@ -82,7 +82,7 @@ final class SlotFetch {
             return;
         }
         starting = true;
-        while (running < AT_ONCE && !queued.isEmpty()) {
+        while (running < CONCURRENT_FETCHES && !queued.isEmpty()) {
             running++;
             queued.remove().next();
         }
@@ -93,64 +93,64 @@ final class SlotFetch {
         private final PrimaryRole role;
         private final Disk source;
         private final @Nullable Version newerThan;
-        private final Consumer<PrimaryRole> otherwise;
+        private final Consumer<PrimaryRole> onFailure;
         private byte @Nullable [] after;
 
-        /** @param otherwise the next step if the source is gone or the transfer fails */
+        /** @param onFailure the next step if the source is gone or the transfer fails */
         Fetch(
                 PrimaryRole role,
                 Disk source,
                 @Nullable Version newerThan,
-                Consumer<PrimaryRole> otherwise) {
+                Consumer<PrimaryRole> onFailure) {
             this.newerThan = newerThan;
-            this.otherwise = otherwise;
+            this.onFailure = onFailure;
             this.role = role;
             this.source = source;
         }
 
-        private boolean completes() {
+        private boolean isMerge() {
             return newerThan != null && newerThan.isNone();
         }
 
         void next() {
             Peer peer = peers.get(source.node());
-            boolean over = isOver();
-            if (over || peer == null || !peer.ready() || !peer.dataId().equals(source.dataId())) {
-                finish(!over, otherwise);
+            boolean obsolete = isObsolete();
+            if (obsolete || peer == null || !peer.ready() || !peer.dataId().equals(source.dataId())) {
+                finish(!obsolete, onFailure);
                 return;
             }
-            Request.Builder piece = Request.builder(Verb.FETCH_SLOT)
+            Request.Builder request = Request.builder(Verb.FETCH_SLOT)
                     .option(Option.SLOT, role.slot().number())
                     .option(Option.TERM, role.term())
                     .value(after);
-            if (whole) {
-                piece.option(Option.MODE, TransferReader.WHOLE);
+            if (atomic) {
+                request.option(Option.MODE, TransferReader.WHOLE);
             }
             if (newerThan != null) {
-                piece.option(Option.VERSION, newerThan.toString());
+                request.option(Option.VERSION, newerThan.toString());
             }
-            peer.sendRequest(piece.build(), this);
+            peer.sendRequest(request.build(), this);
         }
 
         @Override
         public void reply(Reply reply) {
             byte[] block = reply.block();
-            boolean over = isOver();
-            if (over || !reply.isOk() || block == null) {
-                finish(!over, otherwise);
+            boolean obsolete = isObsolete();
+            if (obsolete || !reply.isOk() || block == null) {
+                finish(!obsolete, onFailure);
                 return;
             }
             TransferChunk chunk = TransferChunk.decode(block);
-            if (whole && !completes() && !(chunk.first() && chunk.last())) {
-                keep(chunk);
+            if (atomic && !isMerge() && !(chunk.first() && chunk.last())) {
+                stage(chunk);
                 return;
             }
-            boolean asPromised = writer.apply(
+            boolean digestMatches = writer.apply(
                     role.slot(),
                     role.term(),
-                    completes() ? writer.withNewestRows(role.slot(), chunk) : chunk);
-            if (!asPromised || chunk.last()) {
-                finish(true, asPromised ? done : otherwise);
+                    isMerge() ? writer.withNewestRows(role.slot(), chunk) : chunk);
+            if (!digestMatches || chunk.last()) {
+                finish(true, digestMatches ? done : onFailure);
                 return;
             }
             after = chunk.through();
@@ -161,21 +161,21 @@ final class SlotFetch {
          * Stages the chunk, because a partly applied transfer could become the initial state of the next term (rule
          * G3).
          */
-        private void keep(TransferChunk chunk) {
+        private void stage(TransferChunk chunk) {
             Slot slot = role.slot();
             long term = Objects.requireNonNull(role.recovered()).syncedTerm();
-            if (!kept.add(slot, term, chunk)) {
-                finish(true, otherwise);
+            if (!staged.add(slot, term, chunk)) {
+                finish(true, onFailure);
             } else if (chunk.last()) {
-                replacements.begin(
-                        slot, asPromised -> finish(!isOver(), asPromised ? done : otherwise));
+                installer.begin(
+                        slot, digestMatches -> finish(!isObsolete(), digestMatches ? done : onFailure));
             } else {
                 after = chunk.through();
                 next();
             }
         }
 
-        private boolean isOver() {
+        private boolean isObsolete() {
             return role.hasEnded() || role.phase() != PrimaryRole.Phase.FETCHING;
         }
 
@@ -189,7 +189,7 @@ final class SlotFetch {
 
         @Override
         public void lost() {
-            finish(!isOver(), otherwise);
+            finish(!isObsolete(), onFailure);
         }
     }
 }

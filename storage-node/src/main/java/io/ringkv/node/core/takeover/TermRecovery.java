@@ -42,8 +42,8 @@ import java.util.function.Consumer;
  * replicates it to a majority of its own replica set. All slots of a view are recovered together. With equal digests
  * this takes one round trip for the promises and one to advance the replicas' synced terms.
  */
-public final class TakeOver implements StatsSource {
-    private static final long ASK_AGAIN_NANOS = 100_000_000L;
+public final class TermRecovery implements StatsSource {
+    private static final long RETRY_NANOS = 100_000_000L;
 
     private final NodeConfig config;
     private final Disk self;
@@ -63,13 +63,13 @@ public final class TakeOver implements StatsSource {
      */
     private final List<PrimaryRole> recovered = new ArrayList<>();
 
-    private final Map<Peer, Long> askedAt = new LinkedHashMap<>();
+    private final Map<Peer, Long> requestedAt = new LinkedHashMap<>();
     /** Peers from which no promise is missing. They are skipped in every turn until a role collects promises again. */
-    private final Set<Peer> askedForAll = new LinkedHashSet<>();
+    private final Set<Peer> peersWithAllPromises = new LinkedHashSet<>();
     /** Whether a term may have become active, or a role may have ended. */
     private boolean changed;
 
-    public TakeOver(
+    public TermRecovery(
             NodeConfig config,
             RoleTable roles,
             ViewKeeper views,
@@ -77,8 +77,8 @@ public final class TakeOver implements StatsSource {
             GrantedLeases leases,
             Rows rows,
             TransferWriter writer,
-            StagedTransfers kept,
-            TransferInstaller replacements,
+            StagedTransfers staged,
+            TransferInstaller installer,
             DurableEffects durableEffects,
             CatchUp catchUp,
             Consumer<PrimaryRole> activated) {
@@ -95,12 +95,12 @@ public final class TakeOver implements StatsSource {
         this.fetch = new SlotFetch(
                 peers,
                 writer,
-                kept,
-                replacements,
+                staged,
+                installer,
                 this::recovered,
                 this::startOver,
                 config.rules());
-        replacements.whenFinished(this::lookAgain);
+        installer.whenFinished(this::recheck);
     }
 
     /** Starts a term. No reply that needs a majority is sent before the term is active. */
@@ -108,17 +108,17 @@ public final class TakeOver implements StatsSource {
         recovering.add(role);
         // No peer has been queried about this slot yet, so the request must not wait for the next
         // interval.
-        askedAt.clear();
-        askedForAll.clear();
+        requestedAt.clear();
+        peersWithAllPromises.clear();
         if (!config.rules().isEnabled(Rule.T1)) {
             recovered(role);
             return;
         }
-        promiseHere(role);
+        addLocalPromise(role);
     }
 
     /** Adds this node's own promise to a role that collects promises. */
-    private void promiseHere(PrimaryRole role) {
+    private void addLocalPromise(PrimaryRole role) {
         if (!role.slot().suspect() && !role.slot().isInstalling()) {
             role.promises().add(self, role.slot().report());
         }
@@ -138,11 +138,11 @@ public final class TakeOver implements StatsSource {
     }
 
     /** Checks all roles again after a node went DOWN, a slot stopped being suspect, or a role ended. */
-    public void lookAgain() {
+    public void recheck() {
         changed = true;
         for (PrimaryRole role : recovering) {
             if (role.phase() == PrimaryRole.Phase.PROMISES && !role.hasEnded()) {
-                promiseHere(role);
+                addLocalPromise(role);
             }
         }
     }
@@ -152,7 +152,7 @@ public final class TakeOver implements StatsSource {
      * promise anything to itself either. Without its own promise, the choice would ignore the content of its disk.
      */
     private void chooseIfEnough(PrimaryRole role) {
-        if (!leases.holdBackPromises() && majorityOfEveryList(role) && everyStoreIfDoubtful(role)) {
+        if (!leases.holdBackPromises() && hasMajorityOfEveryReplicaSet(role) && hasAllPromisesIfForced(role)) {
             choose(role);
         }
     }
@@ -162,7 +162,7 @@ public final class TakeOver implements StatsSource {
      * writes that the others have. The primary therefore waits for the promise of every voter that the coordinator
      * reports as UP.
      */
-    private boolean everyStoreIfDoubtful(PrimaryRole role) {
+    private boolean hasAllPromisesIfForced(PrimaryRole role) {
         View view = views.view();
         Assignment current = view.assignment(role.slot().number());
         if (current == null || !current.forced()) {
@@ -170,11 +170,11 @@ public final class TakeOver implements StatsSource {
         }
         return hasAllThatAreUp(role, view, role.assignment().voters())
                 && role.assignment().priorLists().stream()
-                        .allMatch(list -> hasAllThatAreUp(role, view, list.voters()));
+                        .allMatch(replicaSet -> hasAllThatAreUp(role, view, replicaSet.voters()));
     }
 
-    private static boolean hasAllThatAreUp(PrimaryRole role, View view, List<Disk> list) {
-        return list.stream()
+    private static boolean hasAllThatAreUp(PrimaryRole role, View view, List<Disk> replicaSet) {
+        return replicaSet.stream()
                 .allMatch(voter -> !view.isUp(voter) || role.promises().has(voter));
     }
 
@@ -183,11 +183,11 @@ public final class TakeOver implements StatsSource {
      * skipped. The replica in sync with that term has everything that its primary had recovered from a majority of each
      * of them.
      */
-    private static boolean majorityOfEveryList(PrimaryRole role) {
-        List<TermList> priorLists = role.assignment().priorLists();
+    private static boolean hasMajorityOfEveryReplicaSet(PrimaryRole role) {
+        List<TermList> priorSets = role.assignment().priorLists();
         boolean enough = role.promises().hasMajorityOf(role.assignment().voters());
-        for (int i = 0; enough && i < priorLists.size(); i++) {
-            TermList prior = priorLists.get(i);
+        for (int i = 0; enough && i < priorSets.size(); i++) {
+            TermList prior = priorSets.get(i);
             enough = prior.term() < role.promises().newestSyncedTerm()
                     || role.promises().hasMajorityOf(prior.voters());
         }
@@ -198,19 +198,19 @@ public final class TakeOver implements StatsSource {
         RecoveredState recoveredState = RecoveredState.among(
                 role.promises(), self, role.slot().number(), config.rules().isEnabled(Rule.T2));
         role.recovered(recoveredState.report());
-        boolean isHere = recoveredState.source().equals(self);
-        Disk contradicts = recoveredState.contradicts();
-        if (contradicts != null || !isHere) {
+        boolean isLocal = recoveredState.source().equals(self);
+        Disk conflicting = recoveredState.conflicting();
+        if (conflicting != null || !isLocal) {
             role.failInheritedWrites();
         }
-        if (contradicts != null) {
+        if (conflicting != null) {
             role.phase(PrimaryRole.Phase.FETCHING);
-            fetch.complete(role, contradicts);
-        } else if (isHere || recoveredState.report().sameContentAs(role.slot().report())) {
+            fetch.mergeFrom(role, conflicting);
+        } else if (isLocal || recoveredState.report().sameContentAs(role.slot().report())) {
             recovered(role);
         } else {
             role.phase(PrimaryRole.Phase.FETCHING);
-            fetch.start(role, recoveredState.source(), recoveredState.sharedThrough());
+            fetch.start(role, recoveredState.source(), recoveredState.commonVersion());
         }
     }
 
@@ -222,7 +222,7 @@ public final class TakeOver implements StatsSource {
         role.phase(PrimaryRole.Phase.SYNCING);
         recovered.add(role);
         changed = true;
-        durableEffects.afterTurn(() -> storedHere(role));
+        durableEffects.afterTurn(() -> storedLocally(role));
         durableEffects.afterSync(role::onDisk);
         for (Follower follower : role.followers()) {
             SlotReport report = role.promises().of(follower.voter());
@@ -233,7 +233,7 @@ public final class TakeOver implements StatsSource {
         role.promises().clear();
     }
 
-    private void storedHere(PrimaryRole role) {
+    private void storedLocally(PrimaryRole role) {
         if (!role.hasEnded()) {
             role.storedLocally(0);
             changed = true;
@@ -244,14 +244,14 @@ public final class TakeOver implements StatsSource {
     private void startOver(PrimaryRole role) {
         role.phase(PrimaryRole.Phase.PROMISES);
         role.promises().clear();
-        askedForAll.clear();
-        promiseHere(role);
+        peersWithAllPromises.clear();
+        addLocalPromise(role);
     }
 
     /** Drops the promises of a lost peer. They may be invalid when it returns, and are collected again. */
     void peerLost(Peer peer) {
-        askedAt.remove(peer);
-        askedForAll.remove(peer);
+        requestedAt.remove(peer);
+        peersWithAllPromises.remove(peer);
         Disk voter = peer.disk();
         for (PrimaryRole role : recovering) {
             if (role.phase() == PrimaryRole.Phase.PROMISES) {
@@ -269,7 +269,7 @@ public final class TakeOver implements StatsSource {
             changed = false;
             recovering.removeIf(this::activateIfSynced);
         }
-        ask(now);
+        requestPromises(now);
     }
 
     /**
@@ -278,7 +278,7 @@ public final class TakeOver implements StatsSource {
      *
      * @return the roles that serve from now on
      */
-    public List<PrimaryRole> letServe() {
+    public List<PrimaryRole> startServing() {
         List<PrimaryRole> serving = new ArrayList<>();
         for (PrimaryRole role : recovered) {
             if (!role.serves() && (role.active() || role.majorityInSync())) {
@@ -308,40 +308,40 @@ public final class TakeOver implements StatsSource {
         return synced;
     }
 
-    private void ask(long now) {
+    private void requestPromises(long now) {
         for (Peer peer : peers.all()) {
-            Long last = askedAt.get(peer);
-            boolean askedLately = last != null && now - last < ASK_AGAIN_NANOS;
-            if (!peer.ready() || askedLately || askedForAll.contains(peer)) {
+            Long last = requestedAt.get(peer);
+            boolean requestedRecently = last != null && now - last < RETRY_NANOS;
+            if (!peer.ready() || requestedRecently || peersWithAllPromises.contains(peer)) {
                 continue;
             }
-            SlotTerms question = missingFrom(peer);
-            if (question.isEmpty()) {
-                askedForAll.add(peer);
+            SlotTerms slotTerms = missingFrom(peer);
+            if (slotTerms.isEmpty()) {
+                peersWithAllPromises.add(peer);
             } else {
-                askedAt.put(peer, now);
+                requestedAt.put(peer, now);
                 Disk voter = peer.disk();
                 peer.sendRequest(
                         Request.builder(Verb.TAKE_OVER)
                                 .option(Option.EPOCH, peers.epoch())
-                                .value(question.encode())
+                                .value(slotTerms.encode())
                                 .build(),
-                        new Answer(voter));
+                        new PromiseHandler(voter));
             }
         }
     }
 
     private SlotTerms missingFrom(Peer peer) {
-        SlotTerms question = new SlotTerms();
+        SlotTerms slotTerms = new SlotTerms();
         Disk voter = peer.disk();
         for (PrimaryRole role : recovering) {
             boolean missing = role.phase() == PrimaryRole.Phase.PROMISES
                     && !role.promises().has(voter);
             if (missing && role.assignment().counts(voter)) {
-                question.add(role.slot().number(), role.term());
+                slotTerms.add(role.slot().number(), role.term());
             }
         }
-        return question;
+        return slotTerms;
     }
 
     @Override
@@ -355,10 +355,10 @@ public final class TakeOver implements StatsSource {
     }
 
     /** Handles a peer's promises for all slots in the request. */
-    private final class Answer implements Peer.ReplyHandler {
+    private final class PromiseHandler implements Peer.ReplyHandler {
         private final Disk voter;
 
-        Answer(Disk voter) {
+        PromiseHandler(Disk voter) {
             this.voter = voter;
         }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** Term recovery: n1 starts term 5 of the slot as its primary, with n2 and n3 as its replicas (rules T1 to T3). */
-class TakeOverTest {
+class TermRecoveryTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
     private static SlotReport report(long syncedTerm, long position, long digest) {
