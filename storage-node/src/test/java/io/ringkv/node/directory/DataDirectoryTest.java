@@ -31,7 +31,7 @@ class DataDirectoryTest {
     private Path directory;
 
     @BeforeEach
-    void name() {
+    void setDirectory() {
         directory = temp.resolve("data of n1");
     }
 
@@ -62,10 +62,10 @@ class DataDirectoryTest {
 
     /** Simulates a reboot of the machine since the directory was last used. */
     private void reboot() {
-        usedIn(new Uptime("an earlier boot", Uptime.of(directory).mounting()));
+        setLastUptime(new Uptime("an earlier boot", Uptime.of(directory).mounting()));
     }
 
-    private void usedIn(Uptime uptime) {
+    private void setLastUptime(Uptime uptime) {
         IdentityFile file = new IdentityFile(directory.resolve("identity.properties"));
         Identity identity = file.load();
         Identity.LastUse use = identity.lastUse();
@@ -76,7 +76,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_start_that_names_no_store_takes_what_is_there_and_a_log_in_a_new_directory() {
+    void without_a_store_option_the_existing_kind_is_used_and_a_new_directory_gets_a_log_store() {
         Claim any = new Claim("n1", null, false, null);
         try (DataDirectory data = open(any)) {
             assertThat(data.kind()).isEqualTo(StoreKind.LOG);
@@ -114,13 +114,13 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_crash_of_the_process_alone_leaves_the_store_whole() {
+    void a_crash_of_the_process_alone_leaves_the_store_intact() {
         useAndCrash(N1);
         assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
     }
 
     @Test
-    void a_crash_and_a_reboot_leave_the_store_in_doubt() {
+    void a_crash_and_a_reboot_leave_the_store_suspect() {
         useAndCrash(N1);
         reboot();
         assertThat(healthNow()).isEqualTo(StoreHealth.DOUBTFUL);
@@ -128,28 +128,28 @@ class DataDirectoryTest {
 
     /** A file system that shut down on an error, and was mounted again, has lost its unwritten pages. */
     @Test
-    void a_crash_and_a_new_mounting_leave_the_store_in_doubt() {
+    void a_crash_and_a_remount_leave_the_store_suspect() {
         useAndCrash(N1);
-        usedIn(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
+        setLastUptime(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
         assertThat(healthNow()).isEqualTo(StoreHealth.DOUBTFUL);
     }
 
     @Test
-    void a_directory_of_format_1_that_was_in_use_in_this_boot_is_whole() {
+    void a_directory_of_format_1_that_was_in_use_in_this_boot_is_intact() {
         useAndCrash(N1);
-        usedIn(new Uptime(Uptime.of(directory).bootId(), ""));
+        setLastUptime(new Uptime(Uptime.of(directory).bootId(), ""));
         assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
     }
 
     @Test
-    void a_new_mounting_takes_nothing_from_a_store_that_synced_each_write() {
+    void a_remount_does_not_affect_a_store_that_synced_each_write() {
         useAndCrash(N1_SYNCS_EACH);
-        usedIn(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
+        setLastUptime(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
         assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
     }
 
     @Test
-    void a_clean_stop_and_a_reboot_leave_the_store_whole() {
+    void a_clean_stop_and_a_reboot_leave_the_store_intact() {
         try (DataDirectory data = open(N1)) {
             writeARow(data);
             data.markCleanStop();
@@ -170,7 +170,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_store_that_synced_each_write_is_whole_after_a_power_cut() {
+    void a_store_that_synced_each_write_is_intact_after_a_power_cut() {
         useAndCrash(N1_SYNCS_EACH);
         reboot();
         assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
@@ -186,7 +186,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void doubt_outlives_starts_and_clean_stops_until_the_store_was_brought_in_sync() {
+    void a_store_stays_suspect_across_restarts_until_it_was_brought_in_sync() {
         useAndCrash(N1);
         reboot();
         try (DataDirectory data = open(N1)) {
@@ -201,7 +201,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_missing_store_is_a_wiped_disk_and_begins_a_new_life() throws IOException {
+    void a_missing_store_is_a_wiped_disk_and_gets_a_new_data_id() throws IOException {
         String before = useAndCrash(N1);
         for (Path file : DamagedFiles.withSuffix(directory.resolve("store"), "")) {
             Files.delete(file);
@@ -214,7 +214,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_store_of_an_earlier_life_that_was_put_back_is_refused() throws IOException {
+    void a_restored_store_with_an_earlier_data_id_is_refused() throws IOException {
         String before = useAndCrash(N1);
         Path store = directory.resolve("store");
         Files.move(store, temp.resolve("aside"));
@@ -228,22 +228,22 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_corrupt_store_goes_to_quarantine_and_a_new_life_begins() {
+    void a_corrupt_store_is_quarantined_and_the_disk_gets_a_new_data_id() {
         String before = useAndCrash(N1);
         try (DataDirectory data = open(N1)) {
-            Path aside = data.quarantineStore();
-            assertThat(aside).isEqualTo(directory.resolve("quarantine").resolve(before));
-            assertThat(aside.resolve("CURRENT")).exists();
+            Path quarantined = data.quarantineStore();
+            assertThat(quarantined).isEqualTo(directory.resolve("quarantine").resolve(before));
+            assertThat(quarantined.resolve("CURRENT")).exists();
             assertThat(data.health()).isEqualTo(StoreHealth.EMPTY);
             assertThat(data.dataId()).isNotEqualTo(before);
             writeARow(data);
-            assertThat(data.quarantineStore()).isNotEqualTo(aside);
-            assertThat(aside).as("nothing is ever deleted").exists();
+            assertThat(data.quarantineStore()).isNotEqualTo(quarantined);
+            assertThat(quarantined).as("nothing is ever deleted").exists();
         }
     }
 
     @Test
-    void each_start_of_a_memory_store_is_a_new_life() {
+    void each_start_of_a_memory_store_gets_a_new_data_id() {
         Claim memory = new Claim("n1", null, false, StoreKind.MEMORY);
         String first;
         try (DataDirectory data = open(memory)) {
@@ -259,7 +259,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void an_unknown_boot_is_no_boot_seen_before() {
+    void an_unknown_boot_never_matches_an_earlier_one() {
         assertThat(Uptime.NONE.lastsUntil(Uptime.NONE)).isFalse();
         assertThat(Uptime.of(temp).lastsUntil(Uptime.of(temp))).isTrue();
     }

@@ -23,7 +23,7 @@ class SavedViewTest {
     private ViewFile file;
 
     @BeforeEach
-    void name() {
+    void createFile() {
         path = directory.resolve("view");
         file = new ViewFile(path);
     }
