@@ -33,7 +33,7 @@ public final class DataDirectory implements AutoCloseable {
     private Identity identity;
     private StoreHealth health;
 
-    private DataDirectory(Path directory, DirectoryLock lock, Claim claim) {
+    private DataDirectory(Path directory, DirectoryLock lock, OpenOptions options) {
         this.lock = lock;
         this.file = new IdentityFile(directory.resolve("identity.properties"));
         this.view = new ViewFile(directory.resolve("view"));
@@ -44,17 +44,17 @@ public final class DataDirectory implements AutoCloseable {
         Identity before = file.load();
         this.isNew = before == null;
         if (before != null) {
-            store.useCopy(before.life().dataId());
+            store.switchToCopy(before.generation().dataId());
         }
-        this.kind = kindFor(claim);
-        Identity found = DirectoryRules.admit(directory, before, claim, store);
-        this.health = DirectoryRules.judge(found, claim, store);
-        this.identity = DirectoryRules.begin(found, claim, store, health);
-        saveAndPrepare(claim.memory());
+        this.kind = kindFor(options);
+        Identity found = DirectoryRules.admit(directory, before, options, store);
+        this.health = DirectoryRules.checkHealth(found, options, store);
+        this.identity = DirectoryRules.identityForStart(found, options, store, health);
+        saveAndPrepare(options.memory());
     }
 
-    private StoreKind kindFor(Claim claim) {
-        StoreKind wanted = claim.store() == null ? store.kind() : claim.store();
+    private StoreKind kindFor(OpenOptions options) {
+        StoreKind wanted = options.store() == null ? store.kind() : options.store();
         return wanted == null ? StoreKind.LOG : wanted;
     }
 
@@ -64,7 +64,7 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StoreException with a message of one line, if the directory is in use, belongs to another node or
      *     cluster, or has a newer format
      */
-    public static DataDirectory open(Path directory, Claim claim) {
+    public static DataDirectory open(Path directory, OpenOptions options) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
@@ -72,7 +72,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         DirectoryLock lock = lock(directory);
         try {
-            return new DataDirectory(directory, lock, claim);
+            return new DataDirectory(directory, lock, options);
         } catch (RuntimeException e) {
             unlock(lock, directory);
             throw e;
@@ -116,7 +116,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Returns the id of the disk's generation, which changes whenever the store starts empty. */
     public String dataId() {
-        return identity.life().dataId();
+        return identity.generation().dataId();
     }
 
     /** Returns the storage engine. */
@@ -134,7 +134,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Saves the cluster that the node has joined. Throws if the directory belongs to another cluster. */
     public synchronized void joinCluster(String clusterId) {
-        Claim.checkWord("cluster id", clusterId);
+        OpenOptions.checkId("cluster id", clusterId);
         DirectoryRules.refuseAnotherCluster(identity, clusterId);
         if (identity.clusterId() == null) {
             save(identity.inCluster(clusterId));
@@ -147,38 +147,38 @@ public final class DataDirectory implements AutoCloseable {
      * @param oldCopy the cluster knows of a later incarnation than this directory does
      */
     public synchronized void markRegistered(long incarnation, boolean oldCopy) {
-        Identity.Life life = identity.life().registered(incarnation);
+        Identity.Generation generation = identity.generation().registered(incarnation);
         if (oldCopy && health == StoreHealth.WHOLE) {
             health = StoreHealth.DOUBTFUL;
-            life = life.withDoubt(true);
+            generation = generation.withSuspect(true);
         }
-        save(identity.with(life));
+        save(identity.with(generation));
     }
 
     /** Returns the incarnation that last registered with this directory; 0 for none. */
     public long lastRegistered() {
-        return identity.life().lastRegistered();
+        return identity.generation().lastRegistered();
     }
 
     /**
      * Persists that the store is suspect, because its content is unknown. The next opening treats it as after a power
      * failure.
      */
-    public synchronized void markDoubtful() {
-        if (!identity.life().doubtful()) {
-            save(identity.with(identity.life().withDoubt(true)));
+    public synchronized void markSuspectOnDisk() {
+        if (!identity.generation().suspect()) {
+            save(identity.with(identity.generation().withSuspect(true)));
         }
     }
 
     /** Marks the store as suspect for this process too, because opening it revealed lost writes. */
-    public synchronized void doubt() {
-        markDoubtful();
+    public synchronized void markSuspectNow() {
+        markSuspectOnDisk();
         health = StoreHealth.DOUBTFUL;
     }
 
     /** Clears the suspect flag, because every slot has been brought in sync since the store was opened. */
     public synchronized void markInSync() {
-        save(identity.with(identity.life().withDoubt(false)));
+        save(identity.with(identity.generation().withSuspect(false)));
         if (health == StoreHealth.DOUBTFUL) {
             health = StoreHealth.WHOLE;
         }
@@ -200,7 +200,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public synchronized Path quarantineStore() {
         Path target = store.moveToQuarantine(dataId());
-        identity = identity.with(Identity.Life.begin());
+        identity = identity.with(Identity.Generation.create());
         health = StoreHealth.EMPTY;
         saveAndPrepare(false);
         return target;
@@ -221,9 +221,9 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @return where the old store is now
      */
-    public synchronized Path useCopy() {
+    public synchronized Path switchToCopy() {
         store.completeCopy(dataId());
-        return Objects.requireNonNull(store.useCopy(dataId()));
+        return Objects.requireNonNull(store.switchToCopy(dataId()));
     }
 
     /** Returns the kind of the store in a data directory; null if there is none. */

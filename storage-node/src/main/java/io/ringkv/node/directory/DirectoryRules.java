@@ -19,7 +19,7 @@ final class DirectoryRules {
 
     /** Returns the identity to continue with; a new directory gets a new one. */
     static Identity admit(
-            Path directory, @Nullable Identity found, Claim claim, StoreFolder store) {
+            Path directory, @Nullable Identity found, OpenOptions options, StoreFolder store) {
         if (found == null) {
             if (!store.isEmpty()) {
                 throw new StoreException(
@@ -30,66 +30,66 @@ final class DirectoryRules {
                                 + store.path()
                                 + " away");
             }
-            String nodeId = claim.nodeId() == null ? RandomIds.nodeId() : claim.nodeId();
-            return new Identity(claim.clusterId(), nodeId, Identity.Life.begin(), neverUsed());
+            String nodeId = options.nodeId() == null ? RandomIds.nodeId() : options.nodeId();
+            return new Identity(options.clusterId(), nodeId, Identity.Generation.create(), neverUsed());
         }
-        refuseAnotherNode(directory, found, claim);
-        if (claim.clusterId() != null) {
-            refuseAnotherCluster(found, claim.clusterId());
+        refuseAnotherNode(directory, found, options);
+        if (options.clusterId() != null) {
+            refuseAnotherCluster(found, options.clusterId());
         }
-        if (claim.memory() && !store.isEmpty()) {
+        if (options.memory() && !store.isEmpty()) {
             throw new StoreException(
                     Kind.IO,
                     "the data directory " + directory
                             + " holds a store on disk, which a memory store would"
                             + " make stale; give the memory store a directory of its own");
         }
-        if (claim.store() != null && !claim.memory()) {
-            store.refuseAnotherKind(claim.store());
+        if (options.store() != null && !options.memory()) {
+            store.refuseAnotherKind(options.store());
         }
         return found;
     }
 
-    static StoreHealth judge(Identity found, Claim claim, StoreFolder store) {
-        if (claim.memory() || store.isEmpty()) {
+    static StoreHealth checkHealth(Identity found, OpenOptions options, StoreFolder store) {
+        if (options.memory() || store.isEmpty()) {
             return StoreHealth.EMPTY;
         }
-        store.refuseAnotherLife(found.life().dataId());
-        boolean keptAll = found.lastUse().keptAll(store.uptime()) && !store.isDamaged();
-        return keptAll && !found.life().doubtful() ? StoreHealth.WHOLE : StoreHealth.DOUBTFUL;
+        store.refuseAnotherGeneration(found.generation().dataId());
+        boolean keptAll = found.lastUse().keptAllWrites(store.uptime()) && !store.isDamaged();
+        return keptAll && !found.generation().suspect() ? StoreHealth.WHOLE : StoreHealth.DOUBTFUL;
     }
 
     /** Returns the identity to save before the node serves anything. */
-    static Identity begin(Identity found, Claim claim, StoreFolder store, StoreHealth health) {
-        Identity.Life life = health == StoreHealth.EMPTY
-                ? Identity.Life.begin()
-                : found.life().withDoubt(health == StoreHealth.DOUBTFUL);
-        String cluster = found.clusterId() == null ? claim.clusterId() : found.clusterId();
+    static Identity identityForStart(Identity found, OpenOptions options, StoreFolder store, StoreHealth health) {
+        Identity.Generation generation = health == StoreHealth.EMPTY
+                ? Identity.Generation.create()
+                : found.generation().withSuspect(health == StoreHealth.DOUBTFUL);
+        String cluster = found.clusterId() == null ? options.clusterId() : found.clusterId();
         return new Identity(
                 cluster,
                 found.nodeId(),
-                life,
-                new Identity.LastUse(store.uptime(), false, claim.everyWriteSynced()));
+                generation,
+                new Identity.LastUse(store.uptime(), false, options.everyWriteSynced()));
     }
 
     static void refuseAnotherCluster(Identity identity, String clusterId) {
-        String mine = identity.clusterId();
-        if (mine != null && !Objects.equals(mine, clusterId)) {
+        String ownCluster = identity.clusterId();
+        if (ownCluster != null && !Objects.equals(ownCluster, clusterId)) {
             throw new StoreException(
                     Kind.IO,
-                    "node " + identity.nodeId() + " belongs to cluster " + mine + ", not to "
+                    "node " + identity.nodeId() + " belongs to cluster " + ownCluster + ", not to "
                             + clusterId
                             + ": start it with that cluster's address, or with an empty data directory");
         }
     }
 
-    private static void refuseAnotherNode(Path directory, Identity found, Claim claim) {
-        if (claim.nodeId() != null && !claim.nodeId().equals(found.nodeId())) {
+    private static void refuseAnotherNode(Path directory, Identity found, OpenOptions options) {
+        if (options.nodeId() != null && !options.nodeId().equals(found.nodeId())) {
             throw new StoreException(
                     Kind.IO,
                     "the data directory " + directory + " belongs to node " + found.nodeId()
                             + ", not to "
-                            + claim.nodeId() + ": start it as " + found.nodeId()
+                            + options.nodeId() + ": start it as " + found.nodeId()
                             + ", or with a directory of its own");
         }
     }

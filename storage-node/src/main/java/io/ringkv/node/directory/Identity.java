@@ -7,26 +7,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusterId null until the node has joined a cluster
  */
-record Identity(@Nullable String clusterId, String nodeId, Life life, LastUse lastUse) {
+record Identity(@Nullable String clusterId, String nodeId, Generation generation, LastUse lastUse) {
 
     /**
      * One generation of the disk. A new id is generated whenever the content of the previous generation is gone.
      *
-     * @param doubtful the store may have lost its newest writes and has not been brought in sync since
+     * @param suspect the store may have lost its newest writes and has not been brought in sync since
      * @param lastRegistered the incarnation that last registered with this disk; 0 for none
      */
-    record Life(String dataId, boolean doubtful, long lastRegistered) {
+    record Generation(String dataId, boolean suspect, long lastRegistered) {
 
-        static Life begin() {
-            return new Life(RandomIds.dataId(), false, 0);
+        static Generation create() {
+            return new Generation(RandomIds.dataId(), false, 0);
         }
 
-        Life withDoubt(boolean doubt) {
-            return new Life(dataId, doubt, lastRegistered);
+        Generation withSuspect(boolean isSuspect) {
+            return new Generation(dataId, isSuspect, lastRegistered);
         }
 
-        Life registered(long incarnation) {
-            return new Life(dataId, doubtful, incarnation);
+        Generation registered(long incarnation) {
+            return new Generation(dataId, suspect, incarnation);
         }
     }
 
@@ -40,20 +40,20 @@ record Identity(@Nullable String clusterId, String nodeId, Life life, LastUse la
     record LastUse(Uptime uptime, boolean cleanStop, boolean everyWriteSynced) {
 
         /** Whether the store still has every acknowledged write. */
-        boolean keptAll(Uptime now) {
+        boolean keptAllWrites(Uptime now) {
             return cleanStop || everyWriteSynced || uptime.lastsUntil(now);
         }
     }
 
-    Identity with(Life next) {
+    Identity with(Generation next) {
         return new Identity(clusterId, nodeId, next, lastUse);
     }
 
     Identity with(LastUse next) {
-        return new Identity(clusterId, nodeId, life, next);
+        return new Identity(clusterId, nodeId, generation, next);
     }
 
     Identity inCluster(String cluster) {
-        return new Identity(cluster, nodeId, life, lastUse);
+        return new Identity(cluster, nodeId, generation, lastUse);
     }
 }

@@ -63,11 +63,11 @@ final class IdentityFile {
         line(lines, "format", format);
         line(lines, "cluster-id", identity.clusterId() == null ? "" : identity.clusterId());
         line(lines, "node-id", identity.nodeId());
-        line(lines, "data-id", identity.life().dataId());
-        line(lines, "doubtful", identity.life().doubtful());
-        line(lines, "last-registered", identity.life().lastRegistered());
+        line(lines, "data-id", identity.generation().dataId());
+        line(lines, "doubtful", identity.generation().suspect());
+        line(lines, "last-registered", identity.generation().lastRegistered());
         line(lines, "boot-id", identity.lastUse().uptime().bootId());
-        line(lines, "mounting", identity.lastUse().uptime().mounting());
+        line(lines, "mounting", identity.lastUse().uptime().mountId());
         line(lines, "clean-stop", identity.lastUse().cleanStop());
         line(lines, "every-write-synced", identity.lastUse().everyWriteSynced());
         line(lines, CHECKSUM, checksum(lines.toString()));
@@ -91,7 +91,7 @@ final class IdentityFile {
         return new Identity(
                 cluster.isEmpty() ? null : cluster,
                 value(values, "node-id"),
-                new Identity.Life(
+                new Identity.Generation(
                         value(values, "data-id"),
                         flag(values, "doubtful"),
                         Long.parseLong(values.getOrDefault("last-registered", "0"))),

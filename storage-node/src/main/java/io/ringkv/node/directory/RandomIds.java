@@ -22,8 +22,8 @@ public final class RandomIds {
     }
 
     private static String hex(int bytes) {
-        byte[] drawn = new byte[bytes];
-        RANDOM.nextBytes(drawn);
-        return HexFormat.of().formatHex(drawn);
+        byte[] random = new byte[bytes];
+        RANDOM.nextBytes(random);
+        return HexFormat.of().formatHex(random);
     }
 }

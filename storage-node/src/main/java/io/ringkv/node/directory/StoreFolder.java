@@ -126,7 +126,7 @@ final class StoreFolder {
      * @return where the old store is now; null if there was nothing to do
      */
     @Nullable
-    Path useCopy(String dataId) {
+    Path switchToCopy(String dataId) {
         if (!Files.exists(copy.resolve(DONE))) {
             return null;
         }
@@ -164,7 +164,7 @@ final class StoreFolder {
         }
     }
 
-    void refuseAnotherLife(String dataId) {
+    void refuseAnotherGeneration(String dataId) {
         Path owner = folder.resolve(OWNER);
         try {
             String found = Files.exists(owner) ? Files.readString(owner) : "none";

@@ -11,9 +11,9 @@ import java.nio.file.Path;
  * be remounted at once.
  *
  * @param bootId identifies the machine's boot
- * @param mounting identifies the mount of the file system; empty if the system does not report it
+ * @param mountId identifies the mount of the file system; empty if the system does not report it
  */
-record Uptime(String bootId, String mounting) {
+record Uptime(String bootId, String mountId) {
 
     /** Stands for an unknown boot. It matches no other boot, so the store is assumed to have lost recent writes. */
     static final String UNKNOWN = "unknown";
@@ -26,7 +26,7 @@ record Uptime(String bootId, String mounting) {
 
     /** Returns the current boot and mount of a directory's file system. */
     static Uptime of(Path directory) {
-        return new Uptime(currentBootId(), currentMounting(directory));
+        return new Uptime(currentBootId(), currentMountId(directory));
     }
 
     /**
@@ -36,7 +36,7 @@ record Uptime(String bootId, String mounting) {
     boolean lastsUntil(Uptime now) {
         return bootId.equals(now.bootId)
                 && !bootId.equals(UNKNOWN)
-                && (mounting.isEmpty() || mounting.equals(now.mounting));
+                && (mountId.isEmpty() || mountId.equals(now.mountId));
     }
 
     private static String currentBootId() {
@@ -53,7 +53,7 @@ record Uptime(String bootId, String mounting) {
      * a file system from a disk. The kernel's own mount id would not work, because the next mount reuses a freed id.
      * Returns an empty string where the system does not report it.
      */
-    private static String currentMounting(Path directory) {
+    private static String currentMountId(Path directory) {
         try {
             Path disk = DISKS.resolve(diskNumber(directory)).toRealPath().getFileName();
             try (DirectoryStream<Path> types = Files.newDirectoryStream(FILE_SYSTEMS)) {
@@ -65,7 +65,7 @@ record Uptime(String bootId, String mounting) {
                 }
             }
             return "";
-        } catch (IOException | UnsupportedOperationException | IllegalArgumentException notTold) {
+        } catch (IOException | UnsupportedOperationException | IllegalArgumentException unavailable) {
             return "";
         }
     }

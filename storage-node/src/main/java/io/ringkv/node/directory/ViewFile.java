@@ -20,7 +20,7 @@ import java.util.Optional;
 final class ViewFile {
 
     private static final int MAGIC = 0x524b5631; // "RKV1"
-    private static final int HEAD_BYTES = Integer.BYTES + Long.BYTES;
+    private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES;
 
     private final Path file;
 
@@ -29,7 +29,7 @@ final class ViewFile {
     }
 
     void save(SavedView view) {
-        int checked = HEAD_BYTES + view.size();
+        int checked = HEADER_BYTES + view.size();
         ByteBuffer buffer = ByteBuffer.allocate(checked + Integer.BYTES)
                 .putInt(MAGIC)
                 .putLong(view.epoch())
@@ -51,7 +51,7 @@ final class ViewFile {
     private SavedView decode(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         int checked = bytes.length - Integer.BYTES;
-        if (checked < HEAD_BYTES
+        if (checked < HEADER_BYTES
                 || buffer.getInt() != MAGIC
                 || buffer.getInt(checked) != Checksums.of(bytes, checked)) {
             throw new StoreException(
@@ -60,6 +60,6 @@ final class ViewFile {
                             + " is damaged; remove the file, and the node waits for a"
                             + " coordinator's view before it serves");
         }
-        return new SavedView(buffer.getLong(), Arrays.copyOfRange(bytes, HEAD_BYTES, checked));
+        return new SavedView(buffer.getLong(), Arrays.copyOfRange(bytes, HEADER_BYTES, checked));
     }
 }

@@ -98,7 +98,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     @Override
     public void distrust(StoreException why) {
         soon(() -> {
-            opened.directory().markDoubtful();
+            opened.directory().markSuspectOnDisk();
             throw why;
         });
     }

@@ -1,6 +1,6 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.StoreException;
@@ -105,13 +105,13 @@ public final class MigrateStoreCommand implements Callable<Integer> {
             throw refused(dataDir + " has a store of this kind already");
         }
         try (DataDirectory directory =
-                DataDirectory.open(dataDir, new Claim(null, null, false, present))) {
+                DataDirectory.open(dataDir, new OpenOptions(null, null, false, present))) {
             if (directory.health() != StoreHealth.WHOLE) {
                 throw refused("this store may lack its newest writes; start the node with "
                         + present.option() + ", wait until kv status is healthy, and stop it");
             }
             long rows = copy(directory, present, wanted);
-            Path old = directory.useCopy();
+            Path old = directory.switchToCopy();
             directory.markCleanStop();
             out.println("copied " + rows + " rows; start the node with " + wanted.option());
             out.println("the old store is in " + old + ", for you to delete");

@@ -2,7 +2,7 @@ package io.ringkv.node.server;
 
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.StoreException;
@@ -39,7 +39,7 @@ final class OpenStore {
         boolean synced = settings.durability() == Durability.FSYNC;
         DataDirectory directory = DataDirectory.open(
                 settings.listen().dataDir(),
-                new Claim(settings.id(), null, synced, settings.store()));
+                new OpenOptions(settings.id(), null, synced, settings.store()));
         try {
             KeyValueStore store = directory.kind() == StoreKind.MEMORY
                     ? new MemoryStore(settings.storeLimit().bytesMax())
@@ -67,7 +67,7 @@ final class OpenStore {
     static KeyValueStore openOnDisk(DataDirectory directory) {
         KeyValueStore store = directory.kind().open(directory.storePath());
         if (store instanceof LogStore log && log.hasHole()) {
-            directory.doubt();
+            directory.markSuspectNow();
         }
         return store;
     }
@@ -146,7 +146,7 @@ final class OpenStore {
     void doubtAfter(RuntimeException failure) {
         try {
             directory.disk().releaseBallast();
-            directory.markDoubtful();
+            directory.markSuspectOnDisk();
         } catch (RuntimeException unmarked) {
             failure.addSuppressed(unmarked);
         }

@@ -22,8 +22,8 @@ import java.nio.file.Path;
 /** The identity of a data directory, and the health of its store after each kind of shutdown. */
 class DataDirectoryTest {
 
-    private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
-    private static final Claim N1_SYNCS_EACH = new Claim("n1", null, true, StoreKind.ROCKSDB);
+    private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
+    private static final OpenOptions N1_SYNCS_EACH = new OpenOptions("n1", null, true, StoreKind.ROCKSDB);
 
     @TempDir
     Path temp;
@@ -35,12 +35,12 @@ class DataDirectoryTest {
         directory = temp.resolve("data of n1");
     }
 
-    private DataDirectory open(Claim claim) {
+    private DataDirectory open(OpenOptions claim) {
         return DataDirectory.open(directory, claim);
     }
 
     /** Starts a node that writes a row, and leaves the directory as a killed process would. */
-    private String useAndCrash(Claim claim) {
+    private String useAndCrash(OpenOptions claim) {
         try (DataDirectory data = open(claim)) {
             writeARow(data);
             return data.dataId();
@@ -62,7 +62,7 @@ class DataDirectoryTest {
 
     /** Simulates a reboot of the machine since the directory was last used. */
     private void reboot() {
-        setLastUptime(new Uptime("an earlier boot", Uptime.of(directory).mounting()));
+        setLastUptime(new Uptime("an earlier boot", Uptime.of(directory).mountId()));
     }
 
     private void setLastUptime(Uptime uptime) {
@@ -77,7 +77,7 @@ class DataDirectoryTest {
 
     @Test
     void without_a_store_option_the_existing_kind_is_used_and_a_new_directory_gets_a_log_store() {
-        Claim any = new Claim("n1", null, false, null);
+        OpenOptions any = new OpenOptions("n1", null, false, null);
         try (DataDirectory data = open(any)) {
             assertThat(data.kind()).isEqualTo(StoreKind.LOG);
             StoreKind.ROCKSDB.open(data.storePath()).close();
@@ -89,7 +89,7 @@ class DataDirectoryTest {
 
     @Test
     void a_new_directory_is_empty_and_its_identity_is_there_before_the_store() {
-        try (DataDirectory data = open(new Claim(null, "c1", false, StoreKind.ROCKSDB))) {
+        try (DataDirectory data = open(new OpenOptions(null, "c1", false, StoreKind.ROCKSDB))) {
             assertThat(data.health()).isEqualTo(StoreHealth.EMPTY);
             assertThat(data.nodeId()).startsWith("n").hasSize(9);
             assertThat(data.clusterId()).isEqualTo("c1");
@@ -107,7 +107,7 @@ class DataDirectoryTest {
     @Test
     void a_directory_keeps_its_node_and_its_data_id_over_starts() {
         String dataId = useAndCrash(N1);
-        try (DataDirectory data = open(new Claim(null, null, false, StoreKind.ROCKSDB))) {
+        try (DataDirectory data = open(new OpenOptions(null, null, false, StoreKind.ROCKSDB))) {
             assertThat(data.nodeId()).isEqualTo("n1");
             assertThat(data.dataId()).isEqualTo(dataId);
         }
@@ -244,7 +244,7 @@ class DataDirectoryTest {
 
     @Test
     void each_start_of_a_memory_store_gets_a_new_data_id() {
-        Claim memory = new Claim("n1", null, false, StoreKind.MEMORY);
+        OpenOptions memory = new OpenOptions("n1", null, false, StoreKind.MEMORY);
         String first;
         try (DataDirectory data = open(memory)) {
             first = data.dataId();

@@ -2,7 +2,7 @@ package io.ringkv.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.DiskEvents;
@@ -33,7 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 class FileNodeDiskTest {
-    private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
+    private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
 
     @TempDir
     Path path;

@@ -2,7 +2,7 @@ package io.ringkv.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
@@ -57,7 +57,7 @@ class MigrateStoreTest {
     }
 
     private DataDirectory open(StoreKind kind) {
-        return DataDirectory.open(dir, new Claim("n1", null, false, kind));
+        return DataDirectory.open(dir, new OpenOptions("n1", null, false, kind));
     }
 
     private static List<String> content(KeyValueStore store) {

@@ -3,7 +3,7 @@ package io.ringkv.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.FrozenRows;
 import io.ringkv.node.port.KeyCursor;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 
 class OpenStoreTest {
-    private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
+    private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
 
     @TempDir
     Path directory;
@@ -117,7 +117,7 @@ class OpenStoreTest {
     /** Neither a kill nor a clean stop leaves such a hole, and the sync mark does not reveal it. */
     @Test
     void a_log_store_with_whole_writes_behind_a_damaged_one_is_in_doubt() {
-        Claim log = new Claim("n1", null, false, StoreKind.LOG);
+        OpenOptions log = new OpenOptions("n1", null, false, StoreKind.LOG);
         Path segment;
         try (DataDirectory data = DataDirectory.open(directory, log);
                 KeyValueStore store = OpenStore.openOnDisk(data)) {

@@ -3,7 +3,7 @@ package io.ringkv.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreException.Kind;
@@ -28,7 +28,7 @@ import java.util.List;
 /** When opening a data directory is refused, and with which message. */
 class DataDirectoryRefusalTest {
 
-    private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
+    private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
     private static final int REFUSED = 3;
 
     @TempDir
@@ -41,7 +41,7 @@ class DataDirectoryRefusalTest {
         directory = temp.resolve("data of n1");
     }
 
-    private DataDirectory open(Claim claim) {
+    private DataDirectory open(OpenOptions claim) {
         return DataDirectory.open(directory, claim);
     }
 
@@ -109,11 +109,11 @@ class DataDirectoryRefusalTest {
 
     @Test
     void another_node_and_another_cluster_are_refused_in_one_line() {
-        open(new Claim("n1", "c1", false, StoreKind.ROCKSDB)).close();
+        open(new OpenOptions("n1", "c1", false, StoreKind.ROCKSDB)).close();
         assertRefused(
-                new Claim("n2", "c1", false, StoreKind.ROCKSDB), "belongs to node n1, not to n2");
+                new OpenOptions("n2", "c1", false, StoreKind.ROCKSDB), "belongs to node n1, not to n2");
         assertRefused(
-                new Claim("n1", "c2", false, StoreKind.ROCKSDB),
+                new OpenOptions("n1", "c2", false, StoreKind.ROCKSDB),
                 "belongs to cluster c1, not to c2");
     }
 
@@ -140,7 +140,7 @@ class DataDirectoryRefusalTest {
 
     @Test
     void programs_that_do_not_know_log_stores_refuse_the_directory_of_one() throws IOException {
-        open(new Claim("n1", null, false, StoreKind.LOG)).close();
+        open(new OpenOptions("n1", null, false, StoreKind.LOG)).close();
         assertThat(Files.readString(directory.resolve("identity.properties")))
                 .startsWith("format=2\n");
     }
@@ -164,8 +164,8 @@ class DataDirectoryRefusalTest {
 
     @Test
     void a_store_of_another_kind_is_refused_and_stays_as_it_is() {
-        Claim log = new Claim("n1", null, false, StoreKind.LOG);
-        Claim memory = new Claim("n1", null, false, StoreKind.MEMORY);
+        OpenOptions log = new OpenOptions("n1", null, false, StoreKind.LOG);
+        OpenOptions memory = new OpenOptions("n1", null, false, StoreKind.MEMORY);
         try (DataDirectory data = open(log);
                 LogStore store = LogStore.open(data.storePath(), LogConfig.ofThisProcess())) {
             Rows.put(store, 1, "a", "1");
@@ -186,7 +186,7 @@ class DataDirectoryRefusalTest {
             Rows.put(store, 1, "a", "1");
         }
         assertRefused(
-                new Claim("n1", null, false, StoreKind.LOG),
+                new OpenOptions("n1", null, false, StoreKind.LOG),
                 "was written with --store=rocksdb, and this start has --store=log");
     }
 
@@ -199,12 +199,12 @@ class DataDirectoryRefusalTest {
     @Test
     void names_that_would_break_the_file_are_refused() {
         for (String name : List.of("", "a b", "a\nclean-stop=true", "x".repeat(129))) {
-            assertThatThrownBy(() -> new Claim(name, null, false, StoreKind.ROCKSDB))
+            assertThatThrownBy(() -> new OpenOptions(name, null, false, StoreKind.ROCKSDB))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
 
-    private void assertRefused(Claim claim, String reason) {
+    private void assertRefused(OpenOptions claim, String reason) {
         assertThatThrownBy(() -> open(claim)).isInstanceOfSatisfying(StoreException.class, e -> {
             assertThat(e).hasMessageContaining(reason);
             assertThat(e.getMessage()).doesNotContain("\n");

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.ringkv.node.directory.Claim;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreException.Kind;
@@ -42,7 +42,7 @@ import java.util.List;
 class LogDamageTest {
     private static final RocksDbConfig SMALL =
             new RocksDbConfig(1 << 20, 64 << 10, 1, 2, 10, 64, 2);
-    private static final Claim N1 = new Claim("n1", null, false, StoreKind.ROCKSDB);
+    private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
     private static final int STEP = 20;
     private static final int BLOCK_BYTES = 32 << 10;
     private static final int TYPE_AT = 6;

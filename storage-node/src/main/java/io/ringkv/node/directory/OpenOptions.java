@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
  * @param store the storage engine; a memory store gets a new data id at every start. Null for the engine that the
  *     directory already has, or the log store in a new directory
  */
-public record Claim(
+public record OpenOptions(
         @Nullable String nodeId,
         @Nullable String clusterId,
         boolean everyWriteSynced,
         @Nullable StoreKind store) {
 
-    public Claim {
-        checkWord("node id", nodeId);
-        checkWord("cluster id", clusterId);
+    public OpenOptions {
+        checkId("node id", nodeId);
+        checkId("cluster id", clusterId);
     }
 
     boolean memory() {
         return store == StoreKind.MEMORY;
     }
 
-    static void checkWord(String what, @Nullable String word) {
-        if (word != null && !word.matches("[A-Za-z0-9._:-]{1,128}")) {
+    static void checkId(String what, @Nullable String id) {
+        if (id != null && !id.matches("[A-Za-z0-9._:-]{1,128}")) {
             throw new IllegalArgumentException(
-                    "the " + what + " '" + word + "' must be 1 to 128 letters, digits and . _ : -");
+                    "the " + what + " '" + id + "' must be 1 to 128 letters, digits and . _ : -");
         }
     }
 }
