@@ -8,12 +8,12 @@ class RecentTimesTest {
     private final RecentTimes times = new RecentTimes();
 
     @Test
-    void nothingIsKnownBeforeTheFirstTime() {
+    void thereAreNoPercentilesBeforeTheFirstSample() {
         assertThat(times.percentiles()).isEqualTo(Percentiles.NONE);
     }
 
     @Test
-    void oneTimeIsAllOfThem() {
+    void aSingleSampleIsEveryPercentile() {
         times.took(7_000_999);
         assertThat(times.percentiles()).isEqualTo(new Percentiles(1, 7_000, 7_000, 7_000));
     }
@@ -27,7 +27,7 @@ class RecentTimesTest {
     }
 
     @Test
-    void whatIsLongAgoIsForgotten() {
+    void oldSamplesAreDropped() {
         times.took(9_000_000_000L);
         for (int i = 0; i < RecentTimes.RECENT; i++) {
             times.took(2_000_000);
