@@ -85,12 +85,12 @@ final class CoreNode implements Network, NodeDisk {
     /** A stub: no benchmark operation runs in the background. */
     private static final class NoBackground implements Background {
         @Override
-        public int places() {
+        public int concurrency() {
             return 0;
         }
 
         @Override
-        public Begun begin(Work work) {
+        public WorkHandle submit(Work work) {
             throw new IllegalStateException("no benchmark runs long scripts");
         }
     }
@@ -193,7 +193,7 @@ final class CoreNode implements Network, NodeDisk {
     }
 
     @Override
-    public void distrust(StoreException why) {
+    public void markSuspectAndExit(StoreException why) {
         throw why;
     }
 }

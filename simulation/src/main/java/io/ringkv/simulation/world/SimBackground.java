@@ -24,18 +24,18 @@ public final class SimBackground implements Background {
     }
 
     @Override
-    public int places() {
+    public int concurrency() {
         return 2;
     }
 
     @Override
-    public Begun begin(Work work) {
+    public WorkHandle submit(Work work) {
         Running running = new Running(work);
         running.later(running::run);
         return running;
     }
 
-    private final class Running implements Core, Begun {
+    private final class Running implements CoreAccess, WorkHandle {
         private final Work work;
         private final long generation = host.generation();
         private int cancellationChecks;
@@ -57,24 +57,24 @@ public final class SimBackground implements Background {
 
         void run() {
             work.run(this);
-            later(() -> work.ended(host.clock()));
+            later(() -> work.onFinished(host.clock()));
         }
 
         @Override
-        public void end() {
+        public void cancel() {
             cancelled = true;
         }
 
         @Override
-        public void ask(Runnable query) {
+        public void runOnLoop(Runnable query) {
             if (cancelled) {
-                throw new EndedException();
+                throw new WorkCancelledException();
             }
             query.run();
         }
 
         @Override
-        public boolean isOver() {
+        public boolean isCancelled() {
             return cancelled || ++cancellationChecks > CHECKS_MAX;
         }
     }

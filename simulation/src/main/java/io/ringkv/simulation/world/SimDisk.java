@@ -229,7 +229,7 @@ public final class SimDisk implements NodeDisk {
     }
 
     @Override
-    public void distrust(StoreException why) {
+    public void markSuspectAndExit(StoreException why) {
         long generation = host.generation();
         world.after(settings.syncNanos(world.network()), () -> {
             if (host.generation() == generation) {

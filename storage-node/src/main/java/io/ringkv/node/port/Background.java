@@ -2,40 +2,40 @@ package io.ringkv.node.port;
 
 /**
  * Runs work that would block the core's event loop for too long. The work runs outside the loop, possibly on another
- * thread, and may use only its own data. It reaches everything else through {@link Core#ask}.
+ * thread, and may use only its own data. It reaches everything else through {@link CoreAccess#runOnLoop}.
  */
 public interface Background {
     /** A long-running task and its completion callback. */
     interface Work {
         /** Runs outside the event loop. */
-        void run(Core core);
+        void run(CoreAccess core);
 
         /** Runs on the event loop once {@link #run} has finished, successfully or not. */
-        void ended(long now);
+        void onFinished(long now);
     }
 
     /** The access that running work has to the core. */
-    interface Core {
+    interface CoreAccess {
         /**
-         * Runs the action on the event loop and waits for it. Throws {@link EndedException} if the work is cancelled.
+         * Runs the action on the event loop and waits for it. Throws {@link WorkCancelledException} if the work is cancelled.
          */
-        void ask(Runnable question);
+        void runOnLoop(Runnable action);
 
         /** Whether the work has to stop, because it was cancelled or has timed out. */
-        boolean isOver();
+        boolean isCancelled();
     }
 
     /** A handle to submitted work. */
-    interface Begun {
+    interface WorkHandle {
         /** Requests cancellation. The call returns at once. */
-        void end();
+        void cancel();
     }
 
     /** The work was cancelled, so the core runs no more of its actions. */
-    final class EndedException extends RuntimeException {
+    final class WorkCancelledException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        public EndedException() {
+        public WorkCancelledException() {
             super("the work was cancelled", null, false, false);
         }
     }
@@ -44,7 +44,7 @@ public interface Background {
      * Returns how many operations can run at the same time. The core submits no more than that, plus one script
      * compilation.
      */
-    int places();
+    int concurrency();
 
-    Begun begin(Work work);
+    WorkHandle submit(Work work);
 }

@@ -9,7 +9,7 @@ public interface FrozenRows extends RowCursor {
      * Whether so many rows have changed since the snapshot that the store has discarded it. Then no row can be read any
      * more.
      */
-    default boolean areGivenUp() {
+    default boolean isInvalidated() {
         return false;
     }
 }

@@ -81,7 +81,7 @@ public interface KeyValueStore extends AutoCloseable {
      *
      * @param diskIsFull whether freeing space is worth more work than usual
      */
-    default void tidy(boolean diskIsFull) {
+    default void runMaintenance(boolean diskIsFull) {
         // Other stores do this on threads of their own.
     }
 

@@ -17,9 +17,9 @@ public interface NodeDisk {
     /**
      * Saves the incarnation that a cluster has admitted. No other work waits for this.
      *
-     * @param doubtful this disk is an old copy and is excluded from quorums until it is brought in sync
+     * @param suspect this disk is an old copy and is excluded from quorums until it is brought in sync
      */
-    void registered(long incarnation, boolean doubtful);
+    void registered(long incarnation, boolean suspect);
 
     /** Makes every batch written so far durable against a power cut. {@link DiskEvents#synced} reports it. */
     void sync(long batch);
@@ -28,7 +28,7 @@ public interface NodeDisk {
      * Marks the disk as suspect for the next start, because its rows differ from those that were written. The process
      * then exits with the error.
      */
-    void distrust(StoreException why);
+    void markSuspectAndExit(StoreException cause);
 
     /** Returns how long syncs take, for operators. No decision depends on it. */
     default Percentiles latency() {

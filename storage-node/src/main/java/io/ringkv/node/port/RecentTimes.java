@@ -8,18 +8,18 @@ import java.util.Arrays;
  */
 public final class RecentTimes {
     /** Enough for a 99th percentile. */
-    public static final int RECENT = 1024;
+    public static final int WINDOW_SIZE = 1024;
 
-    private final long[] micros = new long[RECENT];
+    private final long[] micros = new long[WINDOW_SIZE];
     private long count;
 
-    public synchronized void took(long nanos) {
-        micros[(int) (count % RECENT)] = nanos / 1_000;
+    public synchronized void record(long nanos) {
+        micros[(int) (count % WINDOW_SIZE)] = nanos / 1_000;
         count++;
     }
 
     public synchronized Percentiles percentiles() {
-        int recent = (int) Math.min(count, RECENT);
+        int recent = (int) Math.min(count, WINDOW_SIZE);
         if (recent == 0) {
             return Percentiles.NONE;
         }

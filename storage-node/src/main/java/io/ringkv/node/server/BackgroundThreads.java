@@ -36,18 +36,18 @@ final class BackgroundThreads implements Background, AutoCloseable {
     }
 
     @Override
-    public int places() {
+    public int concurrency() {
         return concurrency;
     }
 
     @Override
-    public Begun begin(Work work) {
+    public WorkHandle submit(Work work) {
         Running running = new Running(work);
         threads.execute(running);
         return running;
     }
 
-    private final class Running implements Core, Begun, Runnable {
+    private final class Running implements CoreAccess, WorkHandle, Runnable {
         private final Work work;
         private final long deadline = System.nanoTime() + NANOS_MAX;
         private volatile boolean told;
@@ -64,23 +64,23 @@ final class BackgroundThreads implements Background, AutoCloseable {
                 loop.execute(actor -> rethrow(failure));
                 return;
             }
-            loop.execute(actor -> work.ended(loop.now()));
+            loop.execute(actor -> work.onFinished(loop.now()));
         }
 
         @Override
-        public void end() {
+        public void cancel() {
             told = true;
         }
 
         @Override
-        public boolean isOver() {
+        public boolean isCancelled() {
             return told || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted();
         }
 
         @Override
-        public void ask(Runnable question) {
-            if (isOver()) {
-                throw new EndedException();
+        public void runOnLoop(Runnable question) {
+            if (isCancelled()) {
+                throw new WorkCancelledException();
             }
             CountDownLatch answered = new CountDownLatch(1);
             loop.execute(actor -> {
@@ -91,7 +91,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
                 answered.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new EndedException();
+                throw new WorkCancelledException();
             }
         }
     }

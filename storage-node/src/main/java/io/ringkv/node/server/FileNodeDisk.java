@@ -96,7 +96,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     }
 
     @Override
-    public void distrust(StoreException why) {
+    public void markSuspectAndExit(StoreException why) {
         soon(() -> {
             opened.directory().markSuspectOnDisk();
             throw why;
@@ -106,7 +106,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private void measured(Runnable sync) {
         long began = System.nanoTime();
         sync.run();
-        syncs.took(System.nanoTime() - began);
+        syncs.record(System.nanoTime() - began);
     }
 
     @Override

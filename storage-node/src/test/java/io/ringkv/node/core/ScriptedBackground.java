@@ -20,12 +20,12 @@ public final class ScriptedBackground implements Background {
     }
 
     @Override
-    public int places() {
+    public int concurrency() {
         return 2;
     }
 
     @Override
-    public Begun begin(Work work) {
+    public WorkHandle submit(Work work) {
         Running running = new Running(work);
         submitted.add(running);
         return running;
@@ -46,10 +46,10 @@ public final class ScriptedBackground implements Background {
     /** Notifies the core that the task which ran first has finished. */
     public void notifyFinished(long now) {
         Running next = finished.remove();
-        turn.accept(() -> next.work.ended(now));
+        turn.accept(() -> next.work.onFinished(now));
     }
 
-    private final class Running implements Core, Begun {
+    private final class Running implements CoreAccess, WorkHandle {
         private final Work work;
         private int checks;
 
@@ -58,20 +58,20 @@ public final class ScriptedBackground implements Background {
         }
 
         @Override
-        public void ask(Runnable action) {
-            if (isOver()) {
-                throw new EndedException();
+        public void runOnLoop(Runnable action) {
+            if (isCancelled()) {
+                throw new WorkCancelledException();
             }
             turn.accept(action);
         }
 
         @Override
-        public boolean isOver() {
+        public boolean isCancelled() {
             return ++checks > CHECKS_MAX;
         }
 
         @Override
-        public void end() {
+        public void cancel() {
             checks = CHECKS_MAX;
         }
     }

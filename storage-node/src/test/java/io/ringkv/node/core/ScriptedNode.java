@@ -157,7 +157,7 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     @Override
-    public void distrust(StoreException why) {
+    public void markSuspectAndExit(StoreException why) {
         corruptionReason = String.valueOf(why.getMessage());
     }
 

@@ -41,15 +41,15 @@ class BackgroundThreadsTest {
         background.close();
     }
 
-    private Background.Begun begin(Consumer<Background.Core> work) {
-        return background.begin(new Background.Work() {
+    private Background.WorkHandle begin(Consumer<Background.CoreAccess> work) {
+        return background.submit(new Background.Work() {
             @Override
-            public void run(Background.Core core) {
+            public void run(Background.CoreAccess core) {
                 work.accept(core);
             }
 
             @Override
-            public void ended(long now) {
+            public void onFinished(long now) {
                 saw("ended");
             }
         });
@@ -64,7 +64,7 @@ class BackgroundThreadsTest {
     void work_has_a_thread_of_its_own_and_its_questions_and_end_are_turns() throws Exception {
         begin(core -> {
             saw("ran");
-            core.ask(() -> saw("asked"));
+            core.runOnLoop(() -> saw("asked"));
             saw("went on");
         });
         assertThat(seen.take()).isEqualTo("ran on script");
@@ -76,17 +76,17 @@ class BackgroundThreadsTest {
 
     @Test
     void work_that_is_told_to_end_learns_of_it_and_gets_no_more_answers() throws Exception {
-        Background.Begun begun = begin(core -> {
-            while (!core.isOver()) {
+        Background.WorkHandle begun = begin(core -> {
+            while (!core.isCancelled()) {
                 Thread.onSpinWait();
             }
             try {
-                core.ask(() -> saw("asked"));
-            } catch (Background.EndedException e) {
+                core.runOnLoop(() -> saw("asked"));
+            } catch (Background.WorkCancelledException e) {
                 saw("refused");
             }
         });
-        begun.end();
+        begun.cancel();
         assertThat(seen.take()).isEqualTo("refused on script");
         assertThat(seen.take()).isEqualTo("ended on the loop");
     }
@@ -107,8 +107,8 @@ class BackgroundThreadsTest {
         begin(core -> {
             awaitHere(closed);
             try {
-                core.ask(() -> saw("asked"));
-            } catch (Background.EndedException e) {
+                core.runOnLoop(() -> saw("asked"));
+            } catch (Background.WorkCancelledException e) {
                 saw("refused");
             }
         });

@@ -49,7 +49,7 @@ class FileNodeDiskTest {
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT)) {
             OpenStore opened = new OpenStore(directory, store);
             try (FileNodeDisk disk = new FileNodeDisk(opened, loop, View.none(), failures::add)) {
-                disk.distrust(why);
+                disk.markSuspectAndExit(why);
             }
         } finally {
             loop.close();

@@ -38,7 +38,7 @@ final class NodeSnapshot {
         if (page != read) {
             return Reply.error(ErrorCode.BAD_ARGUMENT, "page " + read + " comes next, not " + page);
         }
-        if (rows.areGivenUp()) {
+        if (rows.isInvalidated()) {
             return Reply.error(
                     ErrorCode.TOO_LARGE,
                     "so many keys changed while the backup was read that this node could not keep their old"

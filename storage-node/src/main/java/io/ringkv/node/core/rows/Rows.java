@@ -307,7 +307,7 @@ public final class Rows {
 
     /** Lets the store do a small step of maintenance. */
     public void runMaintenance(boolean diskIsFull) {
-        store.tidy(diskIsFull);
+        store.runMaintenance(diskIsFull);
     }
 
     public long bytesOnDisk() {

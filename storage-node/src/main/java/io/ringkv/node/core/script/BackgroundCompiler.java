@@ -51,7 +51,7 @@ final class BackgroundCompiler {
     private void startNext() {
         if (!compiling && !waiting.isEmpty()) {
             compiling = true;
-            background.begin(waiting.remove());
+            background.submit(waiting.remove());
         }
     }
 
@@ -67,9 +67,9 @@ final class BackgroundCompiler {
         }
 
         @Override
-        public void run(Background.Core core) {
+        public void run(Background.CoreAccess core) {
             try {
-                compiled = new Scripts(bounds).compile(source, core::isOver);
+                compiled = new Scripts(bounds).compile(source, core::isCancelled);
             } catch (ScriptException e) {
                 failure = ScriptTable.compileError(e);
             } catch (StoppedException e) {
@@ -78,7 +78,7 @@ final class BackgroundCompiler {
         }
 
         @Override
-        public void ended(long now) {
+        public void onFinished(long now) {
             compiling = false;
             Script script = compiled;
             if (script == null) {

@@ -15,7 +15,7 @@ import java.util.List;
  * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
  * loop. The operation has locked the slot, so the rows are as they were when it started.
  */
-record BackgroundRowReader(Rows rows, int slot, Background.Core core) implements NewestRows {
+record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) implements NewestRows {
     /** The number of rows that are read in one event loop turn. */
     private static final int ROWS_PER_TURN = 200;
 
@@ -27,7 +27,7 @@ record BackgroundRowReader(Rows rows, int slot, Background.Core core) implements
     @Override
     public @Nullable Row find(Key key) {
         RowHolder holder = new RowHolder();
-        core.ask(() -> holder.row = rows.find(slot, key));
+        core.runOnLoop(() -> holder.row = rows.find(slot, key));
         return holder.row;
     }
 
@@ -37,7 +37,7 @@ record BackgroundRowReader(Rows rows, int slot, Background.Core core) implements
         for (int from = 0; from < keys.size(); from += ROWS_PER_TURN) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + ROWS_PER_TURN));
             NewestRows direct = key -> rows.find(slot, key);
-            core.ask(() -> found.addAll(direct.findWithoutValues(batch)));
+            core.runOnLoop(() -> found.addAll(direct.findWithoutValues(batch)));
         }
         return found;
     }

@@ -82,7 +82,7 @@ final class HeldSlots implements StatsSource {
             }
             if (queue.waiting.isEmpty()) {
                 held.clear(number);
-                times.took(now - queue.since);
+                times.record(now - queue.since);
             }
         }
     }
@@ -100,7 +100,7 @@ final class HeldSlots implements StatsSource {
 
     /** Records the wait of requests that were in flight when their slot's term ended, from the first one's arrival. */
     void recordWait(long nanos) {
-        times.took(nanos);
+        times.record(nanos);
     }
 
     @Override

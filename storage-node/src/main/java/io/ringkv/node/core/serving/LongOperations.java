@@ -113,7 +113,7 @@ final class LongOperations {
     private final class Attempt implements Background.Work {
         private final SlotLock of;
         private final Scripts scripts;
-        private Background.@Nullable Begun handle;
+        private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
 
         Attempt(SlotLock of) {
@@ -124,30 +124,30 @@ final class LongOperations {
 
         void begin() {
             running++;
-            handle = background.begin(this);
+            handle = background.submit(this);
         }
 
         void end() {
             if (handle != null) {
-                handle.end();
+                handle.cancel();
             }
         }
 
         @Override
-        public void run(Background.Core core) {
+        public void run(Background.CoreAccess core) {
             NewestRows reader = new BackgroundRowReader(rows, of.operation.slot(), core);
             OperationRows group =
                     new OperationRows(reader, of.position, of.nowMs, bounds.limits().valueBytesMax());
             try {
-                decision = MultiKeyEvaluator.evaluate(of.operation.request(), group, scripts, core::isOver);
-            } catch (StoppedException | Background.EndedException e) {
+                decision = MultiKeyEvaluator.evaluate(of.operation.request(), group, scripts, core::isCancelled);
+            } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
             }
         }
 
         @Override
-        public void ended(long now) {
+        public void onFinished(long now) {
             running--;
             idle.push(scripts);
             if (of.attempt == this) {
@@ -180,7 +180,7 @@ final class LongOperations {
 
     private void startNext() {
         for (SlotLock each : locks.values()) {
-            if (stopping || running >= background.places()) {
+            if (stopping || running >= background.concurrency()) {
                 return;
             }
             if (each.attempt == null) {

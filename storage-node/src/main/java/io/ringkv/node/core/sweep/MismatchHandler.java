@@ -54,7 +54,7 @@ final class MismatchHandler {
     /** Handles wrong rows on this node's own disk. They must not be transferred to other replicas. */
     void onLocalMismatch(SlotScan own) {
         localRowsCorrupt = true;
-        disk.distrust(new StoreException(
+        disk.markSuspectAndExit(new StoreException(
                 StoreException.Kind.CORRUPT,
                 "the rows of slot " + own.expected().slot() + " on this disk are not those that were"
                         + " written here up to "

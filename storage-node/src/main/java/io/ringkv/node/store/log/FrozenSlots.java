@@ -80,7 +80,7 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
     }
 
     @Override
-    public boolean areGivenUp() {
+    public boolean isInvalidated() {
         return areGivenUp;
     }
 

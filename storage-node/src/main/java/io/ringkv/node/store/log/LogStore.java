@@ -131,7 +131,7 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
-    public void tidy(boolean diskIsFull) {
+    public void runMaintenance(boolean diskIsFull) {
         condition.check();
         upkeep.rests(diskIsFull);
     }

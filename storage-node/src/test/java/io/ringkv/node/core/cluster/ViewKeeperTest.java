@@ -28,7 +28,7 @@ class ViewKeeperTest {
             }
 
             @Override
-            public void distrust(StoreException why) {
+            public void markSuspectAndExit(StoreException why) {
                 throw new AssertionError("not part of this test", why);
             }
 

@@ -30,7 +30,7 @@ class DurableEffectsTest {
             }
 
             @Override
-            public void distrust(StoreException why) {
+            public void markSuspectAndExit(StoreException why) {
                 throw new AssertionError("not part of this test", why);
             }
 

@@ -214,7 +214,7 @@ class DamageTest {
                 assertThat(scan(store, 1)).isEqualTo(all);
                 // An idle store loads the index pages that no request has read yet.
                 for (int rest = 0; rest < 5; rest++) {
-                    store.tidy(false);
+                    store.runMaintenance(false);
                 }
             } catch (StoreException e) {
                 assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);

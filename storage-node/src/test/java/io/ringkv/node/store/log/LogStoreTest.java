@@ -61,9 +61,9 @@ class LogStoreTest extends KeyValueStoreContract {
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), little);
                 FrozenRows frozen = small.freeze(SlotSet.ALL)) {
             fill(small, 1, 0, 1_000);
-            assertThat(frozen.areGivenUp()).isFalse();
+            assertThat(frozen.isInvalidated()).isFalse();
             fill(small, 1, 1_000, 20_000);
-            assertThat(frozen.areGivenUp()).isTrue();
+            assertThat(frozen.isInvalidated()).isTrue();
             assertThatThrownBy(frozen::next).isInstanceOf(IllegalStateException.class);
             assertThat(scan(small, 1)).hasSize(20_000);
         }

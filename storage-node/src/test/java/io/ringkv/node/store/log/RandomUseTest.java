@@ -166,7 +166,7 @@ class RandomUseTest {
                 emptyBoth(store, SLOTS[random.nextInt(SLOTS.length)]);
             }
             if (random.nextInt(4) == 0) {
-                store.tidy(random.nextBoolean());
+                store.runMaintenance(random.nextBoolean());
             }
             if (random.nextInt(8) == 0) {
                 openCursors(store);

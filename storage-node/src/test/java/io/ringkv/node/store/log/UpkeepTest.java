@@ -154,12 +154,12 @@ class UpkeepTest {
                 put(store, i % 3, "k" + i, ROW);
             }
             for (int rest = 0; rest < 1_000; rest++) {
-                store.tidy(false);
+                store.runMaintenance(false);
             }
             assertThat(Files.getLastModifiedTime(index)).isGreaterThan(saved);
             byte[] idle = Files.readAllBytes(index);
             for (int rest = 0; rest < 1_000; rest++) {
-                store.tidy(false);
+                store.runMaintenance(false);
             }
             assertThat(Files.readAllBytes(index))
                     .as("nothing was written since")
@@ -177,7 +177,7 @@ class UpkeepTest {
                 put(store, 0, "k" + i % KEYS, ROW + 1);
             }
             for (int rest = 0; rest < 10; rest++) {
-                store.tidy(false);
+                store.runMaintenance(false);
             }
             assertThat(unfinished).doesNotExist();
             assertThat(temp.resolve(IndexForm.FILE)).exists();
@@ -186,7 +186,7 @@ class UpkeepTest {
 
     private static void rest(LogStore store, int times, boolean diskIsFull) {
         for (int rest = 0; rest < times; rest++) {
-            store.tidy(diskIsFull);
+            store.runMaintenance(diskIsFull);
         }
     }
 
