@@ -50,22 +50,22 @@ class BackgroundThreadsTest {
 
             @Override
             public void onFinished(long now) {
-                saw("ended");
+                recordEvent("ended");
             }
         });
     }
 
-    private void saw(String what) {
+    private void recordEvent(String event) {
         String thread = Thread.currentThread().getName();
-        seen.add(what + (thread.startsWith("loop") ? " on the loop" : " on " + thread));
+        seen.add(event + (thread.startsWith("loop") ? " on the loop" : " on " + thread));
     }
 
     @Test
-    void work_has_a_thread_of_its_own_and_its_questions_and_end_are_turns() throws Exception {
+    void work_runs_on_its_own_thread_and_its_callbacks_on_the_event_loop() throws Exception {
         begin(core -> {
-            saw("ran");
-            core.runOnLoop(() -> saw("asked"));
-            saw("went on");
+            recordEvent("ran");
+            core.runOnLoop(() -> recordEvent("asked"));
+            recordEvent("went on");
         });
         assertThat(seen.take()).isEqualTo("ran on script");
         assertThat(seen.take()).isEqualTo("asked on the loop");
@@ -75,24 +75,24 @@ class BackgroundThreadsTest {
     }
 
     @Test
-    void work_that_is_told_to_end_learns_of_it_and_gets_no_more_answers() throws Exception {
-        Background.WorkHandle begun = begin(core -> {
+    void cancelled_work_sees_the_cancellation_and_its_callbacks_are_refused() throws Exception {
+        Background.WorkHandle handle = begin(core -> {
             while (!core.isCancelled()) {
                 Thread.onSpinWait();
             }
             try {
-                core.runOnLoop(() -> saw("asked"));
+                core.runOnLoop(() -> recordEvent("asked"));
             } catch (Background.WorkCancelledException e) {
-                saw("refused");
+                recordEvent("refused");
             }
         });
-        begun.cancel();
+        handle.cancel();
         assertThat(seen.take()).isEqualTo("refused on script");
         assertThat(seen.take()).isEqualTo("ended on the loop");
     }
 
     @Test
-    void an_error_in_the_work_ends_the_node() throws Exception {
+    void an_error_in_the_work_stops_the_node() throws Exception {
         IllegalStateException error = new IllegalStateException("a bug");
         begin(core -> {
             throw error;
@@ -102,14 +102,14 @@ class BackgroundThreadsTest {
     }
 
     @Test
-    void work_that_waits_for_a_loop_that_has_ended_ends_too() throws Exception {
+    void work_that_waits_for_a_closed_event_loop_is_cancelled() throws Exception {
         CountDownLatch closed = new CountDownLatch(1);
         begin(core -> {
-            awaitHere(closed);
+            awaitLatch(closed);
             try {
-                core.runOnLoop(() -> saw("asked"));
+                core.runOnLoop(() -> recordEvent("asked"));
             } catch (Background.WorkCancelledException e) {
-                saw("refused");
+                recordEvent("refused");
             }
         });
         loop.close();
@@ -118,7 +118,7 @@ class BackgroundThreadsTest {
         assertThat(seen.take()).isEqualTo("refused on script");
     }
 
-    private static void awaitHere(CountDownLatch latch) {
+    private static void awaitLatch(CountDownLatch latch) {
         try {
             latch.await();
         } catch (InterruptedException e) {

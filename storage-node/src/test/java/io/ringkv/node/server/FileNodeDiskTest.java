@@ -39,7 +39,7 @@ class FileNodeDiskTest {
     Path path;
 
     @Test
-    void a_disk_that_is_not_trusted_ends_the_process_and_is_doubtful_at_its_next_start()
+    void a_corrupt_disk_stops_the_process_and_is_suspect_at_its_next_start()
             throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         StoreException why = new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
@@ -61,12 +61,12 @@ class FileNodeDiskTest {
     }
 
     @Test
-    void views_that_come_faster_than_they_are_saved_are_all_told_of_once_the_newest_is()
+    void coalesced_views_are_all_reported_as_saved_once_the_newest_is()
             throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
-        SavedViews told = new SavedViews();
-        loop.run(told);
+        SavedViews listener = new SavedViews();
+        loop.run(listener);
         try (DataDirectory directory = DataDirectory.open(path, N1);
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
@@ -78,9 +78,9 @@ class FileNodeDiskTest {
                     disk.saveView(view(epoch));
                 }
             }
-            assertThat(told.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(1);
+            assertThat(listener.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(1);
             for (long epoch = 2; epoch <= 4; epoch++) {
-                assertThat(told.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(epoch);
+                assertThat(listener.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(epoch);
                 assertThat(directory.savedView().map(SavedView::epoch)).contains(4L);
             }
         } finally {
@@ -90,11 +90,11 @@ class FileNodeDiskTest {
     }
 
     @Test
-    void a_view_that_could_not_be_saved_is_not_said_to_be_by_a_later_one() throws Exception {
+    void a_failed_save_is_not_reported_as_saved_by_a_later_one() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
-        SavedViews told = new SavedViews();
-        loop.run(told);
+        SavedViews listener = new SavedViews();
+        loop.run(listener);
         try (DataDirectory directory = DataDirectory.open(path.resolve("gone"), N1);
                 RocksDbStore store =
                         RocksDbStore.open(path.resolve("store"), RocksDbConfig.DEFAULT);
@@ -111,24 +111,24 @@ class FileNodeDiskTest {
         } finally {
             loop.close();
         }
-        assertThat(told.saved).isEmpty();
+        assertThat(listener.saved).isEmpty();
     }
 
     @Test
     void a_view_does_not_wait_for_a_sync() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
-        SavedViews told = new SavedViews();
-        loop.run(told);
+        SavedViews listener = new SavedViews();
+        loop.run(listener);
         CountDownLatch synced = new CountDownLatch(1);
         try (DataDirectory directory = DataDirectory.open(path, N1);
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
                         new OpenStore(directory, store), loop, View.none(), failures::add)) {
-            disk.soon(() -> awaitHere(synced));
+            disk.soon(() -> awaitLatch(synced));
             disk.saveView(view(1));
-            assertThat(told.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(1);
+            assertThat(listener.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(1);
             synced.countDown();
         } finally {
             synced.countDown();
@@ -137,7 +137,7 @@ class FileNodeDiskTest {
         assertThat(failures).isEmpty();
     }
 
-    private static void awaitHere(CountDownLatch latch) {
+    private static void awaitLatch(CountDownLatch latch) {
         try {
             latch.await();
         } catch (InterruptedException e) {

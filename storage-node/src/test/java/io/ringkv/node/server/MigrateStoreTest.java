@@ -84,7 +84,7 @@ class MigrateStoreTest {
         return MigrateStoreCommand.commandLine().execute("--data-dir=" + dir, "--store=" + kind);
     }
 
-    private void hasAll(StoreKind kind) {
+    private void assertHasAllRows(StoreKind kind) {
         try (DataDirectory data = open(kind);
                 KeyValueStore store = kind.open(data.storePath())) {
             assertThat(data.health()).isEqualTo(StoreHealth.WHOLE);
@@ -94,21 +94,21 @@ class MigrateStoreTest {
     }
 
     @Test
-    void everything_is_there_in_the_other_kind_and_back_again() {
+    void all_rows_survive_a_migration_and_the_migration_back() {
         assertThat(migrate("log")).isZero();
-        hasAll(StoreKind.LOG);
+        assertHasAllRows(StoreKind.LOG);
         assertThat(migrate("log")).isEqualTo(1);
         assertThat(migrate("rocksdb")).isZero();
-        hasAll(StoreKind.ROCKSDB);
+        assertHasAllRows(StoreKind.ROCKSDB);
     }
 
     @Test
-    void an_incomplete_copy_counts_for_nothing() throws IOException {
+    void an_incomplete_copy_is_ignored() throws IOException {
         Files.createDirectories(dir.resolve("store.new"));
         Files.writeString(dir.resolve("store.new/0000000001.seg"), "half");
-        hasAll(StoreKind.ROCKSDB);
+        assertHasAllRows(StoreKind.ROCKSDB);
         assertThat(migrate("log")).isZero();
-        hasAll(StoreKind.LOG);
+        assertHasAllRows(StoreKind.LOG);
     }
 
     @Test
@@ -127,17 +127,17 @@ class MigrateStoreTest {
         Files.createFile(dir.resolve("store.new/DONE"));
         // Simulates a kill after the old store was quarantined.
         Files.move(dir.resolve("store"), home.resolve("old"));
-        hasAll(StoreKind.LOG);
+        assertHasAllRows(StoreKind.LOG);
     }
 
     @Test
-    void what_cannot_be_migrated_is_refused_and_stays() throws IOException {
+    void an_impossible_migration_is_refused_and_changes_nothing() throws IOException {
         assertThat(migrate("memory")).isEqualTo(2);
         try (DataDirectory inUse = open(StoreKind.ROCKSDB)) {
             assertThat(migrate("log")).isEqualTo(1);
             inUse.markCleanStop();
         }
-        hasAll(StoreKind.ROCKSDB);
+        assertHasAllRows(StoreKind.ROCKSDB);
         dir = home.resolve("none");
         assertThat(migrate("log")).isEqualTo(1);
         assertThat(Files.exists(dir)).isFalse();

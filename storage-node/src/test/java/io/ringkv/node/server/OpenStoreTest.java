@@ -107,7 +107,7 @@ class OpenStoreTest {
     }
 
     @Test
-    void after_a_sync_that_failed_the_store_is_in_doubt_though_the_machine_stayed_up() {
+    void after_a_failed_sync_the_store_is_suspect_even_without_a_reboot() {
         use(false);
         assertThat(healthAtNextStart()).isEqualTo(StoreHealth.WHOLE);
         use(true);
@@ -116,7 +116,7 @@ class OpenStoreTest {
 
     /** Neither a kill nor a clean stop leaves such a hole, and the sync mark does not reveal it. */
     @Test
-    void a_log_store_with_whole_writes_behind_a_damaged_one_is_in_doubt() {
+    void a_log_store_with_intact_writes_after_a_damaged_one_is_suspect() {
         OpenOptions log = new OpenOptions("n1", null, false, StoreKind.LOG);
         Path segment;
         try (DataDirectory data = DataDirectory.open(directory, log);
