@@ -12,13 +12,13 @@ import java.util.concurrent.Executors;
  * on the node's event loop. An exception in the work stops the node, as it would on the loop.
  */
 final class BackgroundThreads implements Background, AutoCloseable {
-    private static final long NANOS_MAX = 5_000_000_000L;
+    private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
     /** The memory that a script may hold with its rows, and the heap that a node needs for everything else. */
     private static final long SCRIPT_BYTES = 96L << 20;
 
     private static final long OTHER_BYTES = 192L << 20;
-    private static final int PLACES_MAX = 4;
+    private static final int CONCURRENCY_MAX = 4;
 
     private final ActorLoop loop;
     private final int concurrency;
@@ -32,7 +32,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
     BackgroundThreads(ActorLoop loop, long heapBytes) {
         this.loop = loop;
         this.concurrency =
-                (int) Math.max(1, Math.min(PLACES_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));
+                (int) Math.max(1, Math.min(CONCURRENCY_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));
     }
 
     @Override
@@ -49,8 +49,8 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
     private final class Running implements CoreAccess, WorkHandle, Runnable {
         private final Work work;
-        private final long deadline = System.nanoTime() + NANOS_MAX;
-        private volatile boolean told;
+        private final long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        private volatile boolean cancelled;
 
         Running(Work work) {
             this.work = work;
@@ -69,26 +69,26 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public void cancel() {
-            told = true;
+            cancelled = true;
         }
 
         @Override
         public boolean isCancelled() {
-            return told || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted();
+            return cancelled || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted();
         }
 
         @Override
-        public void runOnLoop(Runnable question) {
+        public void runOnLoop(Runnable action) {
             if (isCancelled()) {
                 throw new WorkCancelledException();
             }
-            CountDownLatch answered = new CountDownLatch(1);
+            CountDownLatch done = new CountDownLatch(1);
             loop.execute(actor -> {
-                question.run();
-                answered.countDown();
+                action.run();
+                done.countDown();
             });
             try {
-                answered.await();
+                done.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new WorkCancelledException();

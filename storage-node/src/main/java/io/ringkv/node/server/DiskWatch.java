@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
-    private static final long EVERY_MILLIS = 200;
+    private static final long INTERVAL_MILLIS = 200;
     private static final long BALLAST_BYTES = 32L << 20;
 
     /** The space that a store may need at once: a table that is written while its log still exists, and a reserve. */
@@ -33,7 +33,7 @@ final class DiskWatch implements AutoCloseable {
 
     private boolean exhausted;
     /** Only the loop uses this. */
-    private boolean doubtedNothing;
+    private boolean noSuspectSlots;
 
     /** @param reserveBytes the space that puts leave free in a memory store */
     DiskWatch(
@@ -50,10 +50,10 @@ final class DiskWatch implements AutoCloseable {
     }
 
     void start() {
-        disk.every(EVERY_MILLIS, this::look);
+        disk.schedule(INTERVAL_MILLIS, this::check);
     }
 
-    private void look() {
+    private void check() {
         if (closed) {
             return;
         }
@@ -64,7 +64,7 @@ final class DiskWatch implements AutoCloseable {
             checkSpace(opened.directory().disk());
         }
         if (opened.directory().health() == StoreHealth.DOUBTFUL) {
-            loop.execute(actor -> endDoubtIfInSync((NodeCore) actor));
+            loop.execute(actor -> clearSuspectIfInSync((NodeCore) actor));
         }
     }
 
@@ -124,11 +124,11 @@ final class DiskWatch implements AutoCloseable {
      * be seen twice, so that the writes that led to it have reached the store. The store is synced before the flag is
      * cleared, because another power cut could undo the writes.
      */
-    private void endDoubtIfInSync(NodeCore core) {
-        boolean before = doubtedNothing;
-        doubtedNothing = core.epoch() > 0 && core.suspectSlotCount() == 0;
-        if (before && doubtedNothing) {
-            disk.soon(() -> {
+    private void clearSuspectIfInSync(NodeCore core) {
+        boolean before = noSuspectSlots;
+        noSuspectSlots = core.epoch() > 0 && core.suspectSlotCount() == 0;
+        if (before && noSuspectSlots) {
+            disk.submit(() -> {
                 if (!closed && opened.directory().health() == StoreHealth.DOUBTFUL) {
                     opened.sync();
                     opened.directory().markInSync();

@@ -61,7 +61,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
                         .saveView(new SavedView(next.epoch(), ViewCodec.encode(next))));
                 saved = next;
             }
-            tell(core -> core.viewSaved(loop.now(), view.epoch()));
+            notifyCore(core -> core.viewSaved(loop.now(), view.epoch()));
         }));
     }
 
@@ -69,7 +69,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     public void saveUsers(Users users) {
         views.execute(() -> guarded(() -> {
             opened.directory().saveUsers(users.encode());
-            tell(core -> core.usersSaved(loop.now(), users));
+            notifyCore(core -> core.usersSaved(loop.now(), users));
         }));
     }
 
@@ -79,34 +79,34 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     }
 
     @Override
-    public void registered(long incarnation, boolean doubtful) {
-        soon(() -> opened.directory().markRegistered(incarnation, doubtful));
+    public void registered(long incarnation, boolean suspect) {
+        submit(() -> opened.directory().markRegistered(incarnation, suspect));
     }
 
     @Override
     public void sync(long batch) {
-        soon(() -> {
+        submit(() -> {
             if (opened.memory()) {
                 opened.sync();
             } else {
                 measured(opened::sync);
             }
-            tell(core -> core.synced(loop.now(), batch));
+            notifyCore(core -> core.synced(loop.now(), batch));
         });
     }
 
     @Override
-    public void markSuspectAndExit(StoreException why) {
-        soon(() -> {
+    public void markSuspectAndExit(StoreException cause) {
+        submit(() -> {
             opened.directory().markSuspectOnDisk();
-            throw why;
+            throw cause;
         });
     }
 
     private void measured(Runnable sync) {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         sync.run();
-        syncs.record(System.nanoTime() - began);
+        syncs.record(System.nanoTime() - startedAt);
     }
 
     @Override
@@ -114,17 +114,17 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
         return syncs.percentiles();
     }
 
-    private void tell(Consumer<DiskEvents> event) {
+    private void notifyCore(Consumer<DiskEvents> event) {
         loop.execute(actor -> event.accept((DiskEvents) actor));
     }
 
     /** Runs the work after all work that was submitted before. */
-    void soon(Runnable work) {
+    void submit(Runnable work) {
         thread.execute(() -> guarded(work));
     }
 
     /** Repeats the work at this interval, between other work. */
-    void every(long millis, Runnable work) {
+    void schedule(long millis, Runnable work) {
         var unused = thread.scheduleWithFixedDelay(
                 () -> guarded(work), 0, millis, TimeUnit.MILLISECONDS);
     }

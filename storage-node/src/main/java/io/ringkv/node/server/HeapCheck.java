@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class HeapCheck {
     private static final long MIB = 1 << 20;
     private static final long BASE_BYTES = 64 * MIB;
-    private static final int COPIES = 6;
+    private static final int COPIES_PER_VALUE = 6;
 
     /** A smaller store in memory is certainly a mistake. */
     static final long STORE_BYTES_MIN = 16 * MIB;
@@ -45,7 +45,7 @@ final class HeapCheck {
     }
 
     private static long heapWithoutStore(int valueBytesMax) {
-        return BASE_BYTES + (long) COPIES * valueBytesMax;
+        return BASE_BYTES + (long) COPIES_PER_VALUE * valueBytesMax;
     }
 
     private static long mib(long bytes) {

@@ -37,7 +37,7 @@ import java.util.concurrent.Callable;
             "2:usage"
         })
 public final class MigrateStoreCommand implements Callable<Integer> {
-    private static final long NANOS_BETWEEN_LINES = 2_000_000_000L;
+    private static final long PROGRESS_INTERVAL_NANOS = 2_000_000_000L;
 
     @Option(
             names = "--data-dir",
@@ -55,7 +55,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
 
     private final PrintStream out = System.out;
     private final PrintStream err = System.err;
-    private long told = System.nanoTime();
+    private long lastProgressAt = System.nanoTime();
 
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
@@ -64,8 +64,8 @@ public final class MigrateStoreCommand implements Callable<Integer> {
     /** Returns the command line of {@code kv migrate-store}. */
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new MigrateStoreCommand());
-        line.setParameterExceptionHandler((wrong, args) -> {
-            line.getErr().println(line.getCommandName() + ": " + wrong.getMessage());
+        line.setParameterExceptionHandler((error, args) -> {
+            line.getErr().println(line.getCommandName() + ": " + error.getMessage());
             line.getErr().println("See: " + line.getCommandName() + " --help");
             return CommandLine.ExitCode.USAGE;
         });
@@ -97,20 +97,20 @@ public final class MigrateStoreCommand implements Callable<Integer> {
     }
 
     private void migrate(StoreKind wanted) {
-        StoreKind present = DataDirectory.kindIn(dataDir);
-        if (present == null) {
+        StoreKind current = DataDirectory.kindIn(dataDir);
+        if (current == null) {
             throw refused("there is no store in " + dataDir + "; name the --data-dir of a node");
         }
-        if (present == wanted) {
+        if (current == wanted) {
             throw refused(dataDir + " has a store of this kind already");
         }
         try (DataDirectory directory =
-                DataDirectory.open(dataDir, new OpenOptions(null, null, false, present))) {
+                DataDirectory.open(dataDir, new OpenOptions(null, null, false, current))) {
             if (directory.health() != StoreHealth.WHOLE) {
                 throw refused("this store may lack its newest writes; start the node with "
-                        + present.option() + ", wait until kv status is healthy, and stop it");
+                        + current.option() + ", wait until kv status is healthy, and stop it");
             }
-            long rows = copy(directory, present, wanted);
+            long rows = copy(directory, current, wanted);
             Path old = directory.switchToCopy();
             directory.markCleanStop();
             out.println("copied " + rows + " rows; start the node with " + wanted.option());
@@ -122,10 +122,10 @@ public final class MigrateStoreCommand implements Callable<Integer> {
         return new StoreException(StoreException.Kind.IO, why, null);
     }
 
-    private long copy(DataDirectory directory, StoreKind present, StoreKind wanted) {
-        try (KeyValueStore from = present.open(directory.storePath());
+    private long copy(DataDirectory directory, StoreKind current, StoreKind wanted) {
+        try (KeyValueStore from = current.open(directory.storePath());
                 KeyValueStore to = wanted.open(directory.beginCopy());
-                StoreCopy copy = new StoreCopy(from, to, this::tell)) {
+                StoreCopy copy = new StoreCopy(from, to, this::printProgress)) {
             return copy.copy();
         } catch (StoreException e) {
             directory.deleteCopy();
@@ -134,10 +134,10 @@ public final class MigrateStoreCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(long rows) {
+    private void printProgress(long rows) {
         long now = System.nanoTime();
-        if (now - told > NANOS_BETWEEN_LINES) {
-            told = now;
+        if (now - lastProgressAt > PROGRESS_INTERVAL_NANOS) {
+            lastProgressAt = now;
             err.println("copied " + rows + " rows");
         }
     }

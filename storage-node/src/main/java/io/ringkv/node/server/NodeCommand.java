@@ -66,8 +66,8 @@ public final class NodeCommand implements ServerCommand {
                     + " or several with commas");
             return all;
         }
-        for (String one : coordinator.split(",", -1)) {
-            Address address = problems.address("--coordinator", one.strip());
+        for (String entry : coordinator.split(",", -1)) {
+            Address address = problems.address("--coordinator", entry.strip());
             all.add(new NodeConfig.Endpoint(address.host(), address.port()));
         }
         return all;

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 /** The metrics of a storage node: the counters of {@code STATS}, and its disk space. */
 final class NodeMetrics implements MetricSource {
     /** An item of {@code STATS} as a metric. */
-    private record Count(String item, boolean rises, String metric, String help) {}
+    private record Count(String item, boolean isCounter, String metric, String help) {}
 
     private static final List<Count> COUNTS = List.of(
             new Count("keys-primary", false, "keys", "Keys of the slots that this node leads."),
@@ -82,21 +82,21 @@ final class NodeMetrics implements MetricSource {
                         new Metrics.Points()
                                 .with(primary, "role", "primary")
                                 .with(held - primary, "role", "replica"));
-        for (Count one : COUNTS) {
-            double value = counts.getOrDefault(one.item, 0L);
-            if (one.rises) {
-                metrics.counter(one.metric, one.help, value);
+        for (Count count : COUNTS) {
+            double value = counts.getOrDefault(count.item, 0L);
+            if (count.isCounter) {
+                metrics.counter(count.metric, count.help, value);
             } else {
-                metrics.gauge(one.metric, one.help, value);
+                metrics.gauge(count.metric, count.help, value);
             }
         }
-        recent(
+        addLatency(
                 metrics,
                 counts,
                 "fsync",
                 "fsync_duration_seconds",
                 "How long the disk takes to sync.");
-        recent(
+        addLatency(
                 metrics,
                 counts,
                 "slot-hold",
@@ -124,7 +124,7 @@ final class NodeMetrics implements MetricSource {
                         disk.taken() + disk.usable());
     }
 
-    private static void recent(
+    private static void addLatency(
             Metrics metrics, Map<String, Long> counts, String item, String metric, String help) {
         metrics.summary(
                 metric,

@@ -162,7 +162,7 @@ public final class NodeOptions {
                         sweepInterval,
                         SWEEP_INTERVAL_NANOS_MIN,
                         "a sweep reads every row; give 1m or more"),
-                gossipPace(problems));
+                gossipSettings(problems));
     }
 
     /** Whether the node cannot start unless this port is free for {@code --redis-port}. */
@@ -185,7 +185,7 @@ public final class NodeOptions {
         return new RedisPorts.Wanted(standalone, redisPortIfFree, cluster);
     }
 
-    private GossipSettings gossipPace(Problems problems) {
+    private GossipSettings gossipSettings(Problems problems) {
         return new GossipSettings(
                 atLeast(
                         problems,
@@ -197,11 +197,11 @@ public final class NodeOptions {
     }
 
     private static long atLeast(
-            Problems problems, String option, String text, long nanosMin, String otherwise) {
+            Problems problems, String option, String text, long nanosMin, String advice) {
         int before = problems.all().size();
         long nanos = problems.nanos(option, text);
         if (problems.all().size() == before && nanos < nanosMin) {
-            problems.add(option + "=" + text + " is too short: " + otherwise);
+            problems.add(option + "=" + text + " is too short: " + advice);
         }
         return nanos;
     }

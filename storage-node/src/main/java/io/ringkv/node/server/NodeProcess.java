@@ -43,7 +43,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private static final Logger JOURNAL = LoggerFactory.getLogger("io.ringkv.node");
 
     /** Stays below the timeout of the whole shutdown. */
-    private static final long LEAVE_SECONDS_MAX = 7;
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 7;
 
     private final NodeSettings settings;
     private final OpenStore opened;
@@ -149,8 +149,8 @@ public final class NodeProcess implements ServerCommand.Running {
                 .savedUsers()
                 .map(Users::decode)
                 .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
-        if (!opened.createdHere().isEmpty()) {
-            LOG.info("{} begins with {}", opened.directory().nodeId(), opened.createdHere());
+        if (!opened.newlyCreated().isEmpty()) {
+            LOG.info("{} begins with {}", opened.directory().nodeId(), opened.newlyCreated());
         }
         DiskWatch watch =
                 new DiskWatch(opened, loop, disk, directory, settings.storeReserveBytes());
@@ -179,12 +179,12 @@ public final class NodeProcess implements ServerCommand.Running {
      */
     private static Throwable explained(
             Throwable failure, OpenStore opened, DirectoryInUse directory) {
-        if (failure instanceof StoreException ofTheDisk) {
+        if (failure instanceof StoreException storeFailure) {
             Throwable explained = directory.explain(failure);
             if (explained instanceof ServerMain.Explained) {
                 return explained;
             }
-            opened.doubtAfter(ofTheDisk);
+            opened.markSuspectAfter(storeFailure);
         }
         return failure instanceof StoreException || failure instanceof RefusedByCluster
                 ? new ServerMain.Explained(String.valueOf(failure.getMessage()), failure)
@@ -197,7 +197,7 @@ public final class NodeProcess implements ServerCommand.Running {
             int boundPort,
             int clusterPort,
             long incarnation) {
-        Address reached = settings.listen().reachedAt(boundPort);
+        Address advertised = settings.listen().reachedAt(boundPort);
         String cluster = opened.directory().clusterId();
         return new NodeConfig(
                 opened.directory().nodeId(),
@@ -205,8 +205,8 @@ public final class NodeProcess implements ServerCommand.Running {
                 incarnation,
                 opened.directory().lastRegistered(),
                 opened.directory().health(),
-                reached.host(),
-                reached.port(),
+                advertised.host(),
+                advertised.port(),
                 clusterPort,
                 settings.coordinators(),
                 settings.zone(),
@@ -217,7 +217,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 settings.durability(),
                 settings.leases(),
                 NodeTiming.of(
-                        Housekeeping.DEFAULT.withScrubInterval(settings.sweepIntervalNanos()),
+                        Housekeeping.DEFAULT.withScrubInterval(settings.scrubIntervalNanos()),
                         settings.gossip()),
                 settings.bounds(),
                 settings.storeLimit(),
@@ -225,10 +225,10 @@ public final class NodeProcess implements ServerCommand.Running {
     }
 
     private void leave() {
-        CountDownLatch gone = new CountDownLatch(1);
-        loop.execute(actor -> core.shutDown(loop.now(), gone::countDown));
+        CountDownLatch finished = new CountDownLatch(1);
+        loop.execute(actor -> core.shutDown(loop.now(), finished::countDown));
         try {
-            if (!gone.await(LEAVE_SECONDS_MAX, TimeUnit.SECONDS)) {
+            if (!finished.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn("this node stops before all of its slots were handed over");
             }
         } catch (InterruptedException e) {
@@ -241,7 +241,7 @@ public final class NodeProcess implements ServerCommand.Running {
         return "ready node " + opened.directory().nodeId() + " on "
                 + new Address(settings.listen().host(), loop.boundPort())
                 + " to join its cluster"
-                + (opened.createdHere().isEmpty() ? "" : " with " + opened.createdHere())
+                + (opened.newlyCreated().isEmpty() ? "" : " with " + opened.newlyCreated())
                 + (redisPorts.standalone() == 0 ? "" : "; Redis port " + redisPorts.standalone());
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
  * @param store the storage engine; null for that of the data directory, or the log store in a new one. The limit of a
  *     memory store is a part of the heap
  * @param leases whether reads are confirmed by leases
- * @param sweepIntervalNanos the time in which all slots are compared with their replicas
+ * @param scrubIntervalNanos the time in which all slots are compared with their replicas
  * @param gossip gossip interval and fanout
  */
 public record NodeSettings(
@@ -37,14 +37,14 @@ public record NodeSettings(
         Durability durability,
         boolean leases,
         Limits limits,
-        long sweepIntervalNanos,
+        long scrubIntervalNanos,
         GossipSettings gossip) {
-    private static final int RESERVED_PART = 8;
+    private static final int RESERVE_DIVISOR = 8;
 
     /** Returns the space that puts leave free in a memory store. Eviction starts when twice this space is left. */
     long storeReserveBytes() {
         long bytesMax = storeLimit.bytesMax();
-        long reserve = Math.min(bytesMax / 2, bytesMax / RESERVED_PART + limits.valueBytesMax());
+        long reserve = Math.min(bytesMax / 2, bytesMax / RESERVE_DIVISOR + limits.valueBytesMax());
         return storeLimit.eviction() == Eviction.NOEVICTION ? reserve : reserve / 2;
     }
 

@@ -72,17 +72,17 @@ final class OpenStore {
         return store;
     }
 
-    private static KeyValueStore replace(DataDirectory directory, StoreException why) {
-        if (why.kind() != StoreException.Kind.CORRUPT) {
-            throw why;
+    private static KeyValueStore replace(DataDirectory directory, StoreException cause) {
+        if (cause.kind() != StoreException.Kind.CORRUPT) {
+            throw cause;
         }
-        SlotSet only = OnlyCopies.of(directory);
-        if (!only.isEmpty()) {
-            throw OnlyCopies.refusal(directory, only, why);
+        SlotSet soleReplicas = SoleReplicas.of(directory);
+        if (!soleReplicas.isEmpty()) {
+            throw SoleReplicas.refusal(directory, soleReplicas, cause);
         }
         LOG.error(
                 "{}; it is kept in {}, and this node starts empty and copies its data from the others",
-                why.getMessage(),
+                cause.getMessage(),
                 directory.quarantineStore());
         return openOnDisk(directory);
     }
@@ -110,7 +110,7 @@ final class OpenStore {
      * Names the new directory or store that this start has created; empty if the node continues an old one. The
      * operator should see it, because a mistyped path or an unmounted disk also looks new.
      */
-    String createdHere() {
+    String newlyCreated() {
         Path store = directory.storePath().toAbsolutePath().normalize();
         if (directory.isNew()) {
             return "a new, empty directory " + store.getParent();
@@ -133,7 +133,7 @@ final class OpenStore {
         try {
             store.sync();
         } catch (RuntimeException failure) {
-            doubtAfter(failure);
+            markSuspectAfter(failure);
             throw failure;
         }
     }
@@ -143,12 +143,12 @@ final class OpenStore {
      * report no error the next time. Releasing the ballast makes space for the mark. If the file system refuses even
      * the mark, it has to be remounted, and a remount makes the store suspect too.
      */
-    void doubtAfter(RuntimeException failure) {
+    void markSuspectAfter(RuntimeException failure) {
         try {
             directory.disk().releaseBallast();
             directory.markSuspectOnDisk();
-        } catch (RuntimeException unmarked) {
-            failure.addSuppressed(unmarked);
+        } catch (RuntimeException markFailure) {
+            failure.addSuppressed(markFailure);
         }
     }
 

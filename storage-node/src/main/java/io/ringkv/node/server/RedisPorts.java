@@ -61,16 +61,16 @@ record RedisPorts(int standalone, int cluster) {
         if (given != null) {
             return loop.bind(host, given, PortKind.REDIS_CLUSTER);
         }
-        int usual = settings.listen().port() == 0 ? 0 : Port.forClusterClients(loop.boundPort());
+        int defaultPort = settings.listen().port() == 0 ? 0 : Port.forClusterClients(loop.boundPort());
         try {
-            return loop.bind(host, usual, PortKind.REDIS_CLUSTER);
+            return loop.bind(host, defaultPort, PortKind.REDIS_CLUSTER);
         } catch (IOException taken) {
             int free = loop.bind(host, 0, PortKind.REDIS_CLUSTER);
             LOG.warn(
                     "clients in the cluster mode of Redis find this node on port {}, because port {} is"
                             + " taken; --cluster-port chooses one",
                     free,
-                    usual);
+                    defaultPort);
             return free;
         }
     }

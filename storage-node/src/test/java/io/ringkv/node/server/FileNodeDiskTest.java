@@ -126,7 +126,7 @@ class FileNodeDiskTest {
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
                         new OpenStore(directory, store), loop, View.none(), failures::add)) {
-            disk.soon(() -> awaitLatch(synced));
+            disk.submit(() -> awaitLatch(synced));
             disk.saveView(view(1));
             assertThat(listener.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(1);
             synced.countDown();

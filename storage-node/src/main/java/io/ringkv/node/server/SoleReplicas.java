@@ -17,8 +17,8 @@ import java.util.Optional;
  * Finds the slots that no other disk has, according to the last saved view. The node never replaces a store with such
  * slots on its own.
  */
-final class OnlyCopies {
-    private OnlyCopies() {}
+final class SoleReplicas {
+    private SoleReplicas() {}
 
     static SlotSet of(DataDirectory directory) {
         Optional<SavedView> saved = directory.savedView();
@@ -33,20 +33,20 @@ final class OnlyCopies {
         return SlotSet.of(slots);
     }
 
-    static StoreException refusal(DataDirectory directory, SlotSet slots, StoreException why) {
+    static StoreException refusal(DataDirectory directory, SlotSet slots, StoreException cause) {
         String repair = directory.kind() == StoreKind.ROCKSDB
                 ? "; if it is refused then too, its tables are damaged: before that, run 'ldb repair --db="
                         + directory.storePath()
                         + "' of RocksDB 11.8 or later, since an older one drops them all"
                 : "";
         return new StoreException(
-                why.kind(),
-                why.getMessage() + "; it is the only copy of the slots " + slots
+                cause.kind(),
+                cause.getMessage() + "; it is the only copy of the slots " + slots
                         + " and was not moved. To go on with the readable part, copy "
                         + directory.storePath()
                         + " elsewhere, remove its file SYNCED, and start the node again" + repair
                         + ". Or put a backup"
                         + " back. To give these slots up, move the whole data directory away",
-                why);
+                cause);
     }
 }
