@@ -40,7 +40,7 @@ public final class DataDirectory implements AutoCloseable {
         this.users = new UsersFile(directory.resolve("users"));
         this.store = new StoreFolder(directory);
         this.disk = new DiskSpace(directory);
-        disk.makeRoomToOpen();
+        disk.freeSpaceToOpen();
         Identity before = file.load();
         this.isNew = before == null;
         if (before != null) {

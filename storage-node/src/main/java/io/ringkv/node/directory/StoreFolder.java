@@ -55,7 +55,7 @@ final class StoreFolder {
     /** Whether the folder has no files of a store. */
     boolean isEmpty() {
         return !hasFile(name -> name.equals(SyncMark.FILE)
-                || Arrays.stream(StoreKind.values()).anyMatch(kind -> kind.has(name)));
+                || Arrays.stream(StoreKind.values()).anyMatch(kind -> kind.ownsFile(name)));
     }
 
     private boolean hasFile(Predicate<String> wanted) {
@@ -83,7 +83,7 @@ final class StoreFolder {
     @Nullable
     StoreKind kind() {
         for (StoreKind kind : StoreKind.values()) {
-            if (hasFile(kind::has)) {
+            if (hasFile(kind::ownsFile)) {
                 return kind;
             }
         }
@@ -154,7 +154,7 @@ final class StoreFolder {
     /** Refuses a store of another engine. That store is intact, so it must not be treated as damaged. */
     void refuseAnotherKind(StoreKind wanted) {
         for (StoreKind other : StoreKind.values()) {
-            if (other != wanted && hasFile(other::has)) {
+            if (other != wanted && hasFile(other::ownsFile)) {
                 throw new StoreException(
                         Kind.IO,
                         folder + " was written with " + other.option() + ", and this start has "

@@ -86,10 +86,10 @@ final class DiskWatch implements AutoCloseable {
     }
 
     private void checkSpace(DiskSpace space) {
-        DiskSpace.Fill fill = space.fill();
+        DiskSpace.DiskUsage fill = space.usage();
         boolean nowFull = fill.isFull(full);
         if (!nowFull) {
-            space.keepBallast(BALLAST_BYTES);
+            space.ensureBallast(BALLAST_BYTES);
         } else if (fill.usable() < BALLAST_BYTES) {
             space.releaseBallast();
         }
@@ -102,7 +102,7 @@ final class DiskWatch implements AutoCloseable {
                     nowFull ? "refused, deletes go through" : "accepted again");
             loop.execute(actor -> ((NodeCore) actor).diskFull(nowFull));
         }
-        checkExhaustion(nowFull, space.fill().usable());
+        checkExhaustion(nowFull, space.usage().usable());
     }
 
     /** Checks the space that is left after the ballast was released. */

@@ -113,7 +113,7 @@ final class NodeMetrics implements MetricSource {
                     "When kv backup create last reported a complete backup to this process.",
                     savedAtMs / 1000);
         }
-        DiskSpace.Fill disk = opened.directory().disk().fill();
+        DiskSpace.DiskUsage disk = opened.directory().disk().usage();
         return metrics.gauge(
                         "disk_free_bytes",
                         "Free space on the disk of the data directory.",
@@ -121,7 +121,7 @@ final class NodeMetrics implements MetricSource {
                 .gauge(
                         "disk_size_bytes",
                         "Size of the disk of the data directory.",
-                        disk.taken() + disk.usable());
+                        disk.used() + disk.usable());
     }
 
     private static void addLatency(

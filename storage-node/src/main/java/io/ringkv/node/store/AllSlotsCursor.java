@@ -31,20 +31,20 @@ public final class AllSlotsCursor implements RowCursor {
 
     @Override
     public int slot() {
-        return here().slot();
+        return positioned().slot();
     }
 
     @Override
     public byte[] key() {
-        return here().key();
+        return positioned().key();
     }
 
     @Override
     public byte[] row() {
-        return here().row();
+        return positioned().row();
     }
 
-    private RowCursor here() {
+    private RowCursor positioned() {
         if (current == null) {
             throw new IllegalStateException("the cursor is not positioned on a row");
         }

@@ -17,7 +17,7 @@ import java.util.Arrays;
  */
 public final class DiskSpace {
     /** With less space, opening a store may fail halfway. */
-    static final long ROOM_TO_OPEN_BYTES = 16L << 20;
+    static final long SPACE_TO_OPEN_BYTES = 16L << 20;
 
     private static final int CHUNK_BYTES = 1 << 20;
 
@@ -32,11 +32,11 @@ public final class DiskSpace {
     /**
      * The use of the disk in bytes.
      *
-     * @param taken bytes in use by all programs, the ballast included
+     * @param used bytes in use by all programs, the ballast included
      * @param usable bytes that this user can still write
      * @param ballast bytes that can be released
      */
-    public record Fill(long taken, long usable, long ballast) {
+    public record DiskUsage(long used, long usable, long ballast) {
         private static final double FULL_ABOVE = 0.95;
 
         /** Puts are accepted again only a little below the limit, so that the state does not flap. */
@@ -46,25 +46,25 @@ public final class DiskSpace {
          * Space for data that is still on its way to the disk when puts stop: write buffers, their logs, and the tables
          * that recovery makes of both.
          */
-        private static final long ROOM_BYTES = 192L << 20;
+        private static final long HEADROOM_BYTES = 192L << 20;
 
         /** Returns 0 for an empty disk and 1 for a full one. */
         public double fraction() {
-            return taken + usable == 0 ? 1 : (double) taken / (taken + usable);
+            return used + usable == 0 ? 1 : (double) used / (used + usable);
         }
 
         /**
          * Whether the node must refuse puts. At most half of a small disk is kept free, which may be less than the
          * store needs.
          *
-         * @param before the previous result
+         * @param wasFull the previous result
          */
-        public boolean isFull(boolean before) {
-            long room = Math.min(ROOM_BYTES, (taken + usable) / 2);
+        public boolean isFull(boolean wasFull) {
+            long headroom = Math.min(HEADROOM_BYTES, (used + usable) / 2);
             long free = usable + ballast;
-            return before
-                    ? fraction() > NOT_FULL_BELOW || free < room + room / 8
-                    : fraction() > FULL_ABOVE || free < room;
+            return wasFull
+                    ? fraction() > NOT_FULL_BELOW || free < headroom + headroom / 8
+                    : fraction() > FULL_ABOVE || free < headroom;
         }
     }
 
@@ -72,7 +72,7 @@ public final class DiskSpace {
      * Returns the disk usage. It uses {@link File}, because Java's other API first lists all file systems to find the
      * name of this one.
      */
-    public Fill fill() {
+    public DiskUsage usage() {
         File disk = directory.toFile();
         long total = disk.getTotalSpace();
         if (total == 0) {
@@ -81,7 +81,7 @@ public final class DiskSpace {
                     "cannot read the free space of the disk at " + directory
                             + ": the file system does not report it, or the directory is gone");
         }
-        return new Fill(total - disk.getFreeSpace(), disk.getUsableSpace(), ballastBytes());
+        return new DiskUsage(total - disk.getFreeSpace(), disk.getUsableSpace(), ballastBytes());
     }
 
     public long ballastBytes() {
@@ -97,11 +97,11 @@ public final class DiskSpace {
      *
      * @return whether the ballast exists now
      */
-    public boolean keepBallast(long bytes) {
+    public boolean ensureBallast(long bytes) {
         if (ballastBytes() >= bytes) {
             return true;
         }
-        if (fill().usable() < 2 * bytes) {
+        if (usage().usable() < 2 * bytes) {
             return false;
         }
         try {
@@ -126,8 +126,8 @@ public final class DiskSpace {
         }
     }
 
-    public void makeRoomToOpen() {
-        if (fill().usable() < ROOM_TO_OPEN_BYTES) {
+    public void freeSpaceToOpen() {
+        if (usage().usable() < SPACE_TO_OPEN_BYTES) {
             releaseBallast();
         }
     }

@@ -9,45 +9,45 @@ import java.util.List;
 
 /** Concatenates cursors that were all opened at the same moment. */
 final class JoinedCursors implements FrozenRows {
-    private final Deque<RowCursor> left;
+    private final Deque<RowCursor> remaining;
 
     JoinedCursors(List<RowCursor> cursors) {
-        left = new ArrayDeque<>(cursors);
+        remaining = new ArrayDeque<>(cursors);
     }
 
     @Override
     public boolean next() {
-        while (!left.isEmpty() && !left.element().next()) {
-            left.remove().close();
+        while (!remaining.isEmpty() && !remaining.element().next()) {
+            remaining.remove().close();
         }
-        return !left.isEmpty();
+        return !remaining.isEmpty();
     }
 
     @Override
     public int slot() {
-        return here().slot();
+        return current().slot();
     }
 
     @Override
     public byte[] key() {
-        return here().key();
+        return current().key();
     }
 
     @Override
     public byte[] row() {
-        return here().row();
+        return current().row();
     }
 
-    private RowCursor here() {
-        if (left.isEmpty()) {
+    private RowCursor current() {
+        if (remaining.isEmpty()) {
             throw new IllegalStateException("the cursor is not positioned on a row");
         }
-        return left.element();
+        return remaining.element();
     }
 
     @Override
     public void close() {
-        left.forEach(RowCursor::close);
-        left.clear();
+        remaining.forEach(RowCursor::close);
+        remaining.clear();
     }
 }

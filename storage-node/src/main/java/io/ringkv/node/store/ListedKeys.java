@@ -10,7 +10,7 @@ import java.util.Map;
 /** A cursor over a range of a memory store's key list. */
 final class ListedKeys implements KeyCursor {
     private final Iterator<Map.Entry<byte[], Integer>> rest;
-    private Map.@Nullable Entry<byte[], Integer> here;
+    private Map.@Nullable Entry<byte[], Integer> entry;
 
     ListedKeys(Iterator<Map.Entry<byte[], Integer>> rest) {
         this.rest = rest;
@@ -18,8 +18,8 @@ final class ListedKeys implements KeyCursor {
 
     @Override
     public boolean next() {
-        here = rest.hasNext() ? rest.next() : null;
-        return here != null;
+        entry = rest.hasNext() ? rest.next() : null;
+        return entry != null;
     }
 
     @Override
@@ -33,14 +33,14 @@ final class ListedKeys implements KeyCursor {
     }
 
     private Map.Entry<byte[], Integer> current() {
-        if (here == null) {
+        if (entry == null) {
             throw new IllegalStateException("the cursor is not positioned on a key");
         }
-        return here;
+        return entry;
     }
 
     @Override
     public void close() {
-        here = null;
+        entry = null;
     }
 }

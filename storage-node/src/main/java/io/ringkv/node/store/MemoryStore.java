@@ -28,7 +28,7 @@ import java.util.TreeMap;
 public final class MemoryStore implements KeyValueStore {
 
     /** Heap for the objects around a key and its row, and for their entry in the map. */
-    private static final int ROW_BYTES_BESIDE = 128;
+    private static final int ROW_OVERHEAD_BYTES = 128;
 
     /** An array of half this size or more may occupy whole regions of the heap, which are at least this large. */
     private static final int REGION_BYTES = 1 << 20;
@@ -145,7 +145,7 @@ public final class MemoryStore implements KeyValueStore {
         long rowBytes = row.length < REGION_BYTES / 2
                 ? row.length
                 : ((long) row.length / REGION_BYTES + 1) * REGION_BYTES;
-        return ROW_BYTES_BESIDE + key.length + rowBytes;
+        return ROW_OVERHEAD_BYTES + key.length + rowBytes;
     }
 
     @Override
@@ -217,7 +217,7 @@ public final class MemoryStore implements KeyValueStore {
         private final int slot;
         private final SlotRows source;
         private final Iterator<Map.Entry<byte[], byte[]>> rest;
-        private Map.@Nullable Entry<byte[], byte[]> here;
+        private Map.@Nullable Entry<byte[], byte[]> entry;
         private boolean ended;
 
         Cursor(int slot, SlotRows source, byte @Nullable [] afterKey) {
@@ -232,8 +232,8 @@ public final class MemoryStore implements KeyValueStore {
         @Override
         public boolean next() {
             checkOpen();
-            here = !ended && rest.hasNext() ? rest.next() : null;
-            return here != null;
+            entry = !ended && rest.hasNext() ? rest.next() : null;
+            return entry != null;
         }
 
         @Override
@@ -255,16 +255,16 @@ public final class MemoryStore implements KeyValueStore {
         public void close() {
             if (!ended) {
                 ended = true;
-                here = null;
+                entry = null;
                 source.cursors--;
             }
         }
 
         private Map.Entry<byte[], byte[]> current() {
-            if (here == null) {
+            if (entry == null) {
                 throw new IllegalStateException("the cursor is not positioned on a row");
             }
-            return here;
+            return entry;
         }
     }
 }

@@ -36,7 +36,7 @@ public final class StoreCopy implements AutoCloseable {
                 while (rows.next()) {
                     batch.put(space, rows.slot(), rows.key(), rows.row());
                     copied++;
-                    writeIfLong();
+                    writeIfFull();
                 }
             }
         }
@@ -44,7 +44,7 @@ public final class StoreCopy implements AutoCloseable {
             try (KeyCursor keys = from.listed(database, null, false)) {
                 while (keys.next()) {
                     batch.list(keys.slot(), keys.key());
-                    writeIfLong();
+                    writeIfFull();
                 }
             }
         }
@@ -53,7 +53,7 @@ public final class StoreCopy implements AutoCloseable {
         return copied;
     }
 
-    private void writeIfLong() {
+    private void writeIfFull() {
         if (++changes >= BATCH_CHANGES || batch.bytes() >= BATCH_BYTES) {
             write();
         }

@@ -17,23 +17,23 @@ public final class StoreErrors {
     private StoreErrors() {}
 
     /** Makes a message such as: cannot [open the store] at [path]: [reason]. */
-    public static StoreException of(String doing, Path where, RocksDBException cause) {
+    public static StoreException of(String action, Path where, RocksDBException cause) {
         Kind kind = kind(cause);
         String reason = (kind == Kind.CORRUPT ? "corrupt: " : "") + cause.getMessage();
-        return new StoreException(kind, message(doing, where, reason), cause);
+        return new StoreException(kind, message(action, where, reason), cause);
     }
 
-    public static StoreException of(String doing, Path where, IOException cause) {
+    public static StoreException of(String action, Path where, IOException cause) {
         String text = cause.getMessage();
         // Some exceptions of file systems only name the path. Their class then tells the reason.
-        boolean silent = cause instanceof FileSystemException named && named.getReason() == null;
-        String reason = silent ? cause.getClass().getSimpleName() + " " + text : text;
+        boolean hasNoReason = cause instanceof FileSystemException named && named.getReason() == null;
+        String reason = hasNoReason ? cause.getClass().getSimpleName() + " " + text : text;
         return new StoreException(
-                isFull(text) ? Kind.FULL : Kind.IO, message(doing, where, reason), cause);
+                isFull(text) ? Kind.FULL : Kind.IO, message(action, where, reason), cause);
     }
 
-    private static String message(String doing, Path where, @Nullable String reason) {
-        return "cannot " + doing + " at " + where + ": " + reason;
+    private static String message(String action, Path where, @Nullable String reason) {
+        return "cannot " + action + " at " + where + ": " + reason;
     }
 
     private static Kind kind(RocksDBException cause) {

@@ -16,15 +16,15 @@ public enum StoreKind {
     LOG("STORE_ID", ".seg"),
     MEMORY;
 
-    private final List<String> endings;
+    private final List<String> suffixes;
 
-    StoreKind(String... endings) {
-        this.endings = List.of(endings);
+    StoreKind(String... suffixes) {
+        this.suffixes = List.of(suffixes);
     }
 
     /** Whether only a store of this kind has a file of this name. */
-    public boolean has(String file) {
-        return endings.stream().anyMatch(file::endsWith);
+    public boolean ownsFile(String file) {
+        return suffixes.stream().anyMatch(file::endsWith);
     }
 
     /** Returns the option that chooses this kind. */

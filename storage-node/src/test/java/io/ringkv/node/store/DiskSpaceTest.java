@@ -16,14 +16,14 @@ class DiskSpaceTest {
 
     @Test
     void how_full_it_is_lies_between_an_empty_and_a_full_disk() {
-        DiskSpace.Fill fill = new DiskSpace(directory).fill();
+        DiskSpace.DiskUsage fill = new DiskSpace(directory).usage();
         assertThat(fill.fraction()).isBetween(0.0, 1.0);
         assertThat(fill.usable()).isNotNegative();
-        assertThat(new DiskSpace.Fill(0, 0, 0).fraction()).isEqualTo(1);
+        assertThat(new DiskSpace.DiskUsage(0, 0, 0).fraction()).isEqualTo(1);
     }
 
     private static boolean isFull(long megabytes, long left, boolean before) {
-        return new DiskSpace.Fill((megabytes - left) * MB, left * MB, 0).isFull(before);
+        return new DiskSpace.DiskUsage((megabytes - left) * MB, left * MB, 0).isFull(before);
     }
 
     @Test
@@ -44,9 +44,9 @@ class DiskSpaceTest {
 
     @Test
     void the_ballast_is_free_as_well() {
-        assertThat(new DiskSpace.Fill(830 * MB, 170 * MB, 32 * MB).isFull(false))
+        assertThat(new DiskSpace.DiskUsage(830 * MB, 170 * MB, 32 * MB).isFull(false))
                 .isFalse();
-        assertThat(new DiskSpace.Fill(850 * MB, 150 * MB, 32 * MB).isFull(false))
+        assertThat(new DiskSpace.DiskUsage(850 * MB, 150 * MB, 32 * MB).isFull(false))
                 .isTrue();
     }
 
@@ -61,8 +61,8 @@ class DiskSpaceTest {
     void the_ballast_takes_its_room_and_gives_it_back() {
         DiskSpace disk = new DiskSpace(directory);
         assertThat(disk.ballastBytes()).isZero();
-        assertThat(disk.keepBallast(3_000_000)).isTrue();
-        assertThat(disk.keepBallast(3_000_000)).as("it is there").isTrue();
+        assertThat(disk.ensureBallast(3_000_000)).isTrue();
+        assertThat(disk.ensureBallast(3_000_000)).as("it is there").isTrue();
         assertThat(disk.ballastBytes()).isEqualTo(3_000_000);
         assertThat(disk.releaseBallast()).isTrue();
         assertThat(disk.releaseBallast()).isFalse();
@@ -72,7 +72,7 @@ class DiskSpaceTest {
     @Test
     void no_ballast_is_made_on_a_disk_that_it_would_fill() {
         DiskSpace disk = new DiskSpace(directory);
-        assertThat(disk.keepBallast(disk.fill().usable() - 1)).isFalse();
+        assertThat(disk.ensureBallast(disk.usage().usable() - 1)).isFalse();
         assertThat(disk.ballastBytes()).isZero();
     }
 }

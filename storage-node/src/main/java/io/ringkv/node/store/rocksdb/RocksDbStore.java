@@ -51,7 +51,7 @@ public final class RocksDbStore implements KeyValueStore {
         this.writes = new RocksDbWrites(
                 db,
                 tuning.options().writeBufferSize() * tuning.options().minWriteBufferNumberToMerge(),
-                () -> new DiskSpace(directory).fill().usable());
+                () -> new DiskSpace(directory).usage().usable());
     }
 
     /**
