@@ -37,7 +37,7 @@ class DataDirectoryRefusalTest {
     private Path directory;
 
     @BeforeEach
-    void name() {
+    void setDirectory() {
         directory = temp.resolve("data of n1");
     }
 
@@ -46,7 +46,7 @@ class DataDirectoryRefusalTest {
     }
 
     @Test
-    void a_second_process_is_refused_with_who_why_and_what_to_do() {
+    void a_second_process_is_refused_with_the_holder_the_reason_and_advice() {
         try (DataDirectory first = open(N1)) {
             assertThatThrownBy(() -> open(N1))
                     .isInstanceOf(StoreException.class)
@@ -95,7 +95,7 @@ class DataDirectoryRefusalTest {
     }
 
     @Test
-    void a_lock_without_a_name_is_somebody_elses() throws IOException {
+    void a_lock_without_a_process_id_is_attributed_to_another_process() throws IOException {
         Files.createDirectories(directory);
         try (FileChannel other = FileChannel.open(
                         directory.resolve("lock"),
@@ -198,8 +198,8 @@ class DataDirectoryRefusalTest {
 
     @Test
     void names_that_would_break_the_file_are_refused() {
-        for (String name : List.of("", "a b", "a\nclean-stop=true", "x".repeat(129))) {
-            assertThatThrownBy(() -> new OpenOptions(name, null, false, StoreKind.ROCKSDB))
+        for (String setDirectory : List.of("", "a b", "a\nclean-stop=true", "x".repeat(129))) {
+            assertThatThrownBy(() -> new OpenOptions(setDirectory, null, false, StoreKind.ROCKSDB))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

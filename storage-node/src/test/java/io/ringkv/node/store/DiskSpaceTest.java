@@ -15,19 +15,19 @@ class DiskSpaceTest {
     private static final long MB = 1 << 20;
 
     @Test
-    void how_full_it_is_lies_between_an_empty_and_a_full_disk() {
+    void the_usage_lies_between_an_empty_and_a_full_disk() {
         DiskSpace.DiskUsage fill = new DiskSpace(directory).usage();
         assertThat(fill.fraction()).isBetween(0.0, 1.0);
         assertThat(fill.usable()).isNotNegative();
         assertThat(new DiskSpace.DiskUsage(0, 0, 0).fraction()).isEqualTo(1);
     }
 
-    private static boolean isFull(long megabytes, long left, boolean before) {
-        return new DiskSpace.DiskUsage((megabytes - left) * MB, left * MB, 0).isFull(before);
+    private static boolean isFull(long megabytes, long freeMegabytes, boolean wasFull) {
+        return new DiskSpace.DiskUsage((megabytes - freeMegabytes) * MB, freeMegabytes * MB, 0).isFull(wasFull);
     }
 
     @Test
-    void a_large_disk_is_full_at_its_last_twentieth_and_no_more_a_little_below() {
+    void a_large_disk_is_full_at_95_percent_with_hysteresis() {
         assertThat(isFull(10_000, 501, false)).isFalse();
         assertThat(isFull(10_000, 499, false)).isTrue();
         assertThat(isFull(10_000, 550, true)).isTrue();
@@ -35,7 +35,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void a_smaller_one_is_full_with_less_left_than_is_on_its_way_to_it() {
+    void a_smaller_disk_is_full_when_pending_writes_would_not_fit() {
         assertThat(isFull(1_000, 193, false)).isFalse();
         assertThat(isFull(1_000, 191, false)).isTrue();
         assertThat(isFull(1_000, 215, true)).isTrue();
@@ -43,7 +43,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void the_ballast_is_free_as_well() {
+    void the_ballast_file_counts_as_free_space() {
         assertThat(new DiskSpace.DiskUsage(830 * MB, 170 * MB, 32 * MB).isFull(false))
                 .isFalse();
         assertThat(new DiskSpace.DiskUsage(850 * MB, 150 * MB, 32 * MB).isFull(false))
@@ -51,14 +51,14 @@ class DiskSpaceTest {
     }
 
     @Test
-    void a_very_small_one_is_full_at_half() {
+    void a_very_small_disk_is_full_at_half() {
         assertThat(isFull(100, 100, false)).isFalse();
         assertThat(isFull(100, 51, false)).isFalse();
         assertThat(isFull(100, 49, false)).isTrue();
     }
 
     @Test
-    void the_ballast_takes_its_room_and_gives_it_back() {
+    void the_ballast_file_reserves_space_and_releases_it() {
         DiskSpace disk = new DiskSpace(directory);
         assertThat(disk.ballastBytes()).isZero();
         assertThat(disk.ensureBallast(3_000_000)).isTrue();

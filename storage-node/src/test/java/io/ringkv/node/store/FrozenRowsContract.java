@@ -35,7 +35,7 @@ public abstract class FrozenRowsContract extends ScanContract {
     private final TreeMap<String, String> model = new TreeMap<>();
 
     /** A snapshot with the rows that it still has to return. */
-    private record Reading(FrozenRows rows, Map<String, String> left) {}
+    private record SnapshotReader(FrozenRows rows, Map<String, String> remaining) {}
 
     private void change(StoreBatch batch) {
         int i = random.nextInt(WRITTEN.length);
@@ -68,22 +68,22 @@ public abstract class FrozenRowsContract extends ScanContract {
     }
 
     /** Reads more rows. Returns whether the snapshot is exhausted. */
-    private boolean ends(Reading reading, int rowsMax) {
+    private boolean readUntilEnd(SnapshotReader reading, int rowsMax) {
         for (int i = 0; i < rowsMax; i++) {
             if (!reading.rows.next()) {
-                assertThat(reading.left).as("rows that never came").isEmpty();
+                assertThat(reading.remaining).as("rows that never came").isEmpty();
                 reading.rows.close();
                 return true;
             }
             String key = reading.rows.slot() + "/" + text(reading.rows.key());
-            assertThat(text(reading.rows.row())).as(key).isEqualTo(reading.left.remove(key));
+            assertThat(text(reading.rows.row())).as(key).isEqualTo(reading.remaining.remove(key));
         }
         return false;
     }
 
     @Test
-    void frozen_rows_are_those_of_their_moment_whatever_is_written_before_they_are_read() {
-        List<Reading> open = new ArrayList<>();
+    void a_snapshot_is_not_affected_by_later_writes() {
+        List<SnapshotReader> open = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             try (StoreBatch batch = store.newBatch()) {
                 for (int i = random.nextInt(40); i >= 0; i--) {
@@ -95,16 +95,16 @@ public abstract class FrozenRowsContract extends ScanContract {
                 empty(WRITTEN[random.nextInt(WRITTEN.length)]);
             }
             if (random.nextInt(30) == 0) {
-                open.add(new Reading(store.freeze(FROZEN), new TreeMap<>(model)));
+                open.add(new SnapshotReader(store.freeze(FROZEN), new TreeMap<>(model)));
             }
-            open.removeIf(reading -> random.nextInt(4) == 0 && ends(reading, random.nextInt(400)));
+            open.removeIf(reading -> random.nextInt(4) == 0 && readUntilEnd(reading, random.nextInt(400)));
         }
         assertThat(model).hasSizeGreaterThan(1_000);
-        open.forEach(reading -> assertThat(ends(reading, Integer.MAX_VALUE)).isTrue());
+        open.forEach(reading -> assertThat(readUntilEnd(reading, Integer.MAX_VALUE)).isTrue());
     }
 
     @Test
-    void frozen_rows_of_no_slot_and_of_empty_slots_end_at_once() {
+    void a_snapshot_of_no_slots_or_of_empty_slots_is_empty() {
         put(store, OTHER_SLOT, "a", "1");
         for (SlotSet slots : List.of(FROZEN, SlotSet.NONE)) {
             try (FrozenRows rows = store.freeze(slots)) {

@@ -140,7 +140,7 @@ public abstract class KeyValueStoreContract extends FrozenRowsContract {
     }
 
     @Test
-    void random_batches_leave_what_a_list_of_rows_would_hold() {
+    void random_batches_give_the_same_rows_as_a_model() {
         SplittableRandom random = new SplittableRandom(20_261_121);
         MemoryStore model = new MemoryStore();
         for (int round = 0; round < 300; round++) {

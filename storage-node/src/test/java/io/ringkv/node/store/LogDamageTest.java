@@ -55,7 +55,7 @@ class LogDamageTest {
     private List<String> all;
 
     @BeforeEach
-    void name() {
+    void setDirectories() {
         live = temp.resolve("live").resolve("store");
         damaged = temp.resolve("damaged").resolve("store");
     }
@@ -108,7 +108,7 @@ class LogDamageTest {
         });
     }
 
-    private void assertRefusedAsItIs(String reason) {
+    private void assertRefusedAndUnchanged(String reason) {
         List<Path> logs = withSuffix(damaged, ".log");
         assertThatThrownBy(this::openAndScan)
                 .isInstanceOfSatisfying(
@@ -120,7 +120,7 @@ class LogDamageTest {
     }
 
     @Test
-    void two_whole_logs_are_a_whole_store() throws Exception {
+    void two_intact_logs_give_an_intact_store() throws Exception {
         leaveTwoLogs(false);
         assertThat(health()).isEqualTo(StoreHealth.WHOLE);
         assertThat(openAndScan()).isEqualTo(all);
@@ -136,12 +136,12 @@ class LogDamageTest {
             copy(live, damaged);
         }
         flipBit(log(0), 2 * BLOCK_BYTES, 3);
-        assertRefusedAsItIs("the end of its log");
+        assertRefusedAndUnchanged("the end of its log");
     }
 
     /** RocksDB's file numbers have six digits, and more from one million on. */
     @Test
-    void the_millionth_log_stands_behind_the_one_before_it() throws Exception {
+    void the_millionth_log_sorts_after_its_predecessor() throws Exception {
         leaveTwoLogs(false);
         Files.move(log(1), damaged.resolve("1000000.log"));
         Files.move(log(0), damaged.resolve("999999.log"));
@@ -150,31 +150,31 @@ class LogDamageTest {
     }
 
     @Test
-    void a_first_log_that_ends_early_leaves_a_beginning_in_doubt() throws Exception {
+    void a_truncated_first_log_leaves_a_prefix_and_a_suspect_store() throws Exception {
         leaveTwoLogs(false);
         cutEndOfFirst(5_500);
         assertThat(health()).isEqualTo(StoreHealth.DOUBTFUL);
-        List<String> left = openAndScan();
-        assertThat(left).hasSizeBetween(1, all.size() - STEP);
-        assertThat(left).isEqualTo(all.subList(0, left.size()));
+        List<String> recovered = openAndScan();
+        assertThat(recovered).hasSizeBetween(1, all.size() - STEP);
+        assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
     }
 
     /** A log that ends exactly after a write is the one case in which nothing looks torn. */
     @Test
-    void a_first_log_leaves_a_beginning_wherever_it_ends() throws Exception {
+    void a_first_log_leaves_a_prefix_wherever_it_is_truncated() throws Exception {
         leaveTwoLogs(false);
-        Path whole = temp.resolve("whole");
-        copy(damaged, whole);
+        Path intact = temp.resolve("whole");
+        copy(damaged, intact);
         for (int bytes = 5_400; bytes < 5_500; bytes++) {
-            copy(whole, damaged);
+            copy(intact, damaged);
             cutEndOfFirst(bytes);
-            List<String> left = openAndScan();
-            assertThat(left).as("%d bytes less", bytes).isEqualTo(all.subList(0, left.size()));
+            List<String> recovered = openAndScan();
+            assertThat(recovered).as("%d bytes less", bytes).isEqualTo(all.subList(0, recovered.size()));
         }
     }
 
     @Test
-    void a_first_log_that_was_never_written_back_leaves_the_store_in_doubt() throws Exception {
+    void a_first_log_that_was_never_written_back_leaves_the_store_suspect() throws Exception {
         leaveTwoLogs(false);
         truncate(log(0), 0);
         assertThat(health()).isEqualTo(StoreHealth.DOUBTFUL);
@@ -184,23 +184,23 @@ class LogDamageTest {
     void a_first_log_that_ends_before_the_last_synced_write_is_corrupt() throws Exception {
         leaveTwoLogs(true);
         cutEndOfFirst(5_500);
-        assertRefusedAsItIs("lost the end of its log");
+        assertRefusedAndUnchanged("lost the end of its log");
     }
 
     @Test
-    void a_synced_log_that_is_gone_is_missed_though_a_later_one_is_there() throws Exception {
+    void a_missing_synced_log_is_detected_though_a_later_one_exists() throws Exception {
         leaveTwoLogs(true);
         Files.delete(log(0));
-        assertRefusedAsItIs("Missing WAL");
+        assertRefusedAndUnchanged("Missing WAL");
     }
 
     @Test
-    void one_flipped_bit_in_what_was_never_synced_leaves_a_beginning_in_doubt() throws Exception {
+    void a_flipped_bit_in_unsynced_data_leaves_a_prefix_and_a_suspect_store() throws Exception {
         leaveTwoLogs(false);
         flipBit(log(0), size(log(0)) / 2, 3);
         assertThat(health()).isEqualTo(StoreHealth.DOUBTFUL);
-        List<String> left = openAndScan();
-        assertThat(left).isEqualTo(all.subList(0, left.size())).hasSizeGreaterThan(STEP);
+        List<String> recovered = openAndScan();
+        assertThat(recovered).isEqualTo(all.subList(0, recovered.size())).hasSizeGreaterThan(STEP);
     }
 
     /** Some file systems leave this after a crash: the size was written, but the data was not. */
@@ -211,13 +211,13 @@ class LogDamageTest {
         truncate(log(1), end - 300);
         truncate(log(1), end + 40_000);
         assertThat(health()).isEqualTo(StoreHealth.WHOLE);
-        List<String> left = openAndScan();
-        assertThat(left).isEqualTo(all.subList(0, left.size())).hasSizeLessThan(all.size());
+        List<String> recovered = openAndScan();
+        assertThat(recovered).isEqualTo(all.subList(0, recovered.size())).hasSizeLessThan(all.size());
     }
 
     /** Record types are small numbers: a flipped bit turns one into another, or into one on which the reader hangs. */
     @Test
-    void whichever_bit_of_a_type_flips_opening_ends_and_later_rows_never_stand_alone() {
+    void with_any_flipped_bit_in_a_record_type_opening_terminates_and_gives_a_prefix_or_fails() {
         try (RocksDbStore store = RocksDbStore.open(live, RocksDbConfig.DEFAULT)) {
             fill(store, 1, 0, 1);
             Rows.put(store, 1, "key-00001", "large ".repeat(20_000));
@@ -225,15 +225,15 @@ class LogDamageTest {
             all = scan(store, 1);
             copy(live, damaged);
         }
-        Path whole = temp.resolve("whole");
-        copy(damaged, whole);
+        Path intact = temp.resolve("whole");
+        copy(damaged, intact);
         for (int block = 0; block < 4; block++) {
             for (int bit = 0; bit < 8; bit++) {
-                copy(whole, damaged);
+                copy(intact, damaged);
                 flipBit(log(0), block * BLOCK_BYTES + TYPE_AT, bit);
                 try {
-                    List<String> left = openAndScan();
-                    assertThat(left).isEqualTo(all.subList(0, left.size()));
+                    List<String> recovered = openAndScan();
+                    assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
                 } catch (StoreException e) {
                     assertThat(e.kind()).isEqualTo(Kind.CORRUPT);
                 }

@@ -33,7 +33,7 @@ class MemoryStoreTest extends KeyValueStoreContract {
 
     /** Measured as heap usage, in which a large array may take whole G1 regions. */
     @Test
-    void a_bounded_store_says_what_is_left_and_gets_back_what_goes() {
+    void a_bounded_store_reports_its_free_space_and_reclaims_deleted_rows() {
         MemoryStore bounded = new MemoryStore(10_000_000);
         Rows.put(bounded, 1, "small", "x".repeat(1_000));
         assertThat(bounded.bytesLeft()).isBetween(9_998_000L, 9_999_000L);

@@ -41,7 +41,7 @@ class RocksDbDamageTest {
 
     /** Creates the store of a killed process: synced rows in its log, and unsynced ones after them. */
     @BeforeEach
-    void leaveAStoreBehind() {
+    void createCrashedStore() {
         original = temp.resolve("original");
         damaged = temp.resolve("damaged");
         try (RocksDbStore store = RocksDbStore.open(temp.resolve("live"), RocksDbConfig.DEFAULT)) {
@@ -81,9 +81,9 @@ class RocksDbDamageTest {
         for (int torn = 1; torn <= 400; torn += 7) {
             copy(original, damaged);
             truncate(only(damaged, ".log"), whole - torn);
-            List<String> left = openAndScan();
-            assertThat(left.size()).isBetween(SYNCED, SYNCED + UNSYNCED - 1);
-            assertThat(left).isEqualTo(all.subList(0, left.size()));
+            List<String> recovered = openAndScan();
+            assertThat(recovered.size()).isBetween(SYNCED, SYNCED + UNSYNCED - 1);
+            assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
         }
     }
 

@@ -175,7 +175,7 @@ public abstract class ScanContract {
     }
 
     @Test
-    void a_key_is_listed_until_it_is_taken_out_whatever_its_row_does() {
+    void a_key_is_listed_until_it_is_unlisted_regardless_of_its_row() {
         put(store, 1, "unlisted", "");
         try (StoreBatch batch = store.newBatch()) {
             batch.list(1, bytes("a"));
