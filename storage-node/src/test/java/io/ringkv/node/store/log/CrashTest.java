@@ -118,7 +118,7 @@ class CrashTest {
         assertThat(files.names()).contains(IndexForm.FILE).hasSizeLessThan(20);
     }
 
-    private void assertLeftWhole(Crash crash) throws IOException {
+    private void assertRecovers(Crash crash) throws IOException {
         Path directory = Files.createTempDirectory(temp, "crash");
         Files.write(directory.resolve(SyncMark.FILE), crash.mark);
         List<String> found;
@@ -142,7 +142,7 @@ class CrashTest {
         });
         assertThat(crashes).hasSizeGreaterThan(WRITES);
         for (Crash crash : crashes) {
-            assertLeftWhole(crash);
+            assertRecovers(crash);
         }
     }
 
@@ -155,19 +155,19 @@ class CrashTest {
                         files.afterPowerCut(random.split()), mark(), synced, states.size() - 1)));
         assertThat(crashes).hasSizeGreaterThan(WRITES);
         for (Crash crash : crashes) {
-            assertLeftWhole(crash);
+            assertRecovers(crash);
         }
     }
 
     @Test
     void a_disk_that_is_full_fails_a_write_and_keeps_all_before_it() throws IOException {
-        for (int room = 0; room < 30_000; room += 313) {
+        for (int freeBytes = 0; freeBytes < 30_000; freeBytes += 313) {
             rows.clear();
             states.clear();
             MemoryFiles files = new MemoryFiles();
             LogStore store = open(temp, files);
             states.add(state());
-            files.fillUpAfter(room);
+            files.fillUpAfter(freeBytes);
             assertThatThrownBy(() -> {
                         for (int i = 0; i < WRITES; i++) {
                             write(store, i);
@@ -181,7 +181,7 @@ class CrashTest {
             int last = states.size() - 1;
             byte[] mark = mark();
             store.close();
-            assertLeftWhole(new Crash(files.afterKill(), mark, last - 1, last));
+            assertRecovers(new Crash(files.afterKill(), mark, last - 1, last));
             Files.delete(temp.resolve(SyncMark.FILE));
         }
     }

@@ -45,7 +45,7 @@ class DamageTest {
     private int syncedBytes;
 
     @BeforeEach
-    void name() {
+    void setDirectories() {
         original = temp.resolve("original");
         damaged = temp.resolve("damaged");
     }
@@ -110,14 +110,14 @@ class DamageTest {
     }
 
     @Test
-    void a_log_cut_at_any_byte_behind_the_synced_rows_has_a_beginning_of_the_others() {
+    void a_log_truncated_after_the_synced_rows_keeps_a_prefix_of_the_others() {
         leaveOneSegment();
         for (int length = size(segment()) - 1; length >= syncedBytes; length--) {
             copy(original, damaged);
             truncate(segment(), length);
-            List<String> left = openAndScan();
-            assertThat(left.size()).isBetween(SYNCED, ALL - 1);
-            assertThat(left).isEqualTo(all.subList(0, left.size()));
+            List<String> recovered = openAndScan();
+            assertThat(recovered.size()).isBetween(SYNCED, ALL - 1);
+            assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
         }
     }
 
@@ -134,7 +134,7 @@ class DamageTest {
     }
 
     @Test
-    void a_bit_flipped_anywhere_in_the_log_is_corrupt_or_leaves_a_beginning_in_doubt() {
+    void a_bit_flipped_in_the_log_is_corrupt_or_leaves_a_prefix_and_a_suspect_store() {
         leaveOneSegment();
         int length = size(segment());
         int refused = 0;
@@ -142,10 +142,10 @@ class DamageTest {
             copy(original, damaged);
             flipBit(segment(), at, at % 8);
             try {
-                List<String> left = openAndScan();
+                List<String> recovered = openAndScan();
                 // A flipped bit in the padding between two rows has no effect.
-                assertThat(left.size()).isGreaterThanOrEqualTo(at < syncedBytes ? ALL : SYNCED);
-                assertThat(left).isEqualTo(all.subList(0, left.size()));
+                assertThat(recovered.size()).isGreaterThanOrEqualTo(at < syncedBytes ? ALL : SYNCED);
+                assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
             } catch (StoreException e) {
                 assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);
                 assertThat(at).isLessThan(syncedBytes);
@@ -178,14 +178,14 @@ class DamageTest {
         leaveManySegments();
         String newest = newestOfLog();
         for (Path file : withSuffix(original, "")) {
-            String name = file.getFileName().toString();
+            String setDirectories = file.getFileName().toString();
             boolean isEmpty = Files.size(file) == 0;
             copy(original, damaged);
-            Files.delete(damaged.resolve(name));
-            if (name.equals(SyncMark.FILE) || name.equals(IndexForm.NEW) || isEmpty) {
-                assertThat(openAndScan()).as("without %s", name).isEqualTo(all);
+            Files.delete(damaged.resolve(setDirectories));
+            if (setDirectories.equals(SyncMark.FILE) || setDirectories.equals(IndexForm.NEW) || isEmpty) {
+                assertThat(openAndScan()).as("without %s", setDirectories).isEqualTo(all);
             } else {
-                assertCorrupt(name.equals(newest) ? "is corrupt: it" : name);
+                assertCorrupt(setDirectories.equals(newest) ? "is corrupt: it" : setDirectories);
             }
         }
     }
@@ -203,7 +203,7 @@ class DamageTest {
     }
 
     @Test
-    void a_bit_flipped_in_the_saved_index_is_corrupt_unless_nobody_needs_it() {
+    void a_bit_flipped_in_the_saved_index_is_corrupt_unless_it_is_unused() {
         leaveManySegments();
         int length = size(original.resolve(IndexForm.FILE));
         int refused = 0;
@@ -213,7 +213,7 @@ class DamageTest {
             try (LogStore store = open(damaged, ONE_SEGMENT)) {
                 assertThat(scan(store, 1)).isEqualTo(all);
                 // An idle store loads the index pages that no request has read yet.
-                for (int rest = 0; rest < 5; rest++) {
+                for (int idleRound = 0; idleRound < 5; idleRound++) {
                     store.runMaintenance(false);
                 }
             } catch (StoreException e) {
@@ -226,7 +226,7 @@ class DamageTest {
     }
 
     @Test
-    void a_damaged_row_in_front_of_the_saved_index_fails_its_reads_and_no_others() {
+    void a_damaged_row_that_the_saved_index_covers_fails_only_its_own_reads() {
         leaveManySegments();
         String first = get(open(damaged, MANY_SEGMENTS), 2, "key-00000");
         copy(original, damaged);

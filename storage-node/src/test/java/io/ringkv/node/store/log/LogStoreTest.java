@@ -56,7 +56,7 @@ class LogStoreTest extends KeyValueStoreContract {
     }
 
     @Test
-    void frozen_rows_are_given_up_when_their_old_places_need_too_much_memory() {
+    void a_snapshot_is_aborted_when_its_old_row_locations_need_too_much_memory() {
         LogConfig little = new LogConfig(16 << 10, 1 << 20, 2, 4 << 20);
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), little);
                 FrozenRows frozen = small.freeze(SlotSet.ALL)) {
@@ -84,7 +84,7 @@ class LogStoreTest extends KeyValueStoreContract {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void a_full_index_takes_deletes_and_has_room_after_their_purge(int step) {
+    void a_full_index_accepts_deletes_and_has_space_after_their_purge(int step) {
         LogConfig little = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
         int slot = Slots.ofDatabase(1);
         int keys = 0;

@@ -20,38 +20,38 @@ final class MemoryFiles implements LogFiles {
     private static final int PAGE_BYTES = 512;
 
     /** A file's content in the page cache, and its content that is durable on disk. */
-    private static final class Text {
+    private static final class MemoryFileContent {
         private byte[] written = {};
         private byte[] synced = {};
 
         /** Each page is either as it was last synced, or as it was last written. */
-        private Text afterPowerCut(SplittableRandom random) {
-            Text left = new Text();
+        private MemoryFileContent afterPowerCut(SplittableRandom random) {
+            MemoryFileContent survivor = new MemoryFileContent();
             boolean grew = written.length > synced.length && random.nextBoolean();
             int longest = grew
                     ? synced.length + random.nextInt(written.length - synced.length + 1)
                     : synced.length;
-            left.written = Arrays.copyOf(synced, longest);
+            survivor.written = Arrays.copyOf(synced, longest);
             for (int page = 0; page < longest; page += PAGE_BYTES) {
                 if (random.nextBoolean()) {
                     int end = Math.min(page + PAGE_BYTES, Math.min(longest, written.length));
-                    System.arraycopy(written, page, left.written, page, Math.max(0, end - page));
+                    System.arraycopy(written, page, survivor.written, page, Math.max(0, end - page));
                 }
             }
-            left.synced = left.written.clone();
-            return left;
+            survivor.synced = survivor.written.clone();
+            return survivor;
         }
 
-        private Text copy() {
-            Text copy = new Text();
+        private MemoryFileContent copy() {
+            MemoryFileContent copy = new MemoryFileContent();
             copy.written = written.clone();
             copy.synced = synced.clone();
             return copy;
         }
     }
 
-    private final TreeMap<String, Text> names = new TreeMap<>();
-    private final TreeMap<String, Text> syncedNames = new TreeMap<>();
+    private final TreeMap<String, MemoryFileContent> names = new TreeMap<>();
+    private final TreeMap<String, MemoryFileContent> syncedNames = new TreeMap<>();
     private Runnable beforeChange = () -> {};
     private long bytesLeft = Long.MAX_VALUE;
 
@@ -66,23 +66,23 @@ final class MemoryFiles implements LogFiles {
     }
 
     MemoryFiles afterKill() {
-        MemoryFiles left = new MemoryFiles();
-        names.forEach((name, text) -> left.names.put(name, text.copy()));
-        left.syncedNames.putAll(left.names);
-        return left;
+        MemoryFiles survivor = new MemoryFiles();
+        names.forEach((name, content) -> survivor.names.put(name, content.copy()));
+        survivor.syncedNames.putAll(survivor.names);
+        return survivor;
     }
 
     MemoryFiles afterPowerCut(SplittableRandom random) {
-        MemoryFiles left = new MemoryFiles();
+        MemoryFiles survivor = new MemoryFiles();
         // A file system's journal may lose its last changes, but none before a change that it
         // keeps.
-        TreeMap<String, Text> there = random.nextBoolean() ? names : syncedNames;
-        there.forEach((name, text) -> left.names.put(name, text.afterPowerCut(random)));
-        left.syncedNames.putAll(left.names);
-        return left;
+        TreeMap<String, MemoryFileContent> there = random.nextBoolean() ? names : syncedNames;
+        there.forEach((name, content) -> survivor.names.put(name, content.afterPowerCut(random)));
+        survivor.syncedNames.putAll(survivor.names);
+        return survivor;
     }
 
-    private void take(long bytes) throws IOException {
+    private void allocate(long bytes) throws IOException {
         beforeChange.run();
         if (bytes > bytesLeft) {
             throw new IOException("No space left on device");
@@ -90,12 +90,12 @@ final class MemoryFiles implements LogFiles {
         bytesLeft -= bytes;
     }
 
-    private Text text(String name) throws FileNotFoundException {
-        Text text = names.get(name);
-        if (text == null) {
+    private MemoryFileContent content(String name) throws FileNotFoundException {
+        MemoryFileContent content = names.get(name);
+        if (content == null) {
             throw new FileNotFoundException(name);
         }
-        return text;
+        return content;
     }
 
     @Override
@@ -105,27 +105,27 @@ final class MemoryFiles implements LogFiles {
 
     @Override
     public LogFile open(String name) throws IOException {
-        return new Open(text(name));
+        return new OpenMemoryFile(content(name));
     }
 
     @Override
     public LogFile create(String name) throws IOException {
-        take(1);
-        Text text = new Text();
-        names.put(name, text);
-        return new Open(text);
+        allocate(1);
+        MemoryFileContent content = new MemoryFileContent();
+        names.put(name, content);
+        return new OpenMemoryFile(content);
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        take(0);
-        names.put(to, text(from));
+        allocate(0);
+        names.put(to, content(from));
         names.remove(from);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        take(0);
+        allocate(0);
         names.remove(name);
     }
 
@@ -136,43 +136,43 @@ final class MemoryFiles implements LogFiles {
 
     @Override
     public void sync() throws IOException {
-        take(0);
+        allocate(0);
         syncedNames.clear();
         syncedNames.putAll(names);
     }
 
-    private final class Open implements LogFile {
-        private final Text text;
+    private final class OpenMemoryFile implements LogFile {
+        private final MemoryFileContent content;
 
-        private Open(Text text) {
-            this.text = text;
+        private OpenMemoryFile(MemoryFileContent content) {
+            this.content = content;
         }
 
         @Override
         public void read(ByteBuffer into, long at) {
-            int there = (int) Math.max(0, Math.min(into.remaining(), text.written.length - at));
-            into.put(text.written, (int) Math.min(at, text.written.length), there);
+            int there = (int) Math.max(0, Math.min(into.remaining(), content.written.length - at));
+            into.put(content.written, (int) Math.min(at, content.written.length), there);
         }
 
         @Override
         public void write(ByteBuffer from, long at) throws IOException {
             int end = (int) at + from.remaining();
-            take(Math.max(0, end - text.written.length));
-            if (end > text.written.length) {
-                text.written = Arrays.copyOf(text.written, end);
+            allocate(Math.max(0, end - content.written.length));
+            if (end > content.written.length) {
+                content.written = Arrays.copyOf(content.written, end);
             }
-            from.get(text.written, (int) at, from.remaining());
+            from.get(content.written, (int) at, from.remaining());
         }
 
         @Override
         public long size() {
-            return text.written.length;
+            return content.written.length;
         }
 
         @Override
         public void force() throws IOException {
-            take(0);
-            text.synced = text.written.clone();
+            allocate(0);
+            content.synced = content.written.clone();
         }
 
         @Override

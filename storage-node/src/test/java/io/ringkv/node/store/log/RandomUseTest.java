@@ -48,18 +48,18 @@ class RandomUseTest {
         int slot = SLOTS[i];
         byte[] key = key(i);
         RowSpace space = RowSpace.values()[random.nextInt(8) < 5 ? 0 : random.nextInt(4)];
-        int what = random.nextInt(16);
+        int action = random.nextInt(16);
         byte[] row = new byte[random.nextInt(200)];
         random.nextBytes(row);
         for (StoreBatch one : List.of(batch, twin)) {
-            if (what < 11) {
+            if (action < 11) {
                 one.put(space, slot, key, row);
-            } else if (what < 14) {
+            } else if (action < 14) {
                 one.delete(space, slot, key);
             }
-            if (space == RowSpace.DATA && what % 4 == 0) {
+            if (space == RowSpace.DATA && action % 4 == 0) {
                 one.list(slot, key);
-            } else if (space == RowSpace.DATA && what % 4 == 1) {
+            } else if (space == RowSpace.DATA && action % 4 == 1) {
                 one.unlist(slot, key);
             }
         }

@@ -57,7 +57,7 @@ class SavedIndexTest {
         }
     }
 
-    private void assertWhole(LogStore store) {
+    private void assertAllRows(LogStore store) {
         for (int slot = 0; slot < SLOTS; slot++) {
             assertThat(scan(store, slot)).hasSize(KEYS).isEqualTo(content.get(slot));
         }
@@ -74,13 +74,13 @@ class SavedIndexTest {
         truncate(index, listAt + IndexForm.PART_HEAD + list);
         for (int start = 0; start < 2; start++) {
             try (LogStore store = open()) {
-                assertWhole(store);
+                assertAllRows(store);
             }
         }
     }
 
     @Test
-    void a_long_table_waits_in_a_file_that_is_gone_afterwards() throws IOException {
+    void a_large_page_table_is_staged_in_a_temporary_file() throws IOException {
         Path table = temp.resolve(IndexForm.NEW_TABLE);
         try (LogStore store = open()) {
             for (int slot = SLOTS; slot < Slots.ALL; slot++) {
@@ -96,7 +96,7 @@ class SavedIndexTest {
         Path unused = Files.writeString(table, "left by a crash");
         try (LogStore store = open()) {
             assertThat(table).doesNotExist();
-            assertWhole(store);
+            assertAllRows(store);
             for (int slot = SLOTS + 1; slot < Slots.ALL; slot++) {
                 assertThat(scan(store, slot)).containsExactly("one=of " + slot);
             }
@@ -104,7 +104,7 @@ class SavedIndexTest {
     }
 
     @Test
-    void a_table_that_was_cut_is_corrupt() throws IOException {
+    void a_truncated_page_table_is_corrupt() throws IOException {
         int length = size(index);
         int tableAt = listAt()
                 + IndexForm.PART_HEAD
@@ -132,7 +132,7 @@ class SavedIndexTest {
     }
 
     @Test
-    void pages_that_nobody_has_read_are_saved_again() throws IOException {
+    void pages_that_were_never_loaded_are_saved_again() throws IOException {
         for (int start = 0; start < 3; start++) {
             byte[] before = Files.readAllBytes(index);
             try (LogStore store = open()) {
@@ -142,7 +142,7 @@ class SavedIndexTest {
             }
         }
         try (LogStore store = open()) {
-            assertWhole(store);
+            assertAllRows(store);
         }
     }
 }

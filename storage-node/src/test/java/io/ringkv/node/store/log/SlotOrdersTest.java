@@ -25,7 +25,7 @@ class SlotOrdersTest {
     }
 
     @Test
-    void of_many_slots_of_middle_size_only_some_keep_their_order_and_a_large_one_always_does() {
+    void only_some_medium_slots_keep_a_sorted_order_and_a_large_one_always_does() {
         orders.started();
         int last = SlotOrders.MIDDLE_ORDERS_MAX;
         for (int slot = 0; slot <= last; slot++) {

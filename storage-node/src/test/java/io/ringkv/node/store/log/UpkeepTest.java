@@ -107,7 +107,7 @@ class UpkeepTest {
     }
 
     @Test
-    void a_cursor_reads_on_in_segments_that_were_emptied_after_it_was_opened() {
+    void a_cursor_keeps_reading_segments_that_were_compacted_after_it_was_opened() {
         try (LogStore store = open()) {
             rewrite(store, 0);
             try (RowCursor cursor = store.scan(RowSpace.DATA, 0, null)) {
@@ -125,7 +125,7 @@ class UpkeepTest {
     }
 
     @Test
-    void a_start_reads_only_the_log_behind_the_saved_index() throws IOException {
+    void a_start_reads_only_the_log_after_the_saved_index() throws IOException {
         try (LogStore store = open()) {
             for (int round = 0; round <= 10; round++) {
                 rewrite(store, round);
@@ -169,7 +169,7 @@ class UpkeepTest {
 
     /** Otherwise a start after a large load would replay most of it. */
     @Test
-    void what_the_writes_have_begun_is_finished_when_there_are_no_more() {
+    void an_index_save_that_writes_started_is_finished_when_the_store_is_idle() {
         Path unfinished = temp.resolve(IndexForm.NEW);
         try (LogStore store = open()) {
             rewrite(store, 0);
