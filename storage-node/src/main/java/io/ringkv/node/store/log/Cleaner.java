@@ -31,15 +31,15 @@ import java.util.zip.CRC32C;
 final class Cleaner {
     private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
 
-    private record Live(int space, int slot, byte[] key, long place) {}
+    private record LiveRow(int space, int slot, byte[] key, long location) {}
     /** The size of one write. More would block requests, and less would take more writes. */
-    private static final int MOVED_AT_ONCE_BYTES = 8 << 10;
+    private static final int MOVE_BATCH_BYTES = 8 << 10;
 
-    private static final int KEPT_BYTES_MAX = 1 << 20;
+    private static final int RETAINED_BUFFER_BYTES_MAX = 1 << 20;
 
     private final NewSegments newSegments;
     private final Segments segments;
-    private final Content content;
+    private final LogState content;
     private final LogConfig config;
     private final FileAppender appender;
     private final RowReader rows;
@@ -47,21 +47,21 @@ final class Cleaner {
     private final long storeId;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer buffer = BatchReader.newBuffer();
-    private final byte[] head = new byte[SegmentHead.BYTES];
+    private final byte[] header = new byte[SegmentHead.BYTES];
 
     private @Nullable Segment source;
     private @Nullable BatchReader reader;
     private @Nullable IndexWalk walk;
     private @Nullable Segment target;
-    private byte[] text = new byte[2 * MOVED_AT_ONCE_BYTES];
+    private byte[] data = new byte[2 * MOVE_BATCH_BYTES];
     private int end = Records.BATCH_HEAD;
-    private long[] places = new long[64];
+    private long[] locations = new long[64];
     private int records;
 
     Cleaner(
             NewSegments newSegments,
             Segments segments,
-            Content content,
+            LogState content,
             LogConfig config,
             FileAppender appender,
             RowReader rows,
@@ -131,7 +131,7 @@ final class Cleaner {
         }
         int length = Records.batchLength(batches.text(), batches.batch());
         copyRows(from, batches, length);
-        moveIfMany();
+        moveIfBatchFull();
         return length;
     }
 
@@ -154,54 +154,54 @@ final class Cleaner {
             return -1;
         }
         int read = page.size();
-        List<Live> found = new ArrayList<>();
+        List<LiveRow> found = new ArrayList<>();
         for (int i = 0; i < page.count(); i++) {
             if (page.place(i) != Place.NONE && segments.of(page.place(i)) == from) {
-                found.add(new Live(page.space(i), pages.slot(), page.key(i), page.place(i)));
+                found.add(new LiveRow(page.space(i), pages.slot(), page.key(i), page.place(i)));
             }
         }
-        for (Live row : found) {
-            byte[] record = rows.record(key.set(row.space, row.slot, row.key), row.place);
+        for (LiveRow row : found) {
+            byte[] record = rows.record(key.set(row.space, row.slot, row.key), row.location);
             int size = Records.size(record, 0);
-            add(record, 0, size, row.place);
+            add(record, 0, size, row.location);
             read += size;
-            moveIfMany();
+            moveIfBatchFull();
         }
         return read;
     }
 
-    private void moveIfMany() throws IOException {
-        if (end >= MOVED_AT_ONCE_BYTES) {
+    private void moveIfBatchFull() throws IOException {
+        if (end >= MOVE_BATCH_BYTES) {
             moveRows();
         }
     }
 
     private void copyRows(Segment from, BatchReader batches, int length) {
-        byte[] there = batches.text();
+        byte[] batchData = batches.text();
         int batch = batches.batch();
         int record = batch + Records.BATCH_HEAD;
         while (record < batch + length) {
-            int size = Records.size(there, record);
-            long place = Place.of(from.handle, batches.offset() + record - batch, size);
-            if ((Records.changes(there, record) & Records.PUT) != 0
-                    && Records.space(there, record) != SlotRows.SPACE
-                    && content.index.get(key.set(there, record)) == place) {
-                add(there, record, size, place);
+            int size = Records.size(batchData, record);
+            long location = Place.of(from.handle, batches.offset() + record - batch, size);
+            if ((Records.changes(batchData, record) & Records.PUT) != 0
+                    && Records.space(batchData, record) != SlotRows.SPACE
+                    && content.index.get(key.set(batchData, record)) == location) {
+                add(batchData, record, size, location);
             }
             record += size;
         }
     }
 
-    private void add(byte[] there, int record, int size, long place) {
-        if (size > text.length - end) {
-            text = Arrays.copyOf(text, Math.max(2 * text.length, end + size));
+    private void add(byte[] batchData, int record, int size, long location) {
+        if (size > data.length - end) {
+            data = Arrays.copyOf(data, Math.max(2 * data.length, end + size));
         }
-        if (records == places.length) {
-            places = Arrays.copyOf(places, 2 * records);
+        if (records == locations.length) {
+            locations = Arrays.copyOf(locations, 2 * records);
         }
-        System.arraycopy(there, record, text, end, size);
+        System.arraycopy(batchData, record, data, end, size);
         end += size;
-        places[records++] = place;
+        locations[records++] = location;
     }
 
     /** Writes the copied rows. Only then may the index point to their new locations. */
@@ -213,15 +213,15 @@ final class Cleaner {
         if (to == null || to.length + end > config.segmentBytes(segments.liveBytes())) {
             to = newTarget(to);
         }
-        int headBytes = to.length == 0 ? SegmentHead.BYTES : 0;
-        Records.putBatchHead(text, 0, end, 0, records, crc);
-        appender.write(to.file, to.length, head, headBytes, text, end);
-        segments.grew(to, headBytes + end);
+        int headerBytes = to.length == 0 ? SegmentHead.BYTES : 0;
+        Records.putBatchHead(data, 0, end, 0, records, crc);
+        appender.write(to.file, to.length, header, headerBytes, data, end);
+        segments.grew(to, headerBytes + end);
         int record = Records.BATCH_HEAD;
         for (int i = 0; i < records; i++) {
-            int size = Records.size(text, record);
-            long place = Place.of(to.handle, to.length - end + record, size);
-            content.moved(key.set(text, record), places[i], place);
+            int size = Records.size(data, record);
+            long location = Place.of(to.handle, to.length - end + record, size);
+            content.moved(key.set(data, record), locations[i], location);
             record += size;
         }
         clear();
@@ -229,7 +229,7 @@ final class Cleaner {
 
     private Segment newTarget(@Nullable Segment full) throws IOException {
         Segment next = newSegments.add();
-        new SegmentHead(SegmentHead.CLEANED, storeId, next.number, 0, 0, 0).encode(head);
+        new SegmentHead(SegmentHead.CLEANED, storeId, next.number, 0, 0, 0).encode(header);
         if (full != null) {
             full.sealed = true;
         }
@@ -240,8 +240,8 @@ final class Cleaner {
     private void clear() {
         end = Records.BATCH_HEAD;
         records = 0;
-        if (text.length > KEPT_BYTES_MAX) {
-            text = new byte[2 * MOVED_AT_ONCE_BYTES];
+        if (data.length > RETAINED_BUFFER_BYTES_MAX) {
+            data = new byte[2 * MOVE_BATCH_BYTES];
         }
     }
 }

@@ -18,30 +18,30 @@ import java.util.List;
 /** Reads the file of the saved index at startup. */
 final class IndexFile {
     private final LogFile file;
-    private final Condition condition;
-    private final long listAt;
-    private final byte[] list;
+    private final Condition guard;
+    private final long segmentListAt;
+    private final byte[] segmentList;
 
-    private IndexFile(LogFile file, Condition condition, long storeId) throws IOException {
+    private IndexFile(LogFile file, Condition guard, long storeId) throws IOException {
         this.file = file;
-        this.condition = condition;
-        byte[] head = bytes(0, IndexForm.HEAD);
-        if (!IndexForm.isHead(head, storeId)) {
+        this.guard = guard;
+        byte[] header = bytes(0, IndexFormat.HEADER_BYTES);
+        if (!IndexFormat.isValidHeader(header, storeId)) {
             throw damaged();
         }
-        this.listAt = IndexForm.listAt(head);
-        this.list = part(listAt);
+        this.segmentListAt = IndexFormat.segmentListAt(header);
+        this.segmentList = part(segmentListAt);
     }
 
     /** Returns null if there is no saved index. Then the log has everything. */
-    static @Nullable IndexFile open(LogFiles files, Condition condition, long storeId)
+    static @Nullable IndexFile open(LogFiles files, Condition guard, long storeId)
             throws IOException {
-        if (!files.names().contains(IndexForm.FILE)) {
+        if (!files.names().contains(IndexFormat.FILE)) {
             return null;
         }
-        LogFile file = files.open(IndexForm.FILE);
+        LogFile file = files.open(IndexFormat.FILE);
         try {
-            return new IndexFile(file, condition, storeId);
+            return new IndexFile(file, guard, storeId);
         } catch (IOException | StoreException e) {
             file.close();
             throw e;
@@ -51,56 +51,56 @@ final class IndexFile {
     /** Returns the log position at which replay starts. */
     LogPosition position() {
         return new LogPosition(
-                LittleEndian.getInt(list, 0),
-                LittleEndian.getLong(list, 8),
-                LittleEndian.getLong(list, 16));
+                LittleEndian.getInt(segmentList, 0),
+                LittleEndian.getLong(segmentList, 8),
+                LittleEndian.getLong(segmentList, 16));
     }
 
     /** Returns the number of the last batch that the saved pages may refer to, which the log must contain. */
     long lastBatch() {
-        return LittleEndian.getLong(list, 24);
+        return LittleEndian.getLong(segmentList, 24);
     }
 
     /** Opens the segments that the pages refer to. */
     void restore(Segments segments, LogFiles files) throws IOException {
         List<String> names = files.names();
-        int count = LittleEndian.getInt(list, 32);
+        int count = LittleEndian.getInt(segmentList, 32);
         for (int i = 0; i < count; i++) {
-            int at = IndexForm.LIST_HEAD + i * IndexForm.LISTED_SEGMENT;
-            int number = LittleEndian.getInt(list, at + 4);
-            long length = LittleEndian.getLong(list, at + 8);
+            int at = IndexFormat.LIST_HEADER_BYTES + i * IndexFormat.SEGMENT_ENTRY_BYTES;
+            int number = LittleEndian.getInt(segmentList, at + 4);
+            long length = LittleEndian.getLong(segmentList, at + 8);
             String name = Segment.name(number);
             if (!names.contains(name)) {
-                throw condition.corrupt("its file " + name + " is gone");
+                throw guard.corrupt("its file " + name + " is gone");
             }
             LogFile segment = files.open(name);
             if (segment.size() < length) {
-                throw condition.corrupt("its file " + name + " has " + segment.size()
+                throw guard.corrupt("its file " + name + " has " + segment.size()
                         + " bytes, and should have " + length);
             }
-            segments.restore(LittleEndian.getInt(list, at), number, segment, length).sealed = true;
+            segments.restore(LittleEndian.getInt(segmentList, at), number, segment, length).sealed = true;
         }
     }
 
     /** Visits all pages in file order, and then the rows of {@code RowSpace.SLOT}. */
-    void visit(IndexParts.Visitor visitor) throws IOException {
-        long tableAt = listAt + IndexForm.PART_HEAD + list.length;
-        long at = tableAt < file.size() ? visitTable(tableAt, visitor) : IndexForm.HEAD;
-        IndexParts parts = new IndexParts(visitor);
-        while (at < listAt) {
+    void visit(IndexPartParser.Visitor visitor) throws IOException {
+        long tableAt = segmentListAt + IndexFormat.PART_HEADER_BYTES + segmentList.length;
+        long at = tableAt < file.size() ? visitTable(tableAt, visitor) : IndexFormat.HEADER_BYTES;
+        IndexPartParser parts = new IndexPartParser(visitor);
+        while (at < segmentListAt) {
             byte[] part = part(at);
-            at += IndexForm.PART_HEAD;
+            at += IndexFormat.PART_HEADER_BYTES;
             parts.read(part, 0, part.length, at);
             at += part.length;
         }
     }
 
     /** Returns the offset of the rows of {@code RowSpace.SLOT}. */
-    private long visitTable(long tableAt, IndexParts.Visitor visitor) throws IOException {
+    private long visitTable(long tableAt, IndexPartParser.Visitor visitor) throws IOException {
         long pages = 0;
         for (long at = tableAt; ; ) {
             byte[] part = part(at);
-            if (part.length == IndexTable.LAST_PART) {
+            if (part.length == IndexTable.LAST_PART_BYTES) {
                 if (LittleEndian.getLong(part, 8) != pages) {
                     throw damaged();
                 }
@@ -111,18 +111,18 @@ final class IndexFile {
                 visitor.page(page);
                 entry += page.length();
             }
-            at += IndexForm.PART_HEAD + part.length;
+            at += IndexFormat.PART_HEADER_BYTES + part.length;
         }
     }
 
     private byte[] part(long at) throws IOException {
-        byte[] head = bytes(at, IndexForm.PART_HEAD);
-        int length = LittleEndian.getInt(head, 0);
-        if (length < 0 || length > file.size() - at - IndexForm.PART_HEAD) {
+        byte[] header = bytes(at, IndexFormat.PART_HEADER_BYTES);
+        int length = LittleEndian.getInt(header, 0);
+        if (length < 0 || length > file.size() - at - IndexFormat.PART_HEADER_BYTES) {
             throw damaged();
         }
-        byte[] part = bytes(at + IndexForm.PART_HEAD, length);
-        if (IndexForm.checksum(part, 0, length) != LittleEndian.getInt(head, 4)) {
+        byte[] part = bytes(at + IndexFormat.PART_HEADER_BYTES, length);
+        if (IndexFormat.checksum(part, 0, length) != LittleEndian.getInt(header, 4)) {
             throw damaged();
         }
         return part;
@@ -143,7 +143,7 @@ final class IndexFile {
     }
 
     StoreException damaged() {
-        return condition.corrupt("its file " + IndexForm.FILE + " is damaged");
+        return guard.corrupt("its file " + IndexFormat.FILE + " is damaged");
     }
 
     void close() throws IOException {

@@ -41,14 +41,14 @@ final class IndexSaver {
     private final LogFiles files;
     private final IndexWriter writer;
     private final Segments segments;
-    private final Content content;
+    private final LogState content;
     private final Syncs syncs;
-    private final Condition condition;
-    private final Helper helper;
+    private final Condition guard;
+    private final Helper background;
     private final AtomicInteger partsWaiting = new AtomicInteger();
 
-    private int begun;
-    private int valid;
+    private int savesStarted;
+    private int lastCompletedSave;
     private @Nullable IndexWalk walk;
     private ListWalk leaves;
     /** The {@code RowSpace.SLOT} rows of the slots below this one have been copied. */
@@ -62,29 +62,29 @@ final class IndexSaver {
     IndexSaver(
             LogFiles files,
             Segments segments,
-            Content content,
+            LogState content,
             Syncs syncs,
-            Condition condition,
-            Helper helper,
+            Condition guard,
+            Helper background,
             long storeId) {
         this.files = files;
         this.segments = segments;
         this.content = content;
         this.leaves = new ListWalk(content::listed);
         this.syncs = syncs;
-        this.condition = condition;
-        this.helper = helper;
+        this.guard = guard;
+        this.background = background;
         this.writer = new IndexWriter(files, storeId);
     }
 
     /** Returns how many saves have started. */
-    int begun() {
-        return begun;
+    int savesStarted() {
+        return savesStarted;
     }
 
     /** Returns the number of the last completed save, which a restart would use; 0 if this process has none. */
-    int valid() {
-        return valid;
+    int lastCompletedSave() {
+        return lastCompletedSave;
     }
 
     boolean isSaving() {
@@ -92,18 +92,18 @@ final class IndexSaver {
     }
 
     void begin(LogPosition position) {
-        begun++;
+        savesStarted++;
         from = position;
         walk = new IndexWalk(content.index);
         leaves = new ListWalk(content::listed);
         slot = 0;
         newPart(0);
-        work = helper.run(writer::begin);
+        work = background.run(writer::begin);
     }
 
     private void newPart(int bytesMin) {
-        part = new byte[Math.max(PART_BYTES, IndexForm.PART_HEAD + bytesMin)];
-        end = IndexForm.PART_HEAD;
+        part = new byte[Math.max(PART_BYTES, IndexFormat.PART_HEADER_BYTES + bytesMin)];
+        end = IndexFormat.PART_HEADER_BYTES;
     }
 
     /**
@@ -130,13 +130,13 @@ final class IndexSaver {
         from = null;
         try {
             work.join();
-            valid = begun;
+            lastCompletedSave = savesStarted;
         } catch (CompletionException e) {
-            condition.check();
+            guard.check();
             LOG.warn(
                     "cannot save the index of the store, and will try again: {}",
                     String.valueOf(e.getCause()));
-            var unused = helper.run(writer::giveUp);
+            var unused = background.run(writer::abort);
         }
         return true;
     }
@@ -152,7 +152,7 @@ final class IndexSaver {
                 page.copyTo(part, at);
                 left -= size;
             } else if (leaf != null) {
-                int at = begin(IndexForm.leafOf(leaves.database()), KeyLeaf.BYTES);
+                int at = begin(IndexFormat.leafOf(leaves.database()), KeyLeaf.BYTES);
                 leaf.copyTo(part, at);
                 left -= KeyLeaf.BYTES;
             } else if (slot < Slots.ALL) {
@@ -168,16 +168,16 @@ final class IndexSaver {
     }
 
     /** Copies the slot's rows of {@code RowSpace.SLOT}, and returns their bytes. */
-    private long copyRows(int of) {
+    private long copyRows(int slotNumber) {
         long copied = 0;
-        for (Map.Entry<byte[], byte[]> one : content.slotRows.of(of).entrySet()) {
-            byte[] key = one.getKey();
-            byte[] row = one.getValue();
-            int size = IndexForm.ROW_HEAD + key.length + row.length;
-            int at = begin(IndexForm.rowOf(of), size);
+        for (Map.Entry<byte[], byte[]> entry : content.slotRows.of(slotNumber).entrySet()) {
+            byte[] key = entry.getKey();
+            byte[] row = entry.getValue();
+            int size = IndexFormat.ROW_HEADER_BYTES + key.length + row.length;
+            int at = begin(IndexFormat.rowOf(slotNumber), size);
             LittleEndian.putInt(part, at, key.length);
             LittleEndian.putInt(part, at + 4, row.length);
-            System.arraycopy(key, 0, part, at + IndexForm.ROW_HEAD, key.length);
+            System.arraycopy(key, 0, part, at + IndexFormat.ROW_HEADER_BYTES, key.length);
             System.arraycopy(row, 0, part, at + size - row.length, row.length);
             copied += size;
         }
@@ -186,12 +186,12 @@ final class IndexSaver {
 
     /** Reserves space for a page in the current part, or in a new one, and returns its offset. */
     private int begin(int slot, int size) {
-        if (end + IndexForm.SLOT + size > part.length) {
+        if (end + IndexFormat.SLOT_BYTES + size > part.length) {
             writePart();
-            newPart(IndexForm.SLOT + size);
+            newPart(IndexFormat.SLOT_BYTES + size);
         }
         LittleEndian.putInt(part, end, slot);
-        int at = end + IndexForm.SLOT;
+        int at = end + IndexFormat.SLOT_BYTES;
         end = at + size;
         return at;
     }
@@ -199,22 +199,22 @@ final class IndexSaver {
     private void writePart() {
         byte[] written = part;
         int length = end;
-        then(() -> writer.write(written, length));
+        enqueue(() -> writer.write(written, length));
     }
 
     /** A part has pages or rows, and not both. */
     private void endPart() {
-        if (end > IndexForm.PART_HEAD) {
+        if (end > IndexFormat.PART_HEADER_BYTES) {
             writePart();
             newPart(0);
         }
     }
 
     /** Queues the work, which is skipped if this save has failed. */
-    private void then(Helper.Work next) {
+    private void enqueue(Helper.Work next) {
         CompletableFuture<Void> before = work;
         partsWaiting.incrementAndGet();
-        work = helper.run(() -> {
+        work = background.run(() -> {
             partsWaiting.decrementAndGet();
             if (before.isCompletedExceptionally()) {
                 before.join();
@@ -226,19 +226,19 @@ final class IndexSaver {
     private void finish(LogPosition position, long lastBatch) {
         endPart();
         part = new byte[0];
-        List<Segment> named = segments.all();
-        named.removeIf(segment -> segment.isEmptiedBefore(begun));
-        byte[] list = list(position, lastBatch, named);
-        then(() -> {
-            makeDurable(named);
-            writer.finish(list);
+        List<Segment> referenced = segments.all();
+        referenced.removeIf(segment -> segment.isEmptiedBefore(savesStarted));
+        byte[] segmentList = segmentList(position, lastBatch, referenced);
+        enqueue(() -> {
+            makeDurable(referenced);
+            writer.finish(segmentList);
         });
     }
 
     /** The index may only refer to data that survives a power cut. */
-    private void makeDurable(List<Segment> named) {
+    private void makeDurable(List<Segment> referenced) {
         try {
-            for (Segment segment : named) {
+            for (Segment segment : referenced) {
                 if (!segment.durable) {
                     boolean sealed = segment.sealed;
                     segment.file.force();
@@ -246,29 +246,29 @@ final class IndexSaver {
                 }
             }
             files.sync();
-            syncs.sync(condition);
+            syncs.sync(guard);
         } catch (IOException e) {
-            throw condition.failed("sync the store", e);
+            throw guard.failed("sync the store", e);
         }
     }
 
-    private static byte[] list(LogPosition from, long lastBatch, List<Segment> named) {
-        int head = IndexForm.PART_HEAD;
-        byte[] list =
-                new byte[head + IndexForm.LIST_HEAD + IndexForm.LISTED_SEGMENT * named.size()];
-        LittleEndian.putInt(list, head, from.segment());
-        LittleEndian.putLong(list, head + 8, from.offset());
-        LittleEndian.putLong(list, head + 16, from.batch());
-        LittleEndian.putLong(list, head + 24, lastBatch);
-        LittleEndian.putInt(list, head + 32, named.size());
-        int next = head + IndexForm.LIST_HEAD;
-        for (Segment segment : named) {
-            LittleEndian.putInt(list, next, segment.handle);
-            LittleEndian.putInt(list, next + 4, segment.number);
-            LittleEndian.putLong(list, next + 8, segment.length);
-            next += IndexForm.LISTED_SEGMENT;
+    private static byte[] segmentList(LogPosition from, long lastBatch, List<Segment> referenced) {
+        int header = IndexFormat.PART_HEADER_BYTES;
+        byte[] segmentList =
+                new byte[header + IndexFormat.LIST_HEADER_BYTES + IndexFormat.SEGMENT_ENTRY_BYTES * referenced.size()];
+        LittleEndian.putInt(segmentList, header, from.segment());
+        LittleEndian.putLong(segmentList, header + 8, from.offset());
+        LittleEndian.putLong(segmentList, header + 16, from.batch());
+        LittleEndian.putLong(segmentList, header + 24, lastBatch);
+        LittleEndian.putInt(segmentList, header + 32, referenced.size());
+        int next = header + IndexFormat.LIST_HEADER_BYTES;
+        for (Segment segment : referenced) {
+            LittleEndian.putInt(segmentList, next, segment.handle);
+            LittleEndian.putInt(segmentList, next + 4, segment.number);
+            LittleEndian.putLong(segmentList, next + 8, segment.length);
+            next += IndexFormat.SEGMENT_ENTRY_BYTES;
         }
-        return list;
+        return segmentList;
     }
 
     /** Call this method when no work is left. */

@@ -19,22 +19,22 @@ import java.util.List;
  * temporary file, because the heap has no space for them.
  */
 final class IndexTable {
-    static final int LAST_PART = 16;
+    static final int LAST_PART_BYTES = 16;
 
     private static final int PART_BYTES = 256 << 10;
 
     /** Receives a part, whose first bytes are reserved for its header. The array is reused afterwards. */
     @FunctionalInterface
-    interface Taker {
+    interface PartConsumer {
         void part(byte[] part, int length) throws IOException;
     }
 
     private final LogFiles files;
-    private final List<Integer> waiting = new ArrayList<>();
+    private final List<Integer> spilledLengths = new ArrayList<>();
     private final byte[] part = new byte[PART_BYTES];
     private @Nullable LogFile file;
     private long fileEnd;
-    private int end = IndexForm.PART_HEAD;
+    private int end = IndexFormat.PART_HEADER_BYTES;
     private long pages;
 
     IndexTable(LogFiles files) {
@@ -43,12 +43,12 @@ final class IndexTable {
 
     void add(SavedPage page) throws IOException {
         if (end + page.length() > part.length) {
-            LogFile to = file == null ? files.create(IndexForm.NEW_TABLE) : file;
+            LogFile to = file == null ? files.create(IndexFormat.TEMP_TABLE_FILE) : file;
             file = to;
             to.write(ByteBuffer.wrap(part, 0, end), fileEnd);
-            waiting.add(end);
+            spilledLengths.add(end);
             fileEnd += end;
-            end = IndexForm.PART_HEAD;
+            end = IndexFormat.PART_HEADER_BYTES;
         }
         page.encode(part, end);
         end += page.length();
@@ -56,37 +56,37 @@ final class IndexTable {
     }
 
     /** Passes all parts to the consumer. */
-    void finish(long rowsAt, Taker taker) throws IOException {
+    void finish(long rowsAt, PartConsumer consumer) throws IOException {
         if (file != null) {
             byte[] earlier = new byte[PART_BYTES];
             long at = 0;
-            for (int length : waiting) {
+            for (int length : spilledLengths) {
                 ByteBuffer read = ByteBuffer.wrap(earlier, 0, length);
                 file.read(read, at);
                 if (read.hasRemaining()) {
-                    throw new IOException(IndexForm.NEW_TABLE + " has lost its end");
+                    throw new IOException(IndexFormat.TEMP_TABLE_FILE + " has lost its end");
                 }
-                taker.part(earlier, length);
+                consumer.part(earlier, length);
                 at += length;
             }
         }
-        taker.part(part, end);
-        LittleEndian.putLong(part, IndexForm.PART_HEAD, rowsAt);
-        LittleEndian.putLong(part, IndexForm.PART_HEAD + 8, pages);
-        taker.part(part, IndexForm.PART_HEAD + LAST_PART);
+        consumer.part(part, end);
+        LittleEndian.putLong(part, IndexFormat.PART_HEADER_BYTES, rowsAt);
+        LittleEndian.putLong(part, IndexFormat.PART_HEADER_BYTES + 8, pages);
+        consumer.part(part, IndexFormat.PART_HEADER_BYTES + LAST_PART_BYTES);
     }
 
     /** Makes the table empty, and removes its file. */
     void clear() throws IOException {
-        waiting.clear();
+        spilledLengths.clear();
         fileEnd = 0;
-        end = IndexForm.PART_HEAD;
+        end = IndexFormat.PART_HEADER_BYTES;
         pages = 0;
         LogFile open = file;
         file = null;
         if (open != null) {
             open.close();
-            files.delete(IndexForm.NEW_TABLE);
+            files.delete(IndexFormat.TEMP_TABLE_FILE);
         }
     }
 }

@@ -23,7 +23,7 @@ final class IndexWriter {
     private final List<SavedPage> pages = new ArrayList<>();
 
     private @Nullable LogFile file;
-    private IndexParts described = new IndexParts(new Described());
+    private IndexPartParser parser = new IndexPartParser(new PageCollector());
     private long rowsAt;
     private long end;
     private long forced;
@@ -36,10 +36,10 @@ final class IndexWriter {
 
     void begin() throws IOException {
         close();
-        file = files.create(IndexForm.NEW);
-        described = new IndexParts(new Described());
+        file = files.create(IndexFormat.TEMP_FILE);
+        parser = new IndexPartParser(new PageCollector());
         rowsAt = 0;
-        end = IndexForm.HEAD;
+        end = IndexFormat.HEADER_BYTES;
         forced = 0;
     }
 
@@ -47,7 +47,7 @@ final class IndexWriter {
      * Collects the pages of the current part for the page table. For rows, only the offset of their first part is
      * recorded.
      */
-    private final class Described implements IndexParts.Visitor {
+    private final class PageCollector implements IndexPartParser.Visitor {
         @Override
         public void page(SavedPage page) {
             pages.add(page);
@@ -62,7 +62,7 @@ final class IndexWriter {
     /** Writes a part with pages or rows, but not with both. */
     void write(byte[] part, int length) throws IOException {
         pages.clear();
-        described.read(part, IndexForm.PART_HEAD, length, end + IndexForm.PART_HEAD);
+        parser.read(part, IndexFormat.PART_HEADER_BYTES, length, end + IndexFormat.PART_HEADER_BYTES);
         for (SavedPage page : pages) {
             table.add(page);
         }
@@ -74,27 +74,27 @@ final class IndexWriter {
     }
 
     private void writePart(byte[] part, int length) throws IOException {
-        IndexForm.seal(part, length);
+        IndexFormat.seal(part, length);
         file().write(ByteBuffer.wrap(part, 0, length), end);
         end += length;
     }
 
     /** Writes the segment list and the page table. The file then atomically replaces the previous one. */
-    void finish(byte[] list) throws IOException {
-        long listAt = end;
-        writePart(list, list.length);
-        table.finish(rowsAt == 0 ? listAt : rowsAt, this::writePart);
-        file().write(ByteBuffer.wrap(IndexForm.head(storeId, listAt)), 0);
+    void finish(byte[] segmentList) throws IOException {
+        long segmentListAt = end;
+        writePart(segmentList, segmentList.length);
+        table.finish(rowsAt == 0 ? segmentListAt : rowsAt, this::writePart);
+        file().write(ByteBuffer.wrap(IndexFormat.header(storeId, segmentListAt)), 0);
         file().force();
         close();
-        files.rename(IndexForm.NEW, IndexForm.FILE);
+        files.rename(IndexFormat.TEMP_FILE, IndexFormat.FILE);
         files.sync();
     }
 
     /** Deletes the incomplete file, which would only take space. */
-    void giveUp() throws IOException {
+    void abort() throws IOException {
         close();
-        files.delete(IndexForm.NEW);
+        files.delete(IndexFormat.TEMP_FILE);
     }
 
     void close() throws IOException {

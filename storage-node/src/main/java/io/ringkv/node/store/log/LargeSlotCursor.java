@@ -21,13 +21,13 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     private final int space;
     private final int slot;
     /** The original locations of the rows that have changed since the cursor was opened. */
-    private final TreeMap<byte[], Long> before = new TreeMap<>(Arrays::compareUnsigned);
+    private final TreeMap<byte[], Long> oldLocations = new TreeMap<>(Arrays::compareUnsigned);
 
     private OrderedKeys.@Nullable Cursor keys;
     private long keysChanges;
     private byte @Nullable [] after;
     private byte @Nullable [] key;
-    private long place;
+    private long location;
     private boolean ended;
 
     LargeSlotCursor(Scans scans, OrderedKeys order, int space, int slot, byte @Nullable [] after) {
@@ -46,7 +46,7 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
         byte[] bytes =
                 Arrays.copyOfRange(changed.bytes, changed.from, changed.from + changed.length);
         if (after == null || Arrays.compareUnsigned(bytes, after) > 0) {
-            before.putIfAbsent(bytes, old);
+            oldLocations.putIfAbsent(bytes, old);
         }
     }
 
@@ -61,9 +61,9 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
                 break;
             }
             after = next;
-            Long old = before.remove(next);
-            place = old == null ? scans.place(space, slot, next) : old;
-            if (place != Place.NONE) {
+            Long old = oldLocations.remove(next);
+            location = old == null ? scans.location(space, slot, next) : old;
+            if (location != Place.NONE) {
                 key = next;
                 return true;
             }
@@ -73,25 +73,25 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
 
     /** Returns the next key that has a row, or had one. */
     private byte @Nullable [] nextKey() {
-        OrderedKeys.Cursor present = keys;
-        if (present == null || keysChanges != order.changes()) {
-            present = order.cursor(after, false);
-            keys = present;
+        OrderedKeys.Cursor liveKeys = keys;
+        if (liveKeys == null || keysChanges != order.changes()) {
+            liveKeys = order.cursor(after, false);
+            keys = liveKeys;
             keysChanges = order.changes();
-            if (present.next() && Arrays.equals(present.key(), after)) {
-                present.next();
+            if (liveKeys.next() && Arrays.equals(liveKeys.key(), after)) {
+                liveKeys.next();
             }
         }
-        byte[] there = present.isOnKey() ? present.key() : null;
-        Map.Entry<byte[], Long> gone =
-                after == null ? before.firstEntry() : before.higherEntry(after);
-        if (gone != null && (there == null || Arrays.compareUnsigned(gone.getKey(), there) < 0)) {
-            return gone.getKey();
+        byte[] liveKey = liveKeys.isOnKey() ? liveKeys.key() : null;
+        Map.Entry<byte[], Long> changedEntry =
+                after == null ? oldLocations.firstEntry() : oldLocations.higherEntry(after);
+        if (changedEntry != null && (liveKey == null || Arrays.compareUnsigned(changedEntry.getKey(), liveKey) < 0)) {
+            return changedEntry.getKey();
         }
-        if (there != null) {
-            present.next();
+        if (liveKey != null) {
+            liveKeys.next();
         }
-        return there;
+        return liveKey;
     }
 
     @Override
@@ -109,7 +109,7 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
 
     @Override
     public byte[] row() {
-        return scans.row(space, slot, key(), place);
+        return scans.row(space, slot, key(), location);
     }
 
     @Override

@@ -14,10 +14,10 @@ import java.util.zip.CRC32C;
 
 /** A batch of changes, encoded in the log's format; see {@link Records}. */
 final class LogBatch implements StoreBatch {
-    private static final int KEPT_BYTES_MAX = 1 << 20;
+    private static final int RETAINED_BUFFER_BYTES_MAX = 1 << 20;
 
     private final CRC32C crc = new CRC32C();
-    private byte[] text = new byte[4096];
+    private byte[] data = new byte[4096];
     private int end = BATCH_HEAD;
     private int records;
     private long bytes;
@@ -26,20 +26,20 @@ final class LogBatch implements StoreBatch {
      * The offset of the last record while it has no checksum yet, so that a key list change can still be merged into
      * it.
      */
-    private int open = -1;
+    private int unsealedRecord = -1;
 
     @Override
     public void put(RowSpace space, int slot, byte[] key, byte[] row) {
         int record = begin(Records.number(space), slot, key, row.length);
-        System.arraycopy(row, 0, text, record + Records.HEAD + key.length, row.length);
-        Records.addChange(text, record, Records.PUT);
+        System.arraycopy(row, 0, data, record + Records.HEAD + key.length, row.length);
+        Records.addChange(data, record, Records.PUT);
         bytes += key.length + row.length;
     }
 
     @Override
     public void delete(RowSpace space, int slot, byte[] key) {
         int record = begin(Records.number(space), slot, key, 0);
-        Records.addChange(text, record, Records.DELETE);
+        Records.addChange(data, record, Records.DELETE);
         bytes += key.length;
     }
 
@@ -54,21 +54,21 @@ final class LogBatch implements StoreBatch {
     }
 
     private void change(int slot, byte[] key, int change) {
-        int record = open;
-        if (record < 0 || !isAbout(record, slot, key)) {
+        int record = unsealedRecord;
+        if (record < 0 || !canMergeInto(record, slot, key)) {
             record = begin(Records.number(RowSpace.DATA), slot, key, 0);
         }
-        Records.addChange(text, record, change);
+        Records.addChange(data, record, change);
     }
 
     /** Whether the record is for this key's data row and has no key list change yet. */
-    private boolean isAbout(int record, int slot, byte[] key) {
+    private boolean canMergeInto(int record, int slot, byte[] key) {
         int from = record + Records.HEAD;
-        return (Records.changes(text, record) & (Records.LIST | Records.UNLIST)) == 0
-                && Records.slot(text, record) == slot
-                && Records.space(text, record) == Records.number(RowSpace.DATA)
-                && Records.keyLength(text, record) == key.length
-                && Arrays.equals(text, from, from + key.length, key, 0, key.length);
+        return (Records.changes(data, record) & (Records.LIST | Records.UNLIST)) == 0
+                && Records.slot(data, record) == slot
+                && Records.space(data, record) == Records.number(RowSpace.DATA)
+                && Records.keyLength(data, record) == key.length
+                && Arrays.equals(data, from, from + key.length, key, 0, key.length);
     }
 
     /** Adds a record without change flags and without its row. Returns its offset. */
@@ -81,34 +81,34 @@ final class LogBatch implements StoreBatch {
         seal();
         int record = end;
         long size = Records.size(key.length, rowLength);
-        if (size > text.length - end) {
-            long wanted = Math.max(2L * text.length, end + size);
-            text = Arrays.copyOf(text, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
+        if (size > data.length - end) {
+            long wanted = Math.max(2L * data.length, end + size);
+            data = Arrays.copyOf(data, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
         }
         end += (int) size;
-        LittleEndian.putLong(text, end - Long.BYTES, 0);
-        Records.putHead(text, record, space, slot, key.length, rowLength);
-        System.arraycopy(key, 0, text, record + Records.HEAD, key.length);
+        LittleEndian.putLong(data, end - Long.BYTES, 0);
+        Records.putHead(data, record, space, slot, key.length, rowLength);
+        System.arraycopy(key, 0, data, record + Records.HEAD, key.length);
         records++;
-        open = record;
+        unsealedRecord = record;
         return record;
     }
 
     private void seal() {
-        if (open >= 0) {
-            Records.seal(text, open, crc);
-            open = -1;
+        if (unsealedRecord >= 0) {
+            Records.seal(data, unsealedRecord, crc);
+            unsealedRecord = -1;
         }
     }
 
     /** Completes the batch for the log. */
     void finish(long number) {
         seal();
-        Records.putBatchHead(text, 0, end, number, records, crc);
+        Records.putBatchHead(data, 0, end, number, records, crc);
     }
 
-    byte[] text() {
-        return text;
+    byte[] data() {
+        return data;
     }
 
     int length() {
@@ -127,13 +127,13 @@ final class LogBatch implements StoreBatch {
 
     @Override
     public void clear() {
-        if (text.length > KEPT_BYTES_MAX) {
-            text = new byte[4096];
+        if (data.length > RETAINED_BUFFER_BYTES_MAX) {
+            data = new byte[4096];
         }
         end = BATCH_HEAD;
         records = 0;
         bytes = 0;
-        open = -1;
+        unsealedRecord = -1;
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.lang.management.ManagementFactory;
  */
 public record LogConfig(
         long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
-    private static final int SEGMENTS = 64;
+    private static final int TARGET_SEGMENTS = 64;
 
     /**
      * Frequently written rows are all overwritten after this many segments, which are then removed without being read.
@@ -23,7 +23,7 @@ public record LogConfig(
     private static final int SEGMENTS_MIN = 16;
 
     /** Several nodes may share a machine, and the page cache needs memory as well. */
-    private static final int MACHINE_PART = 4;
+    private static final int MACHINE_MEMORY_DIVISOR = 4;
 
     /** The heap has an entry for each page of the index. With a larger index, collecting garbage takes most of the time. */
     private static final int INDEX_BYTES_PER_HEAP_BYTE = 24;
@@ -43,7 +43,7 @@ public record LogConfig(
         long machine = ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
                 .getTotalMemorySize();
         long index = limit > machine
-                ? machine / MACHINE_PART
+                ? machine / MACHINE_MEMORY_DIVISOR
                 : Math.max(limit / 2, limit - OTHER_MEMORY_BYTES) / GROWTH_BY_DELETES;
         return new LogConfig(
                 16L << 20,
@@ -56,15 +56,15 @@ public record LogConfig(
     private static long directMemoryBytes() {
         HotSpotDiagnosticMXBean jvm =
                 ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        long told = Long.parseLong(jvm.getVMOption("MaxDirectMemorySize").getValue());
-        return told > 0 ? told : Runtime.getRuntime().maxMemory();
+        long configured = Long.parseLong(jvm.getVMOption("MaxDirectMemorySize").getValue());
+        return configured > 0 ? configured : Runtime.getRuntime().maxMemory();
     }
 
     /**
      * Returns the memory for the old locations of rows that change while a backup is read, enough for a million of
      * them.
      */
-    long notesBytesMax() {
+    long snapshotBytesMax() {
         return Math.min(indexBytesMax / 16, OTHER_MEMORY_BYTES / 2);
     }
 
@@ -73,6 +73,6 @@ public record LogConfig(
      * file small.
      */
     long segmentBytes(long liveBytes) {
-        return Math.max(segmentBytesMin, Math.min(segmentBytesMax, liveBytes / SEGMENTS));
+        return Math.max(segmentBytesMin, Math.min(segmentBytesMax, liveBytes / TARGET_SEGMENTS));
     }
 }

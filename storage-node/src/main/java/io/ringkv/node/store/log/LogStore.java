@@ -31,46 +31,46 @@ import java.nio.file.Path;
 
 /**
  * Rows on disk, in an append-only log with an index in memory. A write is one write to a file and a few changes of the
- * index. One thread writes and reads; another one may sync. {@link LogOpening} replays the log at startup.
+ * index. One thread writes and reads; another one may sync. {@link LogRecovery} replays the log at startup.
  */
 public final class LogStore implements KeyValueStore {
     /** Puts leave a tenth of the index's memory free, for the writes in flight and for request ids. */
-    private static final int RESERVED_PART = 10;
+    private static final int RESERVE_DIVISOR = 10;
 
-    private final Condition condition;
+    private final Condition guard;
     private final LogConfig config;
     private final PageMemory memory;
     private final Segments segments;
-    private final Content content;
-    private final LogEnd log;
+    private final LogState content;
+    private final LogAppender log;
     private final Syncs syncs;
     private final RowReader rows;
     private final Scans scans;
-    private final Helper helper;
+    private final Helper background;
     private final IndexSaver saver;
     private final NewSegments newSegments;
-    private final Upkeep upkeep;
+    private final LogMaintenance maintenance;
     private final @Nullable SavedIndex savedIndex;
     private final KeyRef key;
     private final Stalls stalls = new Stalls();
     private final boolean hasHole;
     private long lastBatch;
 
-    LogStore(LogOpening opened) {
-        this.condition = opened.condition;
+    LogStore(LogRecovery opened) {
+        this.guard = opened.guard;
         this.config = opened.config;
         this.memory = opened.memory;
         this.segments = opened.segments;
         this.content = opened.content;
         this.syncs = opened.syncs;
-        this.log = opened.logEnd();
-        this.rows = new RowReader(segments, condition);
-        this.scans = new Scans(condition, content, rows, opened.storeId);
-        this.helper = opened.helper;
+        this.log = opened.logAppender();
+        this.rows = new RowReader(segments, guard);
+        this.scans = new Scans(guard, content, rows, opened.storeId);
+        this.background = opened.background;
         this.newSegments = opened.newSegments;
         this.saver = opened.saver();
         this.savedIndex = opened.savedIndex;
-        this.upkeep = opened.upkeep(scans, rows, saver);
+        this.maintenance = opened.maintenance(scans, rows, saver);
         this.key = new KeyRef(opened.storeId);
         this.hasHole = opened.replay.hasHole();
         this.lastBatch = opened.firstBatch() - 1;
@@ -78,7 +78,7 @@ public final class LogStore implements KeyValueStore {
 
     /** Opens the store and creates it in an empty or missing directory. Throws if the store is damaged. */
     public static LogStore open(Path directory, LogConfig config) {
-        return LogOpening.open(directory, new DiskFiles(directory), config, Helper.thread());
+        return LogRecovery.open(directory, new DiskFiles(directory), config, Helper.thread());
     }
 
     /** Whether recovery has found intact writes after missing ones. Only a power cut explains that. */
@@ -89,12 +89,12 @@ public final class LogStore implements KeyValueStore {
     @Override
     public byte @Nullable [] get(RowSpace space, int slot, byte[] bytes) {
         RowKeys.checkSlot(slot);
-        condition.check();
+        guard.check();
         if (space == RowSpace.SLOT) {
             return content.slotRows.get(slot, bytes);
         }
-        long place = content.index.get(key.set(Records.number(space), slot, bytes));
-        return place == Place.NONE ? null : rows.row(key, place);
+        long location = content.index.get(key.set(Records.number(space), slot, bytes));
+        return location == Place.NONE ? null : rows.row(key, location);
     }
 
     @Override
@@ -104,25 +104,25 @@ public final class LogStore implements KeyValueStore {
 
     @Override
     public void write(StoreBatch batch) {
-        condition.check();
+        guard.check();
         LogBatch changes = (LogBatch) batch;
         if (changes.isEmpty()) {
             return;
         }
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         long number = lastBatch + 1;
         changes.finish(number);
         Segment segment;
         try {
-            segment = log.append(changes.text(), changes.length(), number);
+            segment = log.append(changes.data(), changes.length(), number);
         } catch (IOException e) {
-            throw condition.failed("write to the store", e);
+            throw guard.failed("write to the store", e);
         }
         lastBatch = number;
         syncs.wrote(number);
-        content.apply(changes.text(), 0, segment, segment.length - changes.length());
-        upkeep.wrote(changes.length(), new LogPosition(segment.number, segment.length, number));
-        stalls.wrote(System.nanoTime() - began);
+        content.apply(changes.data(), 0, segment, segment.length - changes.length());
+        maintenance.wrote(changes.length(), new LogPosition(segment.number, segment.length, number));
+        stalls.wrote(System.nanoTime() - startedAt);
     }
 
     @Override
@@ -132,17 +132,17 @@ public final class LogStore implements KeyValueStore {
 
     @Override
     public void runMaintenance(boolean diskIsFull) {
-        condition.check();
-        upkeep.rests(diskIsFull);
+        guard.check();
+        maintenance.tick(diskIsFull);
     }
 
     @Override
     public void sync() {
-        condition.check();
+        guard.check();
         try {
-            syncs.sync(condition);
+            syncs.sync(guard);
         } catch (IOException e) {
-            throw condition.failed("sync the store", e);
+            throw guard.failed("sync the store", e);
         }
     }
 
@@ -150,7 +150,7 @@ public final class LogStore implements KeyValueStore {
     public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
         RowKeys.checkSlot(slot);
         if (space == RowSpace.SLOT) {
-            condition.check();
+            guard.check();
             return content.slotRows.scan(slot, afterKey);
         }
         return scans.open(Records.number(space), slot, afterKey);
@@ -170,18 +170,18 @@ public final class LogStore implements KeyValueStore {
 
     @Override
     public FrozenRows freeze(SlotSet slots) {
-        return scans.freeze(slots, config.notesBytesMax());
+        return scans.freeze(slots, config.snapshotBytesMax());
     }
 
     @Override
     public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
-        condition.check();
+        guard.check();
         return content.listed(database).cursor(from, backwards);
     }
 
     @Override
     public long bytesOnDisk() {
-        condition.check();
+        guard.check();
         return segments.bytes();
     }
 
@@ -194,14 +194,14 @@ public final class LogStore implements KeyValueStore {
     @Override
     public long bytesLeft() {
         long left = config.indexBytesMax() - memory.usedBytes();
-        long reserved = config.indexBytesMax() / RESERVED_PART;
+        long reserved = config.indexBytesMax() / RESERVE_DIVISOR;
         return left > 2 * reserved ? Long.MAX_VALUE : left - reserved;
     }
 
     @Override
     public void close() {
-        if (condition.close()) {
-            helper.finish();
+        if (guard.close()) {
+            background.finish();
             syncs.close();
             try {
                 saver.close();

@@ -20,7 +20,7 @@ final class Prefetch {
 
     /** Keeps the JIT compiler from eliminating the reads. */
     @SuppressWarnings("UnusedVariable")
-    private int sum;
+    private int sink;
 
     Prefetch(SlotIndex index, SlotRows slotRows, long seed) {
         this.index = index;
@@ -29,23 +29,23 @@ final class Prefetch {
     }
 
     /** Prefetches for some of these records. Returns the offset of the first record that is not covered. */
-    int from(byte[] text, int first, int end) {
+    int from(byte[] data, int first, int end) {
         int keys = 0;
         int record = first;
         for (int i = 0; i < RECORDS && record < end; i++) {
-            if (Records.space(text, record) == SlotRows.SPACE) {
-                sum += slotRows.touch(Records.slot(text, record));
+            if (Records.space(data, record) == SlotRows.SPACE) {
+                sink += slotRows.prefetch(Records.slot(data, record));
             } else {
-                slots[keys] = key.set(text, record).slot;
+                slots[keys] = key.set(data, record).slot;
                 hashes[keys++] = key.hash;
             }
-            record += Records.size(text, record);
+            record += Records.size(data, record);
         }
         for (int i = 0; i < keys; i++) {
             pages[i] = index.pageNumber(slots[i], hashes[i]);
         }
         for (int i = 0; i < keys; i++) {
-            sum += index.touch(pages[i]);
+            sink += index.touch(pages[i]);
         }
         return record;
     }

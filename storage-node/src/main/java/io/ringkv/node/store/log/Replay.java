@@ -27,11 +27,11 @@ import java.util.TreeMap;
 final class Replay {
     private final LogFiles files;
     private final Segments segments;
-    private final Content content;
-    private final Condition condition;
+    private final LogState content;
+    private final Condition guard;
     private final long storeId;
     private final ByteBuffer buffer = BatchReader.newBuffer();
-    private final Map<Integer, SegmentHead> heads = new TreeMap<>();
+    private final Map<Integer, SegmentHead> headers = new TreeMap<>();
     private final List<String> leftOver = new ArrayList<>();
 
     private int lastSegment;
@@ -40,11 +40,11 @@ final class Replay {
     private long bytes;
     private boolean hasHole;
 
-    Replay(LogFiles files, Segments segments, Content content, Condition condition, long storeId) {
+    Replay(LogFiles files, Segments segments, LogState content, Condition guard, long storeId) {
         this.files = files;
         this.segments = segments;
         this.content = content;
-        this.condition = condition;
+        this.guard = guard;
         this.storeId = storeId;
     }
 
@@ -55,21 +55,21 @@ final class Replay {
             int number = Segment.numberOf(name);
             segments.taken(number);
             if (number > 0) {
-                readHead(name, number, first);
+                readHeader(name, number, first);
             }
         }
-        boolean goesOn = saved == null || read(headAt(saved), saved.offset(), saved.batch() + 1);
-        while (goesOn) {
-            SegmentHead next = after(lastSegment);
-            goesOn = next != null && read(next, SegmentHead.BYTES, next.firstBatch());
+        boolean continues = saved == null || read(headerAt(saved), saved.offset(), saved.batch() + 1);
+        while (continues) {
+            SegmentHead next = successorOf(lastSegment);
+            continues = next != null && read(next, SegmentHead.BYTES, next.firstBatch());
         }
-        for (SegmentHead head : heads.values()) {
-            hasHole |= head.firstBatch() > lastBatch;
-            leftOver.add(Segment.name(head.number()));
+        for (SegmentHead header : headers.values()) {
+            hasHole |= header.firstBatch() > lastBatch;
+            leftOver.add(Segment.name(header.number()));
         }
     }
 
-    private void readHead(String name, int number, int first) throws IOException {
+    private void readHeader(String name, int number, int first) throws IOException {
         byte[] bytes = new byte[SegmentHead.BYTES];
         LogFile file = files.open(name);
         long size;
@@ -79,51 +79,51 @@ final class Replay {
         } finally {
             file.close();
         }
-        boolean isNamed = segments.numbered(number) != null;
+        boolean isInSavedIndex = segments.numbered(number) != null;
         if (!SegmentHead.isWhole(bytes)) {
-            if (!isNamed) {
+            if (!isInSavedIndex) {
                 leftOver.add(name);
                 hasHole |= size >= SegmentHead.BYTES;
             }
             return;
         }
-        SegmentHead head = SegmentHead.decode(bytes);
-        if (head.storeId() != storeId || head.number() != number) {
-            throw condition.corrupt(name + " belongs to another store, or had another name");
+        SegmentHead header = SegmentHead.decode(bytes);
+        if (header.storeId() != storeId || header.number() != number) {
+            throw guard.corrupt(name + " belongs to another store, or had another name");
         }
-        if (head.kind() == SegmentHead.LOG && number >= first) {
-            heads.put(number, head);
-        } else if (!isNamed) {
+        if (header.kind() == SegmentHead.LOG && number >= first) {
+            headers.put(number, header);
+        } else if (!isInSavedIndex) {
             leftOver.add(name);
         }
     }
 
-    private SegmentHead headAt(LogPosition saved) {
-        SegmentHead head = heads.get(saved.segment());
-        if (head == null) {
-            throw condition.corrupt(
+    private SegmentHead headerAt(LogPosition saved) {
+        SegmentHead header = headers.get(saved.segment());
+        if (header == null) {
+            throw guard.corrupt(
                     "its file " + Segment.name(saved.segment()) + " is damaged at its beginning");
         }
         lastBatch = saved.batch();
-        return head;
+        return header;
     }
 
     /** Returns the segment that follows. If a crash has left several, the newest one is valid. */
-    private @Nullable SegmentHead after(int number) {
+    private @Nullable SegmentHead successorOf(int number) {
         SegmentHead found = null;
-        for (SegmentHead head : heads.values()) {
-            found = head.before() == number ? head : found;
+        for (SegmentHead header : headers.values()) {
+            found = header.before() == number ? header : found;
         }
         return found;
     }
 
     /** Returns whether the segment is intact, so that the log may continue after it. */
-    private boolean read(SegmentHead head, long from, long firstBatch) throws IOException {
-        heads.remove(head.number());
-        SegmentHead next = after(head.number());
-        Segment segment = segments.numbered(head.number());
+    private boolean read(SegmentHead header, long from, long firstBatch) throws IOException {
+        headers.remove(header.number());
+        SegmentHead next = successorOf(header.number());
+        Segment segment = segments.numbered(header.number());
         if (segment == null) {
-            segment = segments.add(head.number(), files.open(Segment.name(head.number())));
+            segment = segments.add(header.number(), files.open(Segment.name(header.number())));
         }
         LogFile file = segment.file;
         long size = file.size();
@@ -135,17 +135,17 @@ final class Replay {
             content.apply(reader.text(), reader.batch(), segment, reader.offset());
             lastBatch = expected++;
         }
-        lastSegment = head.number();
+        lastSegment = header.number();
         lastLength = reader.offset();
         bytes += lastLength - from;
         segments.grew(segment, lastLength - segment.length);
-        boolean isWhole = lastLength == (next == null ? size : next.lengthBefore());
-        hasHole |= !isWhole && isFollowed(file, size);
-        return isWhole;
+        boolean isIntact = lastLength == (next == null ? size : next.lengthBefore());
+        hasHole |= !isIntact && hasLaterBatch(file, size);
+        return isIntact;
     }
 
     /** Whether an intact later batch lies beyond the end, which a crash of the process alone cannot cause. */
-    private boolean isFollowed(LogFile file, long size) throws IOException {
+    private boolean hasLaterBatch(LogFile file, long size) throws IOException {
         BatchReader rest = new BatchReader(file, lastLength, size, buffer);
         while (size - rest.offset() >= Records.BATCH_HEAD) {
             if (!rest.next()) {
@@ -158,24 +158,24 @@ final class Replay {
     }
 
     /** Syncs the replayed segments and removes leftover files. Call it once the log is known to be undamaged. */
-    void settle() throws IOException {
+    void syncAndCleanUp() throws IOException {
         for (Segment segment : segments.all()) {
             segment.file.force();
         }
         for (String name : leftOver) {
             files.delete(name);
         }
-        files.delete(IndexForm.NEW);
-        files.delete(IndexForm.NEW_TABLE);
+        files.delete(IndexFormat.TEMP_FILE);
+        files.delete(IndexFormat.TEMP_TABLE_FILE);
         files.sync();
     }
 
     /** Describes what is wrong with a log that has lost its end. */
-    String damage() {
-        if (!heads.isEmpty()) {
-            int before = heads.values().iterator().next().before();
+    String describeDamage() {
+        if (!headers.isEmpty()) {
+            int before = headers.values().iterator().next().before();
             if (before != lastSegment) {
-                return Segment.name(before) + " or " + IndexForm.FILE + " is gone or damaged";
+                return Segment.name(before) + " or " + IndexFormat.FILE + " is gone or damaged";
             }
         }
         return lastSegment == 0

@@ -18,39 +18,39 @@ final class RowReader {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Segments segments;
-    private final Condition condition;
+    private final Condition guard;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final byte[] small = new byte[BUFFER_BYTES];
     private final CRC32C crc = new CRC32C();
 
-    RowReader(Segments segments, Condition condition) {
+    RowReader(Segments segments, Condition guard) {
         this.segments = segments;
-        this.condition = condition;
+        this.guard = guard;
     }
 
-    byte[] row(KeyRef key, long place) {
-        byte[] text = record(key, place);
+    byte[] row(KeyRef key, long location) {
+        byte[] data = record(key, location);
         int from = Records.HEAD + key.length;
-        return Arrays.copyOfRange(text, from, from + Records.rowLength(text, 0));
+        return Arrays.copyOfRange(data, from, from + Records.rowLength(data, 0));
     }
 
     /** Returns an array that starts with the row's record. It is valid until the next call. */
-    byte[] record(KeyRef key, long place) {
-        condition.check();
-        Segment segment = segments.of(place);
-        int size = Place.size(place);
-        byte[] text = size <= BUFFER_BYTES ? small : new byte[size];
+    byte[] record(KeyRef key, long location) {
+        guard.check();
+        Segment segment = segments.of(location);
+        int size = Place.size(location);
+        byte[] data = size <= BUFFER_BYTES ? small : new byte[size];
         int read;
         try {
-            read = read(segment.file, Place.offset(place), text, size);
+            read = read(segment.file, Place.offset(location), data, size);
         } catch (IOException e) {
-            throw condition.failed("read from the store", e);
+            throw guard.failed("read from the store", e);
         }
-        if (!Records.isWhole(text, 0, read, crc) || !isOf(text, key)) {
-            throw condition.corrupt("the row of a key of slot " + key.slot + " is damaged in "
-                    + Segment.name(segment.number) + " at " + Place.offset(place));
+        if (!Records.isWhole(data, 0, read, crc) || !isPutOf(data, key)) {
+            throw guard.corrupt("the row of a key of slot " + key.slot + " is damaged in "
+                    + Segment.name(segment.number) + " at " + Place.offset(location));
         }
-        return text;
+        return data;
     }
 
     /** Returns the number of bytes read, since the rounded size may reach beyond the end of the file. */
@@ -69,13 +69,13 @@ final class RowReader {
         return read;
     }
 
-    private static boolean isOf(byte[] text, KeyRef key) {
+    private static boolean isPutOf(byte[] data, KeyRef key) {
         int from = Records.HEAD;
-        return (Records.changes(text, 0) & Records.PUT) != 0
-                && Records.slot(text, 0) == key.slot
-                && Records.space(text, 0) == key.space
-                && Records.keyLength(text, 0) == key.length
+        return (Records.changes(data, 0) & Records.PUT) != 0
+                && Records.slot(data, 0) == key.slot
+                && Records.space(data, 0) == key.space
+                && Records.keyLength(data, 0) == key.length
                 && Arrays.equals(
-                        text, from, from + key.length, key.bytes, key.from, key.from + key.length);
+                        data, from, from + key.length, key.bytes, key.from, key.from + key.length);
     }
 }

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
  * Loads the pages of the saved index lazily after startup. The index knows all pages at once, and reads each at its
  * first use. The others are read incrementally. Until all are read, the live bytes of the segments are unknown.
  */
-final class SavedIndex implements UnreadPages, IndexParts.Visitor {
+final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
     private static final int SIZE_BITS = 7;
     private static final int IS_LEAF = 1 << SIZE_BITS;
     private static final int AT_SHIFT = SIZE_BITS + 1;
@@ -29,38 +29,38 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     private final IndexFile file;
     private final PageMemory memory;
     private final Segments segments;
-    private final Content content;
-    private final Condition condition;
+    private final LogState content;
+    private final Condition guard;
     private final HashPage page;
-    private final HashPage joined;
+    private final HashPage merged;
     private final KeyLeaf leaf;
     private final KeyRef key;
     private final byte[] keyBytes = new byte[HashPage.KEY_BYTES_MAX];
 
     /** For each page: its file offset, whether it is a leaf, and its size. */
-    private long[] places = new long[1_024];
+    private long[] pageEntries = new long[1_024];
 
     private int[] checksums = new int[1_024];
     private int pages;
 
     private final IndexWalk walk;
     private final ListWalk leaves;
-    private boolean isWhole;
+    private boolean isFullyLoaded;
 
     SavedIndex(
             IndexFile file,
             PageMemory memory,
             Segments segments,
-            Content content,
-            Condition condition,
+            LogState content,
+            Condition guard,
             long storeId) {
         this.file = file;
         this.memory = memory;
         this.segments = segments;
         this.content = content;
-        this.condition = condition;
+        this.guard = guard;
         this.page = new HashPage(memory);
-        this.joined = new HashPage(memory);
+        this.merged = new HashPage(memory);
         this.leaf = new KeyLeaf(memory);
         this.key = new KeyRef(storeId);
         this.walk = new IndexWalk(content.index);
@@ -83,28 +83,28 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     public void page(SavedPage saved) {
         int number = add(saved);
         if (saved.slot() < 0) {
-            OrderedKeys list = content.listed(IndexForm.databaseOf(saved.slot()));
+            OrderedKeys list = content.listed(IndexFormat.databaseOf(saved.slot()));
             byte[] first = saved.first();
             if (first == null) {
-                int known = read(number);
-                list.addAll(leaf.at(known));
-                memory.give(known, KeyLeaf.BYTES);
+                int memoryPage = read(number);
+                list.addAll(leaf.at(memoryPage));
+                memory.give(memoryPage, KeyLeaf.BYTES);
             } else {
                 list.restore(first, number, this);
             }
         } else if (!content.index.restore(
                 saved.slot(), number, saved.depth(), saved.entries(), saved.spaces())) {
-            join(saved.slot(), number);
+            merge(saved.slot(), number);
         }
     }
 
     private int add(SavedPage saved) {
-        if (pages == places.length) {
-            places = Arrays.copyOf(places, 2 * pages);
+        if (pages == pageEntries.length) {
+            pageEntries = Arrays.copyOf(pageEntries, 2 * pages);
             checksums = Arrays.copyOf(checksums, 2 * pages);
         }
         int kind = saved.slot() < 0 ? IS_LEAF : 0;
-        places[pages] = saved.at() << AT_SHIFT | kind | saved.size() / SavedPage.SIZE_UNIT;
+        pageEntries[pages] = saved.at() << AT_SHIFT | kind | saved.size() / SavedPage.SIZE_UNIT;
         checksums[pages] = saved.checksum();
         return pages++;
     }
@@ -112,51 +112,51 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
     /**
      * Merges the entries of a page into its slot. The page was saved after the slot had been emptied and filled again.
      */
-    private void join(int slot, int number) {
-        int known = read(number);
-        joined.at(known);
-        for (int i = joined.count() - 1; i >= 0; i--) {
+    private void merge(int slot, int number) {
+        int memoryPage = read(number);
+        merged.at(memoryPage);
+        for (int i = merged.count() - 1; i >= 0; i--) {
             key.bytes = keyBytes;
-            joined.key(i, slot, key);
-            long place = joined.place(i);
-            if (place != Place.NONE) {
-                long old = content.index.put(key, place);
+            merged.key(i, slot, key);
+            long location = merged.place(i);
+            if (location != Place.NONE) {
+                long old = content.index.put(key, location);
                 if (old != Place.NONE) {
                     segments.dies(old);
                 }
             }
-            if (joined.listed(i)) {
+            if (merged.listed(i)) {
                 content.index.list(key, true);
             }
         }
-        memory.give(known, joined.size());
+        memory.give(memoryPage, merged.size());
     }
 
     @Override
     public int read(int number) {
-        long place = places[number];
-        int size = (int) (place & IS_LEAF - 1) * SavedPage.SIZE_UNIT;
-        int known = memory.take(size);
-        ByteBuffer read = memory.bytes(known, size);
+        long location = pageEntries[number];
+        int size = (int) (location & IS_LEAF - 1) * SavedPage.SIZE_UNIT;
+        int memoryPage = memory.take(size);
+        ByteBuffer read = memory.bytes(memoryPage, size);
         try {
-            file.read(read, place >>> AT_SHIFT);
+            file.read(read, location >>> AT_SHIFT);
         } catch (IOException e) {
-            throw condition.failed("read the index of the store", e);
+            throw guard.failed("read the index of the store", e);
         }
         CRC32C crc = new CRC32C();
         crc.update(read.flip());
         if ((int) crc.getValue() != checksums[number]) {
-            throw condition.failed(file.damaged());
+            throw guard.failed(file.damaged());
         }
-        if ((place & IS_LEAF) == 0) {
-            page.at(known);
+        if ((location & IS_LEAF) == 0) {
+            page.at(memoryPage);
             for (int i = page.count() - 1; i >= 0; i--) {
                 if (page.place(i) != Place.NONE) {
                     segments.lives(page.place(i));
                 }
             }
         }
-        return known;
+        return memoryPage;
     }
 
     /**
@@ -164,28 +164,28 @@ final class SavedIndex implements UnreadPages, IndexParts.Visitor {
      *
      * @return whether all are read
      */
-    boolean readSome(long most) {
-        for (long left = most; left > 0 && !isWhole; ) {
+    boolean readSome(long bytesMax) {
+        for (long left = bytesMax; left > 0 && !isFullyLoaded; ) {
             HashPage next = walk.next();
             if (next != null) {
                 left -= next.size();
             } else if (leaves.next() != null) {
                 left -= KeyLeaf.BYTES;
             } else {
-                isWhole = true;
-                places = new long[0];
+                isFullyLoaded = true;
+                pageEntries = new long[0];
                 checksums = new int[0];
                 close();
             }
         }
-        return isWhole;
+        return isFullyLoaded;
     }
 
     void close() {
         try {
             file.close();
         } catch (IOException e) {
-            throw condition.failed("close the index of the store", e);
+            throw guard.failed("close the index of the store", e);
         }
     }
 }

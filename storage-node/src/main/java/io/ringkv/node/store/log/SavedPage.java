@@ -13,7 +13,7 @@ import java.util.Arrays;
  * | page offset 8 | its checksum 4 | size/512 1 | depth 1 | spaces 1 | 0 1 | entries 2 | length of the first key 2 |
  * first key}.
  *
- * @param slot the slot field that precedes the page in {@link IndexForm}; negative for a leaf of a key list
+ * @param slot the slot field that precedes the page in {@link IndexFormat}; negative for a leaf of a key list
  * @param spaces a bit for each row space that occurs in the entries
  * @param first the first key of a leaf that does not overlap earlier leaves; null for any other page
  */
@@ -26,7 +26,7 @@ record SavedPage(
         int spaces,
         int entries,
         byte @Nullable [] first) {
-    static final int HEAD = 24;
+    static final int HEADER_BYTES = 24;
     static final int SIZE_UNIT = 512;
 
     static SavedPage of(int slot, HashPage page, long at, int checksum) {
@@ -40,7 +40,7 @@ record SavedPage(
 
     /** Returns the bytes of this entry in the table. */
     int length() {
-        return HEAD + (first == null ? 0 : first.length);
+        return HEADER_BYTES + (first == null ? 0 : first.length);
     }
 
     void encode(byte[] table, int entry) {
@@ -53,13 +53,13 @@ record SavedPage(
         LittleEndian.putShort(table, entry + 20, entries);
         LittleEndian.putShort(table, entry + 22, first == null ? 0 : first.length);
         if (first != null) {
-            System.arraycopy(first, 0, table, entry + HEAD, first.length);
+            System.arraycopy(first, 0, table, entry + HEADER_BYTES, first.length);
         }
     }
 
     static SavedPage decode(byte[] table, int entry) {
         int keyLength = LittleEndian.getShort(table, entry + 22);
-        int key = entry + HEAD;
+        int key = entry + HEADER_BYTES;
         return new SavedPage(
                 LittleEndian.getInt(table, entry),
                 LittleEndian.getLong(table, entry + 4),

@@ -14,16 +14,16 @@ import java.util.IdentityHashMap;
 
 /** Opens cursors over slots, and finds and reads rows for them. */
 final class Scans {
-    private final Condition condition;
-    private final Content content;
+    private final Condition guard;
+    private final LogState content;
     private final RowReader rows;
     private final KeyRef key;
     private final long seed;
     private final IdentityHashMap<RowCursor, Long> open = new IdentityHashMap<>();
     private long opened;
 
-    Scans(Condition condition, Content content, RowReader rows, long seed) {
-        this.condition = condition;
+    Scans(Condition guard, LogState content, RowReader rows, long seed) {
+        this.guard = guard;
         this.content = content;
         this.rows = rows;
         this.key = new KeyRef(seed);
@@ -31,7 +31,7 @@ final class Scans {
     }
 
     RowCursor open(int space, int slot, byte @Nullable [] after) {
-        condition.check();
+        guard.check();
         OrderedKeys order = content.orders.of(space, slot);
         opened++;
         if (order == null) {
@@ -45,10 +45,10 @@ final class Scans {
         return cursor;
     }
 
-    /** @param notesBytesMax memory for the old locations of rows that change before they are read */
-    FrozenRows freeze(SlotSet slots, long notesBytesMax) {
-        condition.check();
-        FrozenSlots frozen = new FrozenSlots(this, slots, seed, notesBytesMax);
+    /** @param snapshotBytesMax memory for the old locations of rows that change before they are read */
+    FrozenRows freeze(SlotSet slots, long snapshotBytesMax) {
+        guard.check();
+        LogStoreSnapshot frozen = new LogStoreSnapshot(this, slots, seed, snapshotBytesMax);
         open.put(frozen, ++opened);
         content.orders.opened(frozen);
         return frozen;
@@ -72,18 +72,18 @@ final class Scans {
     }
 
     void check() {
-        condition.check();
+        guard.check();
     }
 
     SlotIndex index() {
         return content.index;
     }
 
-    long place(int space, int slot, byte[] bytes) {
+    long location(int space, int slot, byte[] bytes) {
         return content.index.get(key.set(space, slot, bytes));
     }
 
-    byte[] row(int space, int slot, byte[] bytes, long place) {
-        return rows.row(key.set(space, slot, bytes), place);
+    byte[] row(int space, int slot, byte[] bytes, long location) {
+        return rows.row(key.set(space, slot, bytes), location);
     }
 }

@@ -22,13 +22,13 @@ final class SlotOrders {
     static final int SORTED_MAX = 1_024;
 
     /** Ordering this many keys takes a few milliseconds. */
-    private static final int BUILT_LATER_MAX = 10_000;
+    private static final int LAZY_BUILD_KEYS_MAX = 10_000;
 
     /**
      * The maximum number of medium-sized slots with a sorted index. A store with more has few keys in each slot, but
      * very many in all.
      */
-    static final int MIDDLE_ORDERS_MAX = 256;
+    static final int MEDIUM_ORDERS_MAX = 256;
 
     private final PageMemory memory;
     private final SlotIndex index;
@@ -63,13 +63,13 @@ final class SlotOrders {
     void started() {
         hasStarted = true;
         for (int slot = 0; slot < Slots.ALL; slot++) {
-            buildIfLarge(slot, BUILT_LATER_MAX);
+            buildIfLarge(slot, LAZY_BUILD_KEYS_MAX);
         }
     }
 
     /** A sorted index for every slot would be one more copy of all keys, and fill the heap with the leaves' entries. */
     private int sortedMax() {
-        return built < MIDDLE_ORDERS_MAX ? SORTED_MAX : BUILT_LATER_MAX;
+        return built < MEDIUM_ORDERS_MAX ? SORTED_MAX : LAZY_BUILD_KEYS_MAX;
     }
 
     private void buildIfLarge(int slot, int entriesMax) {
@@ -98,7 +98,7 @@ final class SlotOrders {
             spaces[key.space].add(key.slot, key.bytes, key.from, key.length);
         } else {
             spaces[key.space].remove(key.bytes, key.from, key.length);
-            forgetIfSmall(key.slot);
+            freeIfSmall(key.slot);
         }
     }
 
@@ -117,7 +117,7 @@ final class SlotOrders {
         });
     }
 
-    private void forgetIfSmall(int slot) {
+    private void freeIfSmall(int slot) {
         OrderedKeys[] spaces = orders[slot];
         if (spaces != null && cursors.isEmpty() && index.entries(slot) < SORTED_MAX / 4) {
             for (OrderedKeys order : spaces) {

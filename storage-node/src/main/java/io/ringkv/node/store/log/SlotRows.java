@@ -22,7 +22,7 @@ import java.util.TreeMap;
 final class SlotRows {
     static final int SPACE = Records.number(RowSpace.SLOT);
 
-    private static final int HEAD = 2 * Integer.BYTES;
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
     /** All rows of a slot in one array, each as {@code key length 4 | row length 4 | key | row}. Most changes happen in place. */
     private final byte[][] slots = new byte[Slots.ALL][];
@@ -36,11 +36,11 @@ final class SlotRows {
         int at = find(rows, key, 0, key.length);
         return at == rows.length
                 ? null
-                : Arrays.copyOfRange(rows, rowOf(rows, at), endOf(rows, at));
+                : Arrays.copyOfRange(rows, rowOffset(rows, at), endOffset(rows, at));
     }
 
     /** Reads both ends of the slot's rows, for {@link Prefetch}. */
-    int touch(int slot) {
+    int prefetch(int slot) {
         byte[] rows = slots[slot];
         return rows.length == 0 ? 0 : rows[rows.length - 1];
     }
@@ -49,10 +49,10 @@ final class SlotRows {
     NavigableMap<byte[], byte[]> of(int slot) {
         NavigableMap<byte[], byte[]> copy = new TreeMap<>(Arrays::compareUnsigned);
         byte[] rows = slots[slot];
-        for (int at = 0; at < rows.length; at = endOf(rows, at)) {
+        for (int at = 0; at < rows.length; at = endOffset(rows, at)) {
             copy.put(
-                    Arrays.copyOfRange(rows, at + HEAD, rowOf(rows, at)),
-                    Arrays.copyOfRange(rows, rowOf(rows, at), endOf(rows, at)));
+                    Arrays.copyOfRange(rows, at + HEADER_BYTES, rowOffset(rows, at)),
+                    Arrays.copyOfRange(rows, rowOffset(rows, at), endOffset(rows, at)));
         }
         return copy;
     }
@@ -64,31 +64,31 @@ final class SlotRows {
     }
 
     /** Applies a record of the log. */
-    void apply(byte[] text, int record) {
+    void apply(byte[] data, int record) {
         int from = record + Records.HEAD;
-        int keyLength = Records.keyLength(text, record);
-        int slot = Records.slot(text, record);
-        if ((Records.changes(text, record) & Records.PUT) != 0) {
-            put(slot, text, from, keyLength, Records.rowLength(text, record));
+        int keyLength = Records.keyLength(data, record);
+        int slot = Records.slot(data, record);
+        if ((Records.changes(data, record) & Records.PUT) != 0) {
+            put(slot, data, from, keyLength, Records.rowLength(data, record));
         } else {
-            resize(slot, find(slots[slot], text, from, keyLength), 0);
+            resize(slot, find(slots[slot], data, from, keyLength), 0);
         }
     }
 
-    /** @param text has the key, followed by the row */
-    private void put(int slot, byte[] text, int from, int keyLength, int rowLength) {
-        int at = find(slots[slot], text, from, keyLength);
-        resize(slot, at, HEAD + keyLength + rowLength);
+    /** @param data has the key, followed by the row */
+    private void put(int slot, byte[] data, int from, int keyLength, int rowLength) {
+        int at = find(slots[slot], data, from, keyLength);
+        resize(slot, at, HEADER_BYTES + keyLength + rowLength);
         byte[] rows = slots[slot];
         LittleEndian.putInt(rows, at, keyLength);
         LittleEndian.putInt(rows, at + Integer.BYTES, rowLength);
-        System.arraycopy(text, from, rows, at + HEAD, keyLength + rowLength);
+        System.arraycopy(data, from, rows, at + HEADER_BYTES, keyLength + rowLength);
     }
 
     /** Resizes the entry at this offset; at the end offset, that appends an entry. */
     private void resize(int slot, int at, int size) {
         byte[] rows = slots[slot];
-        int end = at == rows.length ? at : endOf(rows, at);
+        int end = at == rows.length ? at : endOffset(rows, at);
         if (end - at != size) {
             slots[slot] = Arrays.copyOf(rows, rows.length - (end - at) + size);
             System.arraycopy(rows, end, slots[slot], at + size, rows.length - end);
@@ -99,18 +99,18 @@ final class SlotRows {
     private static int find(byte[] rows, byte[] key, int from, int length) {
         int at = 0;
         while (at < rows.length
-                && !Arrays.equals(rows, at + HEAD, rowOf(rows, at), key, from, from + length)) {
-            at = endOf(rows, at);
+                && !Arrays.equals(rows, at + HEADER_BYTES, rowOffset(rows, at), key, from, from + length)) {
+            at = endOffset(rows, at);
         }
         return at;
     }
 
-    private static int rowOf(byte[] rows, int at) {
-        return at + HEAD + LittleEndian.getInt(rows, at);
+    private static int rowOffset(byte[] rows, int at) {
+        return at + HEADER_BYTES + LittleEndian.getInt(rows, at);
     }
 
-    private static int endOf(byte[] rows, int at) {
-        return rowOf(rows, at) + LittleEndian.getInt(rows, at + Integer.BYTES);
+    private static int endOffset(byte[] rows, int at) {
+        return rowOffset(rows, at) + LittleEndian.getInt(rows, at + Integer.BYTES);
     }
 
     RowCursor scan(int slot, byte @Nullable [] after) {
@@ -122,7 +122,7 @@ final class SlotRows {
     private static final class Cursor implements RowCursor {
         private final int slot;
         private final Iterator<Map.Entry<byte[], byte[]>> rows;
-        private Map.@Nullable Entry<byte[], byte[]> here;
+        private Map.@Nullable Entry<byte[], byte[]> current;
 
         Cursor(int slot, Map<byte[], byte[]> rows) {
             this.slot = slot;
@@ -131,8 +131,8 @@ final class SlotRows {
 
         @Override
         public boolean next() {
-            here = rows.hasNext() ? rows.next() : null;
-            return here != null;
+            current = rows.hasNext() ? rows.next() : null;
+            return current != null;
         }
 
         @Override
@@ -142,24 +142,24 @@ final class SlotRows {
 
         @Override
         public byte[] key() {
-            return here().getKey();
+            return current().getKey();
         }
 
         @Override
         public byte[] row() {
-            return here().getValue();
+            return current().getValue();
         }
 
-        private Map.Entry<byte[], byte[]> here() {
-            if (here == null) {
+        private Map.Entry<byte[], byte[]> current() {
+            if (current == null) {
                 throw new IllegalStateException("the cursor is not positioned on a row");
             }
-            return here;
+            return current;
         }
 
         @Override
         public void close() {
-            here = null;
+            current = null;
         }
     }
 }

@@ -11,14 +11,14 @@ import java.util.List;
 
 /** A cursor over a slot with few keys, which are copied and sorted when the cursor is opened. */
 final class SmallSlotCursor implements RowCursor {
-    private record Entry(byte[] key, long place) {}
+    private record Entry(byte[] key, long location) {}
 
     private final Scans scans;
     private final int space;
     private final int slot;
     private final List<Entry> entries = new ArrayList<>();
     private int next;
-    private @Nullable Entry here;
+    private @Nullable Entry current;
 
     SmallSlotCursor(Scans scans, int space, int slot, byte @Nullable [] after) {
         this.scans = scans;
@@ -38,8 +38,8 @@ final class SmallSlotCursor implements RowCursor {
     @Override
     public boolean next() {
         scans.check();
-        here = next < entries.size() ? entries.get(next++) : null;
-        return here != null;
+        current = next < entries.size() ? entries.get(next++) : null;
+        return current != null;
     }
 
     @Override
@@ -49,24 +49,24 @@ final class SmallSlotCursor implements RowCursor {
 
     @Override
     public byte[] key() {
-        return here().key;
+        return current().key;
     }
 
     @Override
     public byte[] row() {
-        return scans.row(space, slot, here().key, here().place);
+        return scans.row(space, slot, current().key, current().location);
     }
 
-    private Entry here() {
-        if (here == null) {
+    private Entry current() {
+        if (current == null) {
             throw new IllegalStateException("the cursor is not positioned on a row");
         }
-        return here;
+        return current;
     }
 
     @Override
     public void close() {
-        here = null;
+        current = null;
         next = entries.size();
         scans.closed(this);
     }

@@ -53,7 +53,7 @@ class CrashTest {
     private record Crash(MemoryFiles files, byte[] mark, int first, int last) {}
 
     private LogStore open(Path directory, MemoryFiles files) {
-        return LogOpening.open(directory, files, TINY, Runnable::run);
+        return LogRecovery.open(directory, files, TINY, Runnable::run);
     }
 
     private static List<String> content(LogStore store) {
@@ -115,7 +115,7 @@ class CrashTest {
             }
             files.beforeEachChange(() -> {});
         }
-        assertThat(files.names()).contains(IndexForm.FILE).hasSizeLessThan(20);
+        assertThat(files.names()).contains(IndexFormat.FILE).hasSizeLessThan(20);
     }
 
     private void assertRecovers(Crash crash) throws IOException {

@@ -51,7 +51,7 @@ class DamageTest {
     }
 
     private static LogStore open(Path directory, LogConfig config) {
-        return LogOpening.open(directory, new DiskFiles(directory), config, Runnable::run);
+        return LogRecovery.open(directory, new DiskFiles(directory), config, Runnable::run);
     }
 
     /** Creates the store of a killed process: synced rows in one segment, and unsynced ones after them. */
@@ -81,7 +81,7 @@ class DamageTest {
             copy(live, original);
         }
         copy(original, damaged);
-        assertThat(damaged.resolve(IndexForm.FILE)).exists();
+        assertThat(damaged.resolve(IndexFormat.FILE)).exists();
     }
 
     private List<String> openAndScan() {
@@ -182,7 +182,7 @@ class DamageTest {
             boolean isEmpty = Files.size(file) == 0;
             copy(original, damaged);
             Files.delete(damaged.resolve(setDirectories));
-            if (setDirectories.equals(SyncMark.FILE) || setDirectories.equals(IndexForm.NEW) || isEmpty) {
+            if (setDirectories.equals(SyncMark.FILE) || setDirectories.equals(IndexFormat.TEMP_FILE) || isEmpty) {
                 assertThat(openAndScan()).as("without %s", setDirectories).isEqualTo(all);
             } else {
                 assertCorrupt(setDirectories.equals(newest) ? "is corrupt: it" : setDirectories);
@@ -205,11 +205,11 @@ class DamageTest {
     @Test
     void a_bit_flipped_in_the_saved_index_is_corrupt_unless_it_is_unused() {
         leaveManySegments();
-        int length = size(original.resolve(IndexForm.FILE));
+        int length = size(original.resolve(IndexFormat.FILE));
         int refused = 0;
         for (int at = 0; at < length; at += 61) {
             copy(original, damaged);
-            flipBit(damaged.resolve(IndexForm.FILE), at, at % 8);
+            flipBit(damaged.resolve(IndexFormat.FILE), at, at % 8);
             try (LogStore store = open(damaged, ONE_SEGMENT)) {
                 assertThat(scan(store, 1)).isEqualTo(all);
                 // An idle store loads the index pages that no request has read yet.
@@ -218,7 +218,7 @@ class DamageTest {
                 }
             } catch (StoreException e) {
                 assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);
-                assertThat(e.getMessage()).contains("its file " + IndexForm.FILE + " is damaged");
+                assertThat(e.getMessage()).contains("its file " + IndexFormat.FILE + " is damaged");
                 refused++;
             }
         }

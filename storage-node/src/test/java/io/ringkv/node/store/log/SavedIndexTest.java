@@ -39,12 +39,12 @@ class SavedIndexTest {
     private Path index;
 
     private LogStore open() {
-        return LogOpening.open(temp, new DiskFiles(temp), SIZES, Runnable::run);
+        return LogRecovery.open(temp, new DiskFiles(temp), SIZES, Runnable::run);
     }
 
     @BeforeEach
     void save() {
-        index = temp.resolve(IndexForm.FILE);
+        index = temp.resolve(IndexFormat.FILE);
         try (LogStore store = open()) {
             while (!Files.exists(index)) {
                 for (int slot = 0; slot < SLOTS; slot++) {
@@ -64,14 +64,14 @@ class SavedIndexTest {
     }
 
     private int listAt() throws IOException {
-        return (int) IndexForm.listAt(Files.readAllBytes(index));
+        return (int) IndexFormat.segmentListAt(Files.readAllBytes(index));
     }
 
     @Test
     void a_file_without_a_table_is_read_whole() throws IOException {
         int listAt = listAt();
         int list = LittleEndian.getInt(Files.readAllBytes(index), listAt);
-        truncate(index, listAt + IndexForm.PART_HEAD + list);
+        truncate(index, listAt + IndexFormat.PART_HEADER_BYTES + list);
         for (int start = 0; start < 2; start++) {
             try (LogStore store = open()) {
                 assertAllRows(store);
@@ -81,7 +81,7 @@ class SavedIndexTest {
 
     @Test
     void a_large_page_table_is_staged_in_a_temporary_file() throws IOException {
-        Path table = temp.resolve(IndexForm.NEW_TABLE);
+        Path table = temp.resolve(IndexFormat.TEMP_TABLE_FILE);
         try (LogStore store = open()) {
             for (int slot = SLOTS; slot < Slots.ALL; slot++) {
                 Rows.put(store, slot, "one", "of " + slot);
@@ -107,10 +107,10 @@ class SavedIndexTest {
     void a_truncated_page_table_is_corrupt() throws IOException {
         int length = size(index);
         int tableAt = listAt()
-                + IndexForm.PART_HEAD
+                + IndexFormat.PART_HEADER_BYTES
                 + LittleEndian.getInt(Files.readAllBytes(index), listAt());
         for (int cut :
-                List.of(1, IndexTable.LAST_PART + IndexForm.PART_HEAD, length - tableAt - 1)) {
+                List.of(1, IndexTable.LAST_PART_BYTES + IndexFormat.PART_HEADER_BYTES, length - tableAt - 1)) {
             truncate(index, length - cut);
             assertThatThrownBy(this::open).hasMessageContaining("index is damaged");
         }
@@ -119,7 +119,7 @@ class SavedIndexTest {
     @Test
     void a_damaged_page_is_found_once_its_keys_are_read() {
         // The file begins with the page of slot 0.
-        flipBit(index, IndexForm.HEAD + IndexForm.PART_HEAD + IndexForm.SLOT + 100, 1);
+        flipBit(index, IndexFormat.HEADER_BYTES + IndexFormat.PART_HEADER_BYTES + IndexFormat.SLOT_BYTES + 100, 1);
         LogStore store = open();
         assertThat(scan(store, 1)).isEqualTo(content.get(1));
         assertThatThrownBy(() -> get(store, 0, "key-00000"))

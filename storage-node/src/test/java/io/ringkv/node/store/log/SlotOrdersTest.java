@@ -27,7 +27,7 @@ class SlotOrdersTest {
     @Test
     void only_some_medium_slots_keep_a_sorted_order_and_a_large_one_always_does() {
         orders.started();
-        int last = SlotOrders.MIDDLE_ORDERS_MAX;
+        int last = SlotOrders.MEDIUM_ORDERS_MAX;
         for (int slot = 0; slot <= last; slot++) {
             fill(slot, SlotOrders.SORTED_MAX + 1);
         }

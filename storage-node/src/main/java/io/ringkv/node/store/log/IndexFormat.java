@@ -20,35 +20,35 @@ import java.util.zip.CRC32C;
  * pages.
  * </ul>
  */
-final class IndexForm {
+final class IndexFormat {
     static final String FILE = "index";
-    static final String NEW = "index.new";
-    static final String NEW_TABLE = "index-table.new";
-    static final int HEAD = 32;
-    static final int PART_HEAD = 8;
-    static final int SLOT = 4;
-    static final int LIST_HEAD = 40;
-    static final int LISTED_SEGMENT = 16;
-    static final int ROW_HEAD = 8;
+    static final String TEMP_FILE = "index.new";
+    static final String TEMP_TABLE_FILE = "index-table.new";
+    static final int HEADER_BYTES = 32;
+    static final int PART_HEADER_BYTES = 8;
+    static final int SLOT_BYTES = 4;
+    static final int LIST_HEADER_BYTES = 40;
+    static final int SEGMENT_ENTRY_BYTES = 16;
+    static final int ROW_HEADER_BYTES = 8;
     private static final int FIRST_ROW = -1 - Slots.DATABASES;
 
     private static final int MAGIC = 0x58494b52;
     private static final int FORMAT = 2;
 
-    private IndexForm() {}
+    private IndexFormat() {}
 
-    static boolean isHead(byte[] head, long storeId) {
-        return Arrays.equals(head, head(storeId, listAt(head)));
+    static boolean isValidHeader(byte[] header, long storeId) {
+        return Arrays.equals(header, header(storeId, segmentListAt(header)));
     }
 
-    static byte[] head(long storeId, long listAt) {
-        byte[] head = new byte[HEAD];
-        LittleEndian.putInt(head, 0, MAGIC);
-        LittleEndian.putShort(head, 4, FORMAT);
-        LittleEndian.putLong(head, 8, storeId);
-        LittleEndian.putLong(head, 16, listAt);
-        LittleEndian.putInt(head, HEAD - 4, checksum(head, 0, HEAD - 4));
-        return head;
+    static byte[] header(long storeId, long segmentListAt) {
+        byte[] header = new byte[HEADER_BYTES];
+        LittleEndian.putInt(header, 0, MAGIC);
+        LittleEndian.putShort(header, 4, FORMAT);
+        LittleEndian.putLong(header, 8, storeId);
+        LittleEndian.putLong(header, 16, segmentListAt);
+        LittleEndian.putInt(header, HEADER_BYTES - 4, checksum(header, 0, HEADER_BYTES - 4));
+        return header;
     }
 
     /** Returns the value that a leaf of a key list has in the slot field. */
@@ -73,19 +73,19 @@ final class IndexForm {
         return -1 - leaf;
     }
 
-    static long listAt(byte[] head) {
-        return LittleEndian.getLong(head, 16);
+    static long segmentListAt(byte[] header) {
+        return LittleEndian.getLong(header, 16);
     }
 
     /** Completes a part by writing its header into the first bytes of the array. */
     static void seal(byte[] part, int end) {
-        LittleEndian.putInt(part, 0, end - PART_HEAD);
-        LittleEndian.putInt(part, 4, checksum(part, PART_HEAD, end));
+        LittleEndian.putInt(part, 0, end - PART_HEADER_BYTES);
+        LittleEndian.putInt(part, 4, checksum(part, PART_HEADER_BYTES, end));
     }
 
-    static int checksum(byte[] text, int from, int to) {
+    static int checksum(byte[] data, int from, int to) {
         CRC32C crc = new CRC32C();
-        crc.update(text, from, to - from);
+        crc.update(data, from, to - from);
         return (int) crc.getValue();
     }
 }

@@ -17,14 +17,14 @@ import java.io.IOException;
  * startup, and removes emptied segments once recovery no longer needs them. Without writes it does the same at a fixed
  * rate, because a full disk refuses most writes.
  */
-final class Upkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+final class LogMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger(LogMaintenance.class);
 
     /** Compaction starts when the log is this many times the size of the live rows. */
-    private static final double SPACE_MAX = 2;
+    private static final double SPACE_AMPLIFICATION_MAX = 2;
 
     /** Compacting a segment with a larger live fraction would free too little space for the work. */
-    private static final double LIVE_PART_MAX = 0.9;
+    private static final double LIVE_FRACTION_MAX = 0.9;
 
     /** Segments are at most two thirds live when they are cleaned, so this frees more than is written. */
     private static final int READ_PER_WRITTEN = 4;
@@ -36,7 +36,7 @@ final class Upkeep {
     private final LogFiles files;
     private final LogConfig config;
     private final Scans scans;
-    private final Helper helper;
+    private final Helper background;
     private final Cleaner cleaner;
     private final IndexSaver saver;
     private final @Nullable SavedIndex savedIndex;
@@ -45,18 +45,18 @@ final class Upkeep {
      * The work of one tick equals that after a write of this size. With a tick every 40 ms, 25 MB of an index are saved
      * in a second.
      */
-    private static final int RESTED = 256 << 10;
+    private static final int BYTES_PER_TICK = 256 << 10;
 
     /**
      * After about ten seconds without a write, the store counts as idle: a restart could come at any moment, and saving
      * the index delays no client.
      */
-    private static final int RESTS_OF_IDLE = 250;
+    private static final int IDLE_TICKS = 250;
 
     /** The bytes replayed at startup plus those written since. */
     private long written;
 
-    private long writtenAtSaving;
+    private long writtenAtLastSave;
 
     /** The bytes written plus the credit for ticks. Work that has failed is retried at {@link #retryAt}. */
     private long progress;
@@ -65,17 +65,17 @@ final class Upkeep {
     private boolean diskIsFull;
 
     /** How many saves of the index had started when the last segment was emptied. */
-    private int emptiedDuring = -1;
+    private int savesAtLastEmptied = -1;
 
-    private int restsSinceWrite;
+    private int ticksSinceWrite;
     private @Nullable LogPosition last;
 
-    Upkeep(
+    LogMaintenance(
             Segments segments,
             LogFiles files,
             LogConfig config,
             Scans scans,
-            Helper helper,
+            Helper background,
             Cleaner cleaner,
             IndexSaver saver,
             @Nullable SavedIndex savedIndex,
@@ -84,7 +84,7 @@ final class Upkeep {
         this.files = files;
         this.config = config;
         this.scans = scans;
-        this.helper = helper;
+        this.background = background;
         this.cleaner = cleaner;
         this.saver = saver;
         this.savedIndex = savedIndex;
@@ -96,23 +96,23 @@ final class Upkeep {
         written += bytes;
         progress += bytes;
         last = end;
-        restsSinceWrite = 0;
-        if (isIndexRead(bytes)) {
+        ticksSinceWrite = 0;
+        if (loadIndexStep(bytes)) {
             saveIndex(bytes, end);
             clean(bytes);
         }
     }
 
     /** Call this method regularly, whether there are writes or not. Its work is small, so that it blocks no request. */
-    void rests(boolean diskIsFull) {
+    void tick(boolean diskIsFull) {
         this.diskIsFull = diskIsFull;
-        restsSinceWrite++;
-        progress += RESTED;
+        ticksSinceWrite++;
+        progress += BYTES_PER_TICK;
         LogPosition end = last;
-        if (isIndexRead(RESTED) && end != null) {
-            saveIndex(RESTED, end);
+        if (loadIndexStep(BYTES_PER_TICK) && end != null) {
+            saveIndex(BYTES_PER_TICK, end);
             if (isEager()) {
-                clean(RESTED);
+                clean(BYTES_PER_TICK);
                 removeEmptied();
             }
         }
@@ -120,27 +120,27 @@ final class Upkeep {
 
     /** Whether to free space without waiting for writes. */
     private boolean isEager() {
-        return diskIsFull || restsSinceWrite > RESTS_OF_IDLE;
+        return diskIsFull || ticksSinceWrite > IDLE_TICKS;
     }
 
     /**
      * Loads a little of the saved index, and returns whether all of it is loaded. All other work needs the whole index.
      */
-    private boolean isIndexRead(int bytes) {
+    private boolean loadIndexStep(int bytes) {
         return savedIndex == null || savedIndex.readSome((long) READ_PER_WRITTEN * bytes);
     }
 
     /** @param bytes how much was written; the work is proportional to it */
     private void saveIndex(int bytes, LogPosition end) {
         if (saver.copy((long) COPIED_PER_WRITTEN * bytes, end.batch())) {
-            if (saver.valid() == saver.begun()) {
+            if (saver.lastCompletedSave() == saver.savesStarted()) {
                 removeEmptied();
             } else {
                 retryLater();
             }
         }
-        if (progress >= retryAt && !saver.isSaving() && needsIndex()) {
-            writtenAtSaving = written;
+        if (progress >= retryAt && !saver.isSaving() && needsIndexSave()) {
+            writtenAtLastSave = written;
             saver.begin(end);
         }
     }
@@ -154,21 +154,21 @@ final class Upkeep {
     }
 
     /** Emptied segments wait for a new index, and a long log would make the next start slow. */
-    private boolean needsIndex() {
+    private boolean needsIndexSave() {
         long live = segments.liveBytes();
-        long much = live / 4;
-        if (isEager() && waitsForIndex() && !cleaner.isCleaning() && next() == null) {
+        long threshold = live / 4;
+        if (isEager() && emptiedSegmentsAwaitSave() && !cleaner.isCleaning() && next() == null) {
             return true;
         }
-        if (restsSinceWrite > RESTS_OF_IDLE) {
-            return written - writtenAtSaving > Math.max(segmentBytes(), live / 32);
+        if (ticksSinceWrite > IDLE_TICKS) {
+            return written - writtenAtLastSave > Math.max(segmentBytes(), live / 32);
         }
-        return segments.emptiedBytes() > Math.max(segmentBytes(), much)
-                || written - writtenAtSaving > Math.max(4 * segmentBytes(), much);
+        return segments.emptiedBytes() > Math.max(segmentBytes(), threshold)
+                || written - writtenAtLastSave > Math.max(4 * segmentBytes(), threshold);
     }
 
-    private boolean waitsForIndex() {
-        return emptiedDuring >= saver.valid();
+    private boolean emptiedSegmentsAwaitSave() {
+        return savesAtLastEmptied >= saver.lastCompletedSave();
     }
 
     private void clean(int bytes) {
@@ -199,20 +199,20 @@ final class Upkeep {
     }
 
     private void emptied(Segment segment) {
-        emptiedDuring = saver.begun();
-        segments.emptied(segment, saver.begun(), scans.opened());
+        savesAtLastEmptied = saver.savesStarted();
+        segments.emptied(segment, saver.savesStarted(), scans.opened());
     }
 
     /** Returns the segment that frees the most space for the least work; null if none needs compaction. */
     private @Nullable Segment next() {
         long used = segments.bytes() - segments.emptiedBytes();
-        boolean isCompact = used < SPACE_MAX * segments.liveBytes()
+        boolean isCompact = used < SPACE_AMPLIFICATION_MAX * segments.liveBytes()
                 || used < config.segmentsMin() * segmentBytes();
         if (isCompact && !diskIsFull) {
             return null;
         }
         Segment best = null;
-        double least = LIVE_PART_MAX;
+        double least = LIVE_FRACTION_MAX;
         for (Segment segment : segments.all()) {
             double live = (double) segment.liveBytes / segment.length;
             if (segment.sealed && !segment.isEmptied() && live < least) {
@@ -220,21 +220,21 @@ final class Upkeep {
                 least = live;
             }
         }
-        return best == null || hasRoomFor(best) ? best : null;
+        return best == null || hasSpaceFor(best) ? best : null;
     }
 
     /** Moved rows take space before their segment is removed. Most free space is left to deletes and the saved index. */
-    private boolean hasRoomFor(Segment next) {
-        long moved = next.liveBytes + (waitsForIndex() ? segments.emptiedBytes() : 0);
+    private boolean hasSpaceFor(Segment next) {
+        long moved = next.liveBytes + (emptiedSegmentsAwaitSave() ? segments.emptiedBytes() : 0);
         return !diskIsFull || next.liveBytes == 0 || moved <= files.usableBytes() / 2;
     }
 
     /** Cursors that were opened before a segment was emptied may still read from it. */
     private void removeEmptied() {
         for (Segment segment : segments.all()) {
-            if (segment.isEmptiedBefore(saver.valid()) && scans.allClosed(segment.openedBefore)) {
+            if (segment.isEmptiedBefore(saver.lastCompletedSave()) && scans.allClosed(segment.openedBefore)) {
                 segments.remove(segment);
-                var unused = helper.run(() -> removeFile(segment));
+                var unused = background.run(() -> removeFile(segment));
             }
         }
     }

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Compaction keeps the log's files bounded, and a restart recovers all rows though most of the log is gone. */
-class UpkeepTest {
+class LogMaintenanceTest {
     private static final int KEYS = 2_000;
     private static final LogConfig SIZES = new LogConfig(64 << 10, 1 << 20, 2, 64 << 20);
     private static final String ROW = "x".repeat(100);
@@ -38,7 +38,7 @@ class UpkeepTest {
 
     /** Background work runs synchronously, so that every run is the same. */
     private LogStore open() {
-        return LogOpening.open(temp, new DiskFiles(temp), SIZES, Runnable::run);
+        return LogRecovery.open(temp, new DiskFiles(temp), SIZES, Runnable::run);
     }
 
     private static void rewrite(LogStore store, int round) {
@@ -132,7 +132,7 @@ class UpkeepTest {
             }
         }
         List<Path> log = DamagedFiles.withSuffix(temp, ".seg");
-        assertThat(temp.resolve(IndexForm.FILE)).exists();
+        assertThat(temp.resolve(IndexFormat.FILE)).exists();
         assertThat(log).doesNotContain(temp.resolve(Segment.name(1)));
         try (LogStore store = open()) {
             for (int slot = 0; slot < 3; slot++) {
@@ -143,7 +143,7 @@ class UpkeepTest {
 
     @Test
     void an_idle_store_saves_what_was_written_since_the_last_index() throws IOException {
-        Path index = temp.resolve(IndexForm.FILE);
+        Path index = temp.resolve(IndexFormat.FILE);
         try (LogStore store = open()) {
             for (int round = 0; !Files.exists(index); round++) {
                 rewrite(store, round);
@@ -170,7 +170,7 @@ class UpkeepTest {
     /** Otherwise a start after a large load would replay most of it. */
     @Test
     void an_index_save_that_writes_started_is_finished_when_the_store_is_idle() {
-        Path unfinished = temp.resolve(IndexForm.NEW);
+        Path unfinished = temp.resolve(IndexFormat.TEMP_FILE);
         try (LogStore store = open()) {
             rewrite(store, 0);
             for (int i = 0; !Files.exists(unfinished); i++) {
@@ -180,7 +180,7 @@ class UpkeepTest {
                 store.runMaintenance(false);
             }
             assertThat(unfinished).doesNotExist();
-            assertThat(temp.resolve(IndexForm.FILE)).exists();
+            assertThat(temp.resolve(IndexFormat.FILE)).exists();
         }
     }
 
@@ -214,7 +214,7 @@ class UpkeepTest {
     @Test
     void a_full_disk_keeps_its_last_space_for_deletes() {
         MemoryFiles files = new MemoryFiles();
-        try (LogStore store = LogOpening.open(temp, files, SIZES, Runnable::run)) {
+        try (LogStore store = LogRecovery.open(temp, files, SIZES, Runnable::run)) {
             rewrite(store, 0);
             for (int i = 0; i < KEYS; i += 3) {
                 delete(store, 0, "k" + i);

@@ -14,7 +14,7 @@ import io.ringkv.node.store.log.segment.Segments;
  * The in-memory state that the log's records produce: the location of each row, the key list of each database, and the
  * key order of large slots.
  */
-final class Content {
+final class LogState {
     final SlotIndex index;
     final SlotOrders orders;
     final SlotRows slotRows = new SlotRows();
@@ -24,7 +24,7 @@ final class Content {
     private final Prefetch prefetch;
     private boolean isStarting = true;
 
-    Content(PageMemory memory, Segments segments, long seed) {
+    LogState(PageMemory memory, Segments segments, long seed) {
         this.index = new SlotIndex(memory, seed);
         this.orders = new SlotOrders(memory, index);
         this.segments = segments;
@@ -44,28 +44,28 @@ final class Content {
      *
      * @param offset where the batch starts in its segment
      */
-    void apply(byte[] text, int batch, Segment segment, long offset) {
-        int end = batch + Records.batchLength(text, batch);
+    void apply(byte[] data, int batch, Segment segment, long offset) {
+        int end = batch + Records.batchLength(data, batch);
         int prefetched = 0;
         for (int record = batch + Records.BATCH_HEAD; record < end; ) {
             if (record >= prefetched) {
-                prefetched = prefetch.from(text, record, end);
+                prefetched = prefetch.from(data, record, end);
             }
-            int size = Records.size(text, record);
-            if (Records.space(text, record) == SlotRows.SPACE) {
-                slotRows.apply(text, record);
+            int size = Records.size(data, record);
+            if (Records.space(data, record) == SlotRows.SPACE) {
+                slotRows.apply(data, record);
             } else {
-                apply(text, record, Place.of(segment.handle, offset + record - batch, size));
+                apply(data, record, Place.of(segment.handle, offset + record - batch, size));
             }
             record += size;
         }
     }
 
-    private void apply(byte[] text, int record, long place) {
-        int changes = Records.changes(text, record);
-        key.set(text, record);
+    private void apply(byte[] data, int record, long location) {
+        int changes = Records.changes(data, record);
+        key.set(data, record);
         if ((changes & Records.PUT) != 0) {
-            put(place);
+            put(location);
         } else if ((changes & Records.DELETE) != 0) {
             replaced(index.remove(key), false);
         }
@@ -76,9 +76,9 @@ final class Content {
         }
     }
 
-    private void put(long place) {
-        segments.lives(place);
-        replaced(index.put(key, place), true);
+    private void put(long location) {
+        segments.lives(location);
+        replaced(index.put(key, location), true);
     }
 
     /**

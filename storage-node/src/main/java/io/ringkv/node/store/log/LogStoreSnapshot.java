@@ -21,7 +21,7 @@ import java.util.Deque;
  * locations of rows that change before they are read. The old locations are in an index like the live one. Both are
  * read in hash order, in steps that touch one page of each, so a slot may have any number of keys.
  */
-final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
+final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
     private static final int SPACE = Records.number(RowSpace.DATA);
 
     /** The recorded location of a key that had no row. */
@@ -29,16 +29,16 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
 
     private static final long HIGHEST_HASH = -1;
 
-    private record Found(int slot, byte[] key, long place) {}
+    private record Found(int slot, byte[] key, long location) {}
 
     private final Scans scans;
     private final BitSet slots = new BitSet(SlotSet.SLOTS);
     private final PageMemory memory = new PageMemory();
-    private final SlotIndex notes;
-    private final long notesBytesMax;
+    private final SlotIndex oldLocations;
+    private final long oldLocationsBytesMax;
     private final KeyRef key;
     private final Deque<Found> found = new ArrayDeque<>();
-    private @Nullable Found here;
+    private @Nullable Found current;
 
     /** The slot that is being read; {@link SlotSet#SLOTS} at the end. */
     private int slot;
@@ -48,16 +48,16 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
 
     private boolean areGivenUp;
 
-    FrozenSlots(Scans scans, SlotSet slots, long seed, long notesBytesMax) {
+    LogStoreSnapshot(Scans scans, SlotSet slots, long seed, long oldLocationsBytesMax) {
         this.scans = scans;
-        this.notes = new SlotIndex(memory, seed);
-        this.notesBytesMax = notesBytesMax;
+        this.oldLocations = new SlotIndex(memory, seed);
+        this.oldLocationsBytesMax = oldLocationsBytesMax;
         this.key = new KeyRef(seed);
         slots.addTo(this.slots);
-        goTo(0);
+        seekSlot(0);
     }
 
-    private void goTo(int first) {
+    private void seekSlot(int first) {
         int next = slots.nextSetBit(first);
         slot = next < 0 ? SlotSet.SLOTS : next;
         hash = 0;
@@ -70,9 +70,9 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
         if (isUnread
                 && changed.space == SPACE
                 && slots.get(changed.slot)
-                && notes.get(changed) == Place.NONE) {
-            notes.put(changed, old == Place.NONE ? ABSENT : old);
-            if (memory.usedBytes() > notesBytesMax) {
+                && oldLocations.get(changed) == Place.NONE) {
+            oldLocations.put(changed, old == Place.NONE ? ABSENT : old);
+            if (memory.usedBytes() > oldLocationsBytesMax) {
                 areGivenUp = true;
                 end();
             }
@@ -91,42 +91,42 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
             throw new IllegalStateException("the old rows are given up");
         }
         while (found.isEmpty() && slot < SlotSet.SLOTS) {
-            readPart();
+            readHashRange();
         }
-        here = found.poll();
-        return here != null;
+        current = found.poll();
+        return current != null;
     }
 
     /**
      * Finds the rows in the next hash range, which lies within one page of the live index and one page of the old
      * locations.
      */
-    private void readPart() {
-        long last = lastOf(scans.index().page(slot, hash));
-        long lastNoted = lastOf(notes.page(slot, hash));
-        last = Long.compareUnsigned(last, lastNoted) < 0 ? last : lastNoted;
-        HashPage present = scans.index().page(slot, hash);
-        for (int i = present == null ? -1 : present.count() - 1; i >= 0 && present != null; i--) {
-            if (isIn(present, i, last) && notes.get(key) == Place.NONE) {
-                add(present.place(i));
+    private void readHashRange() {
+        long last = highestHashOf(scans.index().page(slot, hash));
+        long lastOld = highestHashOf(oldLocations.page(slot, hash));
+        last = Long.compareUnsigned(last, lastOld) < 0 ? last : lastOld;
+        HashPage livePage = scans.index().page(slot, hash);
+        for (int i = livePage == null ? -1 : livePage.count() - 1; i >= 0 && livePage != null; i--) {
+            if (loadIfUnread(livePage, i, last) && oldLocations.get(key) == Place.NONE) {
+                add(livePage.place(i));
             }
         }
-        HashPage noted = notes.page(slot, hash);
-        for (int i = noted == null ? -1 : noted.count() - 1; i >= 0 && noted != null; i--) {
-            if (isIn(noted, i, last) && noted.place(i) != ABSENT) {
-                add(noted.place(i));
+        HashPage oldPage = oldLocations.page(slot, hash);
+        for (int i = oldPage == null ? -1 : oldPage.count() - 1; i >= 0 && oldPage != null; i--) {
+            if (loadIfUnread(oldPage, i, last) && oldPage.place(i) != ABSENT) {
+                add(oldPage.place(i));
             }
         }
         if (last == HIGHEST_HASH) {
-            notes.clear(slot);
-            goTo(slot + 1);
+            oldLocations.clear(slot);
+            seekSlot(slot + 1);
         } else {
             hash = last + 1;
         }
     }
 
     /** Returns the highest hash of the page that covers the current hash. */
-    private long lastOf(@Nullable HashPage page) {
+    private long highestHashOf(@Nullable HashPage page) {
         return page == null || page.depth() == 0 ? HIGHEST_HASH : hash | -1L >>> page.depth();
     }
 
@@ -134,7 +134,7 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
      * Whether an entry has a row and is in the unread hash range through {@code last}. As a side effect, sets {@code
      * key} to the entry's key.
      */
-    private boolean isIn(HashPage page, int i, long last) {
+    private boolean loadIfUnread(HashPage page, int i, long last) {
         if (page.space(i) != SPACE || page.place(i) == Place.NONE) {
             return false;
         }
@@ -144,36 +144,36 @@ final class FrozenSlots implements FrozenRows, SlotOrders.Watcher {
                 && Long.compareUnsigned(key.hash, last) <= 0;
     }
 
-    private void add(long place) {
-        found.add(new Found(slot, key.bytes, place));
+    private void add(long location) {
+        found.add(new Found(slot, key.bytes, location));
     }
 
     @Override
     public int slot() {
-        return here().slot;
+        return current().slot;
     }
 
     @Override
     public byte[] key() {
-        return here().key;
+        return current().key;
     }
 
     @Override
     public byte[] row() {
-        return scans.row(SPACE, here().slot, here().key, here().place);
+        return scans.row(SPACE, current().slot, current().key, current().location);
     }
 
-    private Found here() {
-        if (here == null) {
+    private Found current() {
+        if (current == null) {
             throw new IllegalStateException("the cursor is not positioned on a row");
         }
-        return here;
+        return current;
     }
 
     private void end() {
         slot = SlotSet.SLOTS;
         found.clear();
-        here = null;
+        current = null;
     }
 
     @Override

@@ -12,11 +12,11 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** Parses the parts of a saved index, which must be passed in file order. */
-final class IndexParts {
+final class IndexPartParser {
     private final HashPage page = new HashPage(new PageMemory());
     private final KeyLeaf leaf = new KeyLeaf(new PageMemory());
     private final Visitor visitor;
-    private int leafBefore;
+    private int previousLeafTag;
     private byte[] lastKey = {};
 
     interface Visitor {
@@ -25,7 +25,7 @@ final class IndexParts {
         void row(int slot, byte[] key, byte[] row);
     }
 
-    IndexParts(Visitor visitor) {
+    IndexPartParser(Visitor visitor) {
         this.visitor = visitor;
     }
 
@@ -36,21 +36,21 @@ final class IndexParts {
      * @param at where its content starts in the file
      */
     void read(byte[] part, int from, int to, long at) {
-        ByteBuffer text = ByteBuffer.wrap(part).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer data = ByteBuffer.wrap(part).order(ByteOrder.LITTLE_ENDIAN);
         for (int next = from; next < to; ) {
-            int slot = text.getInt(next);
-            next += IndexForm.SLOT;
+            int slot = data.getInt(next);
+            next += IndexFormat.SLOT_BYTES;
             long inFile = at + next - from;
-            if (IndexForm.isRow(slot)) {
-                next += row(IndexForm.slotOf(slot), part, next);
+            if (IndexFormat.isRow(slot)) {
+                next += row(IndexFormat.slotOf(slot), part, next);
             } else if (slot < 0) {
-                int checksum = IndexForm.checksum(part, next, next + KeyLeaf.BYTES);
+                int checksum = IndexFormat.checksum(part, next, next + KeyLeaf.BYTES);
                 visitor.page(
-                        SavedPage.of(slot, firstKey(slot, leaf.at(text, next)), inFile, checksum));
+                        SavedPage.of(slot, firstKey(slot, leaf.at(data, next)), inFile, checksum));
                 next += KeyLeaf.BYTES;
             } else {
-                page.at(text, next);
-                int checksum = IndexForm.checksum(part, next, next + page.size());
+                page.at(data, next);
+                int checksum = IndexFormat.checksum(part, next, next + page.size());
                 visitor.page(SavedPage.of(slot, page, inFile, checksum));
                 next += page.size();
             }
@@ -60,19 +60,19 @@ final class IndexParts {
     /**
      * Returns null if the leaf overlaps the previous one, which happens when keys moved between leaves during the save.
      */
-    private byte @Nullable [] firstKey(int number, KeyLeaf of) {
-        byte[] first = of.key(0);
-        boolean isBehind = number != leafBefore || Arrays.compareUnsigned(first, lastKey) > 0;
-        leafBefore = number;
-        lastKey = of.key(of.count() - 1);
-        return isBehind ? first : null;
+    private byte @Nullable [] firstKey(int number, KeyLeaf savedLeaf) {
+        byte[] first = savedLeaf.key(0);
+        boolean isInOrder = number != previousLeafTag || Arrays.compareUnsigned(first, lastKey) > 0;
+        previousLeafTag = number;
+        lastKey = savedLeaf.key(savedLeaf.count() - 1);
+        return isInOrder ? first : null;
     }
 
-    private int row(int slot, byte[] text, int at) {
-        int key = at + IndexForm.ROW_HEAD;
-        int row = key + LittleEndian.getInt(text, at);
-        int end = row + LittleEndian.getInt(text, at + 4);
-        visitor.row(slot, Arrays.copyOfRange(text, key, row), Arrays.copyOfRange(text, row, end));
+    private int row(int slot, byte[] data, int at) {
+        int key = at + IndexFormat.ROW_HEADER_BYTES;
+        int row = key + LittleEndian.getInt(data, at);
+        int end = row + LittleEndian.getInt(data, at + 4);
+        visitor.row(slot, Arrays.copyOfRange(data, key, row), Arrays.copyOfRange(data, row, end));
         return end - at;
     }
 }

@@ -16,21 +16,21 @@ import java.io.IOException;
  * batch, and names the previous segment and its valid length. So whatever a crash has left beyond that length is never
  * read.
  */
-final class LogEnd {
+final class LogAppender {
     private final NewSegments newSegments;
     private final Segments segments;
     private final Syncs syncs;
     private final long storeId;
     private final LogConfig config;
     private final FileAppender appender;
-    private final byte[] head = new byte[SegmentHead.BYTES];
+    private final byte[] header = new byte[SegmentHead.BYTES];
 
     private @Nullable Segment newest;
-    private int before;
-    private long lengthBefore;
+    private int previousSegment;
+    private long previousLength;
 
     /** @param replay the completed replay, after whose end the log continues */
-    LogEnd(
+    LogAppender(
             NewSegments newSegments,
             Segments segments,
             Syncs syncs,
@@ -44,32 +44,32 @@ final class LogEnd {
         this.storeId = storeId;
         this.config = config;
         this.appender = appender;
-        this.before = replay.lastSegment();
-        this.lengthBefore = replay.lastLength();
+        this.previousSegment = replay.lastSegment();
+        this.previousLength = replay.lastLength();
     }
 
     /** Returns the segment at whose end the batch was written. */
     Segment append(byte[] batch, int length, long number) throws IOException {
         Segment segment = newest;
-        int headBytes = 0;
+        int headerBytes = 0;
         if (segment == null || segment.length + length > segmentBytes()) {
-            segment = begin(segment, number);
-            headBytes = SegmentHead.BYTES;
+            segment = startSegment(segment, number);
+            headerBytes = SegmentHead.BYTES;
         }
-        appender.write(segment.file, segment.length, head, headBytes, batch, length);
-        segments.grew(segment, headBytes + length);
+        appender.write(segment.file, segment.length, header, headerBytes, batch, length);
+        segments.grew(segment, headerBytes + length);
         return segment;
     }
 
-    private Segment begin(@Nullable Segment full, long firstBatch) throws IOException {
+    private Segment startSegment(@Nullable Segment full, long firstBatch) throws IOException {
         if (full != null) {
             full.sealed = true;
-            before = full.number;
-            lengthBefore = full.length;
+            previousSegment = full.number;
+            previousLength = full.length;
         }
         Segment next = newSegments.add();
-        new SegmentHead(SegmentHead.LOG, storeId, next.number, before, lengthBefore, firstBatch)
-                .encode(head);
+        new SegmentHead(SegmentHead.LOG, storeId, next.number, previousSegment, previousLength, firstBatch)
+                .encode(header);
         syncs.add(next);
         newest = next;
         return next;
