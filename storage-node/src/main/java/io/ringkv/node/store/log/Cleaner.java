@@ -156,8 +156,8 @@ final class Cleaner {
         int read = page.size();
         List<LiveRow> found = new ArrayList<>();
         for (int i = 0; i < page.count(); i++) {
-            if (page.place(i) != Place.NONE && segments.of(page.place(i)) == from) {
-                found.add(new LiveRow(page.space(i), pages.slot(), page.key(i), page.place(i)));
+            if (page.location(i) != Place.NONE && segments.of(page.location(i)) == from) {
+                found.add(new LiveRow(page.space(i), pages.slot(), page.key(i), page.location(i)));
             }
         }
         for (LiveRow row : found) {

@@ -108,13 +108,13 @@ final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
         HashPage livePage = scans.index().page(slot, hash);
         for (int i = livePage == null ? -1 : livePage.count() - 1; i >= 0 && livePage != null; i--) {
             if (loadIfUnread(livePage, i, last) && oldLocations.get(key) == Place.NONE) {
-                add(livePage.place(i));
+                add(livePage.location(i));
             }
         }
         HashPage oldPage = oldLocations.page(slot, hash);
         for (int i = oldPage == null ? -1 : oldPage.count() - 1; i >= 0 && oldPage != null; i--) {
-            if (loadIfUnread(oldPage, i, last) && oldPage.place(i) != ABSENT) {
-                add(oldPage.place(i));
+            if (loadIfUnread(oldPage, i, last) && oldPage.location(i) != ABSENT) {
+                add(oldPage.location(i));
             }
         }
         if (last == HIGHEST_HASH) {
@@ -135,7 +135,7 @@ final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
      * key} to the entry's key.
      */
     private boolean loadIfUnread(HashPage page, int i, long last) {
-        if (page.space(i) != SPACE || page.place(i) == Place.NONE) {
+        if (page.space(i) != SPACE || page.location(i) == Place.NONE) {
             return false;
         }
         byte[] bytes = page.key(i);

@@ -45,7 +45,7 @@ final class Prefetch {
             pages[i] = index.pageNumber(slots[i], hashes[i]);
         }
         for (int i = 0; i < keys; i++) {
-            sink += index.touch(pages[i]);
+            sink += index.prefetch(pages[i]);
         }
         return record;
     }

@@ -88,7 +88,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             if (first == null) {
                 int memoryPage = read(number);
                 list.addAll(leaf.at(memoryPage));
-                memory.give(memoryPage, KeyLeaf.BYTES);
+                memory.freePage(memoryPage, KeyLeaf.BYTES);
             } else {
                 list.restore(first, number, this);
             }
@@ -118,7 +118,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
         for (int i = merged.count() - 1; i >= 0; i--) {
             key.bytes = keyBytes;
             merged.key(i, slot, key);
-            long location = merged.place(i);
+            long location = merged.location(i);
             if (location != Place.NONE) {
                 long old = content.index.put(key, location);
                 if (old != Place.NONE) {
@@ -129,14 +129,14 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
                 content.index.list(key, true);
             }
         }
-        memory.give(memoryPage, merged.size());
+        memory.freePage(memoryPage, merged.size());
     }
 
     @Override
     public int read(int number) {
         long location = pageEntries[number];
         int size = (int) (location & IS_LEAF - 1) * SavedPage.SIZE_UNIT;
-        int memoryPage = memory.take(size);
+        int memoryPage = memory.allocatePage(size);
         ByteBuffer read = memory.bytes(memoryPage, size);
         try {
             file.read(read, location >>> AT_SHIFT);
@@ -151,8 +151,8 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
         if ((location & IS_LEAF) == 0) {
             page.at(memoryPage);
             for (int i = page.count() - 1; i >= 0; i--) {
-                if (page.place(i) != Place.NONE) {
-                    segments.lives(page.place(i));
+                if (page.location(i) != Place.NONE) {
+                    segments.lives(page.location(i));
                 }
             }
         }

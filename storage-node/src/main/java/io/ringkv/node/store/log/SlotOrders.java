@@ -110,7 +110,7 @@ final class SlotOrders {
         orders[slot] = spaces;
         built++;
         index.forEach(slot, (page, i) -> {
-            if (page.place(i) != Place.NONE) {
+            if (page.location(i) != Place.NONE) {
                 byte[] key = page.key(i);
                 spaces[page.space(i)].add(slot, key, 0, key.length);
             }

@@ -25,10 +25,10 @@ final class SmallSlotCursor implements RowCursor {
         this.space = space;
         this.slot = slot;
         scans.index().forEach(slot, (page, i) -> {
-            if (page.space(i) == space && page.place(i) != Place.NONE) {
+            if (page.space(i) == space && page.location(i) != Place.NONE) {
                 byte[] key = page.key(i);
                 if (after == null || Arrays.compareUnsigned(key, after) > 0) {
-                    entries.add(new Entry(key, page.place(i)));
+                    entries.add(new Entry(key, page.location(i)));
                 }
             }
         });

@@ -89,7 +89,7 @@ public final class HashPage {
         return bytes.getShort(start + REMOVED_AT);
     }
 
-    private int entriesBegin() {
+    private int entriesStart() {
         return bytes.getShort(start + ENTRIES_AT) & 0xffff;
     }
 
@@ -103,7 +103,7 @@ public final class HashPage {
             long equal = differences - EACH_BYTE & ~differences & HIGH_BITS;
             for (; equal != 0; equal &= equal - 1) {
                 int i = first + (Long.numberOfTrailingZeros(equal) >>> 3);
-                if (i < count && has(entry(i), key)) {
+                if (i < count && matches(entry(i), key)) {
                     return i;
                 }
             }
@@ -111,7 +111,7 @@ public final class HashPage {
         return -1;
     }
 
-    private boolean has(int entry, KeyRef key) {
+    private boolean matches(int entry, KeyRef key) {
         return bytes.getShort(entry + LENGTH_AT) == key.length
                 && (bytes.get(entry + SPACE_AT) & SPACE) == key.space
                 && PageKeys.equal(bytes, entry + KEY_AT, key);
@@ -121,12 +121,12 @@ public final class HashPage {
         return start + (bytes.getShort(offsets + 2 * i) & 0xffff);
     }
 
-    public long place(int i) {
+    public long location(int i) {
         return bytes.getLong(entry(i));
     }
 
-    public void place(int i, long place) {
-        bytes.putLong(entry(i), place);
+    public void location(int i, long location) {
+        bytes.putLong(entry(i), location);
     }
 
     public int space(int i) {
@@ -165,24 +165,24 @@ public final class HashPage {
     }
 
     /** Whether a page of half the size would hold the entries, with space for a few more. */
-    boolean fitsIntoHalf() {
+    boolean fitsIntoHalfSize() {
         int half = size() / 2;
-        int entryBytes = size() - entriesBegin() - removedBytes();
-        int room = half - TAGS_AT - half / 32 - half / 16;
+        int entryBytes = size() - entriesStart() - removedBytes();
+        int available = half - TAGS_AT - half / 32 - half / 16;
         return half >= PageMemory.PAGE_BYTES_MIN
                 && count() <= half / 32 * 7 / 8
-                && entryBytes <= room * 7 / 8;
+                && entryBytes <= available * 7 / 8;
     }
 
     boolean fits(int keyLength) {
-        int behindOffsets = TAGS_AT + size() / 32 + size() / 16;
-        return count() < size() / 32 && entriesBegin() - KEY_AT - keyLength >= behindOffsets;
+        int offsetsEnd = TAGS_AT + size() / 32 + size() / 16;
+        return count() < size() / 32 && entriesStart() - KEY_AT - keyLength >= offsetsEnd;
     }
 
     /** Adds a key that the page lacks and has space for. Returns the entry's number. */
-    int add(KeyRef key, long place) {
+    int add(KeyRef key, long location) {
         int entry = begin(KEY_AT + key.length, (byte) key.hash);
-        bytes.putLong(entry, place);
+        bytes.putLong(entry, location);
         bytes.putShort(entry + LENGTH_AT, (short) key.length);
         bytes.put(entry + SPACE_AT, (byte) key.space);
         bytes.put(entry + KEY_AT, key.bytes, key.from, key.length);
@@ -199,7 +199,7 @@ public final class HashPage {
 
     private int begin(int length, byte tag) {
         int count = count();
-        int begin = entriesBegin() - length;
+        int begin = entriesStart() - length;
         bytes.put(start + TAGS_AT + count, tag);
         bytes.putShort(offsets + 2 * count, (short) begin);
         bytes.putShort(start, (short) (count + 1));

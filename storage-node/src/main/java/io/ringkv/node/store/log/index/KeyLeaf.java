@@ -55,10 +55,10 @@ public final class KeyLeaf {
 
     /** Returns the bytes of all entries with their offsets. */
     int usedBytes() {
-        return BYTES - entriesBegin() - removedBytes() + 2 * count();
+        return BYTES - entriesStart() - removedBytes() + 2 * count();
     }
 
-    private int entriesBegin() {
+    private int entriesStart() {
         return bytes.getShort(start + ENTRIES_AT);
     }
 
@@ -106,7 +106,7 @@ public final class KeyLeaf {
     }
 
     boolean fits(int keyLength) {
-        return entriesBegin() - KEY_AT - keyLength >= OFFSETS_AT + 2 * (count() + 1);
+        return entriesStart() - KEY_AT - keyLength >= OFFSETS_AT + 2 * (count() + 1);
     }
 
     /** Whether the key would fit if the removed entries' bytes were free. */
@@ -130,7 +130,7 @@ public final class KeyLeaf {
 
     private int begin(int i, int length) {
         int count = count();
-        int begin = entriesBegin() - length;
+        int begin = entriesStart() - length;
         int offset = start + OFFSETS_AT + 2 * i;
         bytes.put(offset + 2, bytes, offset, 2 * (count - i));
         bytes.putShort(offset, (short) begin);

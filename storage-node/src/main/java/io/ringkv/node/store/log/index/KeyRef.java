@@ -39,13 +39,13 @@ public final class KeyRef {
     }
 
     /** Points at the key of a log record. */
-    public KeyRef set(byte[] text, int record) {
+    public KeyRef set(byte[] data, int record) {
         return set(
-                Records.space(text, record),
-                Records.slot(text, record),
-                text,
+                Records.space(data, record),
+                Records.slot(data, record),
+                data,
                 record + Records.HEAD,
-                Records.keyLength(text, record));
+                Records.keyLength(data, record));
     }
 
     private long hash() {

@@ -31,7 +31,7 @@ public final class OrderedKeys {
     }
 
     /** Loads the leaf from the saved index if it is not in memory yet. */
-    private Map.@Nullable Entry<byte[], Integer> known(Map.@Nullable Entry<byte[], Integer> found) {
+    private Map.@Nullable Entry<byte[], Integer> loaded(Map.@Nullable Entry<byte[], Integer> found) {
         if (found == null || found.getValue() >= 0) {
             return found;
         }
@@ -41,11 +41,11 @@ public final class OrderedKeys {
     }
 
     private Map.@Nullable Entry<byte[], Integer> leafOf(byte[] key) {
-        return known(leaves.floorEntry(key));
+        return loaded(leaves.floorEntry(key));
     }
 
     private Map.@Nullable Entry<byte[], Integer> after(Map.Entry<byte[], Integer> leaf) {
-        return known(leaves.higherEntry(leaf.getKey()));
+        return loaded(leaves.higherEntry(leaf.getKey()));
     }
 
     /** Adds a key, or gives it another slot. */
@@ -67,7 +67,7 @@ public final class OrderedKeys {
                 return;
             }
             if (leaf.wouldFit(length)) {
-                writeAnew(found);
+                rewrite(found);
             } else {
                 split(found, -1 - at);
             }
@@ -85,22 +85,22 @@ public final class OrderedKeys {
         leaf.remove(at);
         if (leaf.count() == 0 && (found.getKey() != LOWEST || leaves.size() == 1)) {
             leaves.remove(found.getKey());
-            memory.give(found.getValue(), KeyLeaf.BYTES);
+            memory.freePage(found.getValue(), KeyLeaf.BYTES);
         } else if (leaf.usedBytes() < KeyLeaf.BYTES / 4) {
-            joinWithNext(found);
+            mergeWithNext(found);
         }
     }
 
     /** Returns the leaf with the first key after the given one; null if there is none. */
     @Nullable
     KeyLeaf leafAfter(byte @Nullable [] key) {
-        Map.Entry<byte[], Integer> entry = key == null ? known(leaves.firstEntry()) : leafOf(key);
+        Map.Entry<byte[], Integer> entry = key == null ? loaded(leaves.firstEntry()) : leafOf(key);
         while (entry != null) {
             leaf.at(entry.getValue());
             int count = leaf.count();
-            boolean isBehind = count > 0
+            boolean hasLaterKey = count > 0
                     && (key == null || Arrays.compareUnsigned(leaf.key(count - 1), key) > 0);
-            if (isBehind) {
+            if (hasLaterKey) {
                 return leaf;
             }
             entry = after(entry);
@@ -127,16 +127,16 @@ public final class OrderedKeys {
     }
 
     private int newLeaf() {
-        int page = memory.take(KeyLeaf.BYTES);
+        int page = memory.allocatePage(KeyLeaf.BYTES);
         target.clear(page);
         return page;
     }
 
-    private void writeAnew(Map.Entry<byte[], Integer> old) {
+    private void rewrite(Map.Entry<byte[], Integer> old) {
         int next = newLeaf();
         appendTo(next, old.getValue(), 0, leaf.count());
         leaves.put(old.getKey(), next);
-        memory.give(old.getValue(), KeyLeaf.BYTES);
+        memory.freePage(old.getValue(), KeyLeaf.BYTES);
     }
 
     /** An insert at the end moves only the last key, so that sequential inserts produce full leaves. */
@@ -151,26 +151,26 @@ public final class OrderedKeys {
         appendTo(right, old.getValue(), half, count);
         leaves.put(old.getKey(), left);
         leaves.put(middle, right);
-        memory.give(old.getValue(), KeyLeaf.BYTES);
+        memory.freePage(old.getValue(), KeyLeaf.BYTES);
     }
 
     /** Merges a leaf with few keys with the next one if the result has some free space. */
-    private void joinWithNext(Map.Entry<byte[], Integer> small) {
+    private void mergeWithNext(Map.Entry<byte[], Integer> small) {
         Map.Entry<byte[], Integer> next = after(small);
         if (next == null) {
             return;
         }
-        int together = leaf.usedBytes() + leaf.at(next.getValue()).usedBytes();
-        if (together > KeyLeaf.BYTES / 4 * 3) {
+        int combinedBytes = leaf.usedBytes() + leaf.at(next.getValue()).usedBytes();
+        if (combinedBytes > KeyLeaf.BYTES / 4 * 3) {
             return;
         }
-        int joined = newLeaf();
-        appendTo(joined, small.getValue(), 0, Integer.MAX_VALUE);
-        appendTo(joined, next.getValue(), 0, Integer.MAX_VALUE);
+        int merged = newLeaf();
+        appendTo(merged, small.getValue(), 0, Integer.MAX_VALUE);
+        appendTo(merged, next.getValue(), 0, Integer.MAX_VALUE);
         leaves.remove(next.getKey());
-        leaves.put(small.getKey(), joined);
-        memory.give(small.getValue(), KeyLeaf.BYTES);
-        memory.give(next.getValue(), KeyLeaf.BYTES);
+        leaves.put(small.getKey(), merged);
+        memory.freePage(small.getValue(), KeyLeaf.BYTES);
+        memory.freePage(next.getValue(), KeyLeaf.BYTES);
     }
 
     private void appendTo(int page, int source, int from, int to) {
@@ -184,7 +184,7 @@ public final class OrderedKeys {
 
     public void free() {
         changes++;
-        leaves.values().forEach(page -> memory.give(page, KeyLeaf.BYTES));
+        leaves.values().forEach(page -> memory.freePage(page, KeyLeaf.BYTES));
         leaves.clear();
     }
 
@@ -200,21 +200,21 @@ public final class OrderedKeys {
 
     /** Valid until the next change. */
     public final class Cursor implements KeyCursor {
-        private final KeyLeaf here = new KeyLeaf(memory);
+        private final KeyLeaf currentLeaf = new KeyLeaf(memory);
         private final boolean backwards;
-        private final long begun = changes;
+        private final long changesAtOpen = changes;
         private Map.@Nullable Entry<byte[], Integer> entry;
         private int next;
-        private int present = -1;
+        private int current = -1;
 
         private Cursor(byte @Nullable [] from, boolean backwards) {
             this.backwards = backwards;
             if (from == null) {
-                entry = known(backwards ? leaves.lastEntry() : leaves.firstEntry());
-                next = backwards && entry != null ? here.at(entry.getValue()).count() - 1 : 0;
+                entry = loaded(backwards ? leaves.lastEntry() : leaves.firstEntry());
+                next = backwards && entry != null ? currentLeaf.at(entry.getValue()).count() - 1 : 0;
             } else {
                 entry = leafOf(from);
-                int at = entry == null ? 0 : here.at(entry.getValue()).search(from, 0, from.length);
+                int at = entry == null ? 0 : currentLeaf.at(entry.getValue()).search(from, 0, from.length);
                 int firstNotBelow = at < 0 ? -1 - at : at;
                 next = backwards ? firstNotBelow - 1 : firstNotBelow;
             }
@@ -222,48 +222,48 @@ public final class OrderedKeys {
 
         @Override
         public boolean next() {
-            if (begun != changes) {
+            if (changesAtOpen != changes) {
                 throw new IllegalStateException("the keys have changed under their cursor");
             }
-            present = -1;
+            current = -1;
             while (entry != null) {
-                here.at(entry.getValue());
-                if (next >= 0 && next < here.count()) {
-                    present = next;
+                currentLeaf.at(entry.getValue());
+                if (next >= 0 && next < currentLeaf.count()) {
+                    current = next;
                     next += backwards ? -1 : 1;
                     return true;
                 }
-                entry = backwards ? known(leaves.lowerEntry(entry.getKey())) : after(entry);
-                next = backwards && entry != null ? here.at(entry.getValue()).count() - 1 : 0;
+                entry = backwards ? loaded(leaves.lowerEntry(entry.getKey())) : after(entry);
+                next = backwards && entry != null ? currentLeaf.at(entry.getValue()).count() - 1 : 0;
             }
             return false;
         }
 
         public boolean isOnKey() {
-            return present >= 0;
+            return current >= 0;
         }
 
         @Override
         public int slot() {
-            return here.slot(present());
+            return currentLeaf.slot(current());
         }
 
         @Override
         public byte[] key() {
-            return here.key(present());
+            return currentLeaf.key(current());
         }
 
-        private int present() {
-            if (present < 0) {
+        private int current() {
+            if (current < 0) {
                 throw new IllegalStateException("the cursor is not positioned on a key");
             }
-            return present;
+            return current;
         }
 
         @Override
         public void close() {
             entry = null;
-            present = -1;
+            current = -1;
         }
     }
 }

@@ -13,14 +13,14 @@ final class PageKeys {
     static boolean equal(ByteBuffer page, int at, KeyRef key) {
         int end = key.from + key.length;
         int i = key.from;
-        int here = at;
-        for (; i + Long.BYTES <= end; i += Long.BYTES, here += Long.BYTES) {
-            if (page.getLong(here) != LittleEndian.getLong(key.bytes, i)) {
+        int inPage = at;
+        for (; i + Long.BYTES <= end; i += Long.BYTES, inPage += Long.BYTES) {
+            if (page.getLong(inPage) != LittleEndian.getLong(key.bytes, i)) {
                 return false;
             }
         }
-        for (; i < end; i++, here++) {
-            if (page.get(here) != key.bytes[i]) {
+        for (; i < end; i++, inPage++) {
+            if (page.get(inPage) != key.bytes[i]) {
                 return false;
             }
         }
@@ -32,10 +32,10 @@ final class PageKeys {
         int common = Math.min(length, keyLength);
         int i = 0;
         for (; i + Long.BYTES <= common; i += Long.BYTES) {
-            long here = page.getLong(at + i);
-            long there = LittleEndian.getLong(key, from + i);
-            if (here != there) {
-                return Long.compareUnsigned(Long.reverseBytes(here), Long.reverseBytes(there));
+            long inPage = page.getLong(at + i);
+            long inKey = LittleEndian.getLong(key, from + i);
+            if (inPage != inKey) {
+                return Long.compareUnsigned(Long.reverseBytes(inPage), Long.reverseBytes(inKey));
             }
         }
         for (; i < common; i++) {

@@ -30,7 +30,7 @@ public final class PageMemory {
     private long usedBytes;
 
     /** Returns a page with undefined content. */
-    public int take(int bytes) {
+    public int allocatePage(int bytes) {
         usedBytes += bytes;
         int wanted = classOf(bytes);
         for (int larger = wanted; larger < CLASSES; larger++) {
@@ -42,9 +42,9 @@ public final class PageMemory {
         return splitDown(newSlab(), CLASSES - 1, wanted);
     }
 
-    public void give(int page, int bytes) {
+    public void freePage(int page, int bytes) {
         usedBytes -= bytes;
-        keep(page, classOf(bytes));
+        addToFreeList(page, classOf(bytes));
     }
 
     /** Returns the memory that has the page at {@link #offset}. */
@@ -72,12 +72,12 @@ public final class PageMemory {
     /** Keeps the first part of a larger page, and frees the others. */
     private int splitDown(int page, int from, int to) {
         for (int part = from - 1; part >= to; part--) {
-            keep(page + (1 << part), part);
+            addToFreeList(page + (1 << part), part);
         }
         return page;
     }
 
-    private void keep(int page, int sizeClass) {
+    private void addToFreeList(int page, int sizeClass) {
         int count = freeCounts[sizeClass]++;
         if (count == free[sizeClass].length) {
             free[sizeClass] = Arrays.copyOf(free[sizeClass], 2 * count);
@@ -90,16 +90,16 @@ public final class PageMemory {
         if (slabCount == slabs.length) {
             slabs = Arrays.copyOf(slabs, 2 * slabCount);
         }
-        slabs[slabCount] = allocate();
+        slabs[slabCount] = allocateSlab();
         int first = slabCount++ << SLAB_SHIFT;
         int step = PAGE_BYTES_MAX / PAGE_BYTES_MIN;
         for (int page = first + SLAB_MASK + 1 - step; page > first; page -= step) {
-            keep(page, CLASSES - 1);
+            addToFreeList(page, CLASSES - 1);
         }
         return first;
     }
 
-    private ByteBuffer allocate() {
+    private ByteBuffer allocateSlab() {
         try {
             return ByteBuffer.allocateDirect(SLAB_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         } catch (OutOfMemoryError e) {

@@ -8,12 +8,12 @@ import java.util.Arrays;
  */
 final class SavedPages {
     /** The hash space, in units of the smallest range that a page can cover. */
-    private static final int ALL = 1 << SlotIndex.DEPTH_MAX;
+    private static final int HASH_UNITS = 1 << SlotIndex.DEPTH_MAX;
 
     private final PageMemory memory;
     private final HashPage page;
     private int[] directory = {};
-    private int next = ALL;
+    private int next = HASH_UNITS;
 
     SavedPages(PageMemory memory) {
         this.memory = memory;
@@ -27,7 +27,7 @@ final class SavedPages {
 
     /** Adds a page. Returns false if it does not cover the next hash range. */
     boolean add(int number, int depth) {
-        if (next == ALL || next % (ALL >>> depth) != 0) {
+        if (next == HASH_UNITS || next % (HASH_UNITS >>> depth) != 0) {
             return false;
         }
         put(number, depth);
@@ -38,8 +38,8 @@ final class SavedPages {
         while (directory.length < 1 << depth) {
             directory = SlotIndex.doubled(directory);
         }
-        int unit = ALL / directory.length;
-        int end = next + (ALL >>> depth);
+        int unit = HASH_UNITS / directory.length;
+        int end = next + (HASH_UNITS >>> depth);
         Arrays.fill(directory, next / unit, end / unit, number);
         next = end;
     }
@@ -47,8 +47,8 @@ final class SavedPages {
     /** Returns the directory. Hashes without a page get an empty one. */
     int[] end() {
         int depth = Integer.numberOfTrailingZeros(directory.length);
-        while (next < ALL) {
-            int number = memory.take(PageMemory.PAGE_BYTES_MIN);
+        while (next < HASH_UNITS) {
+            int number = memory.allocatePage(PageMemory.PAGE_BYTES_MIN);
             page.clear(number, PageMemory.PAGE_BYTES_MIN, depth);
             put(number, depth);
         }

@@ -32,14 +32,14 @@ public final class SlotIndex {
     private final int[][] directories = new int[Slots.ALL][];
     private final int[] entries = new int[Slots.ALL];
     /** The entry counts of all slots, by row space. */
-    private final long[] ofSpaces = new long[SPACES];
+    private final long[] entriesBySpace = new long[SPACES];
 
     private final SavedPages restored;
     private int restoredSlot = -1;
     private boolean isRestoring;
     private UnreadPages unread = UnreadPages.NONE;
     /** For each row space, the number of unread pages with rows of it. */
-    private final int[] unreadOfSpaces = new int[SPACES];
+    private final int[] unreadPagesBySpace = new int[SPACES];
 
     public SlotIndex(PageMemory memory, long seed) {
         this.memory = memory;
@@ -67,11 +67,11 @@ public final class SlotIndex {
         int[] directory = directories[key.slot];
         return directory == null
                 ? -1
-                : go(directory, position(directory, key.hash)).find(key);
+                : pageAt(directory, position(directory, key.hash)).find(key);
     }
 
     /** Points {@code page} at the page of a directory entry, and loads it if necessary. */
-    private HashPage go(int[] directory, int at) {
+    private HashPage pageAt(int[] directory, int at) {
         int number = directory[at];
         return number < 0 ? read(directory, at) : page.at(number);
     }
@@ -85,7 +85,7 @@ public final class SlotIndex {
         count(page, 1);
         int spaces = page.spaces();
         for (int space = 0; space < SPACES; space++) {
-            unreadOfSpaces[space] -= spaces >>> space & 1;
+            unreadPagesBySpace[space] -= spaces >>> space & 1;
         }
         return page;
     }
@@ -93,18 +93,18 @@ public final class SlotIndex {
     /** Returns {@link Place#NONE} if there is no row. */
     public long get(KeyRef key) {
         int entry = find(key);
-        return entry < 0 ? Place.NONE : page.place(entry);
+        return entry < 0 ? Place.NONE : page.location(entry);
     }
 
     /** Returns the row's previous location. */
-    public long put(KeyRef key, long place) {
+    public long put(KeyRef key, long location) {
         int entry = find(key);
         if (entry < 0) {
-            add(key, place);
+            add(key, location);
             return Place.NONE;
         }
-        long old = page.place(entry);
-        page.place(entry, place);
+        long old = page.location(entry);
+        page.location(entry, location);
         return old;
     }
 
@@ -114,9 +114,9 @@ public final class SlotIndex {
         if (entry < 0) {
             return Place.NONE;
         }
-        long old = page.place(entry);
+        long old = page.location(entry);
         if (page.listed(entry)) {
-            page.place(entry, Place.NONE);
+            page.location(entry, Place.NONE);
         } else {
             drop(key, entry);
         }
@@ -133,7 +133,7 @@ public final class SlotIndex {
             return false;
         }
         page.listed(entry, listed);
-        if (page.place(entry) == Place.NONE && !listed) {
+        if (page.location(entry) == Place.NONE && !listed) {
             drop(key, entry);
         }
         return true;
@@ -142,10 +142,10 @@ public final class SlotIndex {
     /** Updates a row's location if it is still the old one. */
     public boolean move(KeyRef key, long from, long to) {
         int entry = find(key);
-        if (entry < 0 || page.place(entry) != from) {
+        if (entry < 0 || page.location(entry) != from) {
             return false;
         }
-        page.place(entry, to);
+        page.location(entry, to);
         return true;
     }
 
@@ -153,7 +153,7 @@ public final class SlotIndex {
     @Nullable
     public HashPage page(int slot, long hash) {
         int[] directory = directories[slot];
-        return directory == null ? null : go(directory, position(directory, hash));
+        return directory == null ? null : pageAt(directory, position(directory, hash));
     }
 
     /** Returns the number of the page for keys with this hash; below 0 if memory has no such page. */
@@ -166,7 +166,7 @@ public final class SlotIndex {
      * Loads a page's header into the CPU cache, and the area where the smallest pages have their first entries. The
      * result is meaningless.
      */
-    public int touch(int number) {
+    public int prefetch(int number) {
         if (number < 0) {
             return 0;
         }
@@ -201,7 +201,7 @@ public final class SlotIndex {
         if (isRestoring) {
             entries[slot] += count;
             for (int space = 0; space < SPACES; space++) {
-                unreadOfSpaces[space] += spaces >>> space & 1;
+                unreadPagesBySpace[space] += spaces >>> space & 1;
             }
         }
         return isRestoring;
@@ -221,12 +221,12 @@ public final class SlotIndex {
 
     /** Whether a slot may have rows of this space. */
     public boolean mayHave(int space) {
-        return ofSpaces[space] > 0 || unreadOfSpaces[space] > 0;
+        return entriesBySpace[space] > 0 || unreadPagesBySpace[space] > 0;
     }
 
-    private void count(HashPage counted, int each) {
+    private void count(HashPage counted, int delta) {
         for (int i = counted.count() - 1; i >= 0; i--) {
-            ofSpaces[counted.space(i)] += each;
+            entriesBySpace[counted.space(i)] += delta;
         }
     }
 
@@ -239,7 +239,7 @@ public final class SlotIndex {
             if (i > 0 && directory[i] == directory[i - 1]) {
                 continue;
             }
-            go(directory, i);
+            pageAt(directory, i);
             for (int entry = page.count() - 1; entry >= 0; entry--) {
                 visitor.entry(page, entry);
             }
@@ -248,11 +248,11 @@ public final class SlotIndex {
 
     /** Removes an entry of the current page. Removing the slot's last entry frees its pages. */
     private void drop(KeyRef key, int entry) {
-        ofSpaces[page.space(entry)]--;
+        entriesBySpace[page.space(entry)]--;
         page.remove(entry);
         if (--entries[key.slot] == 0) {
             clear(key.slot);
-        } else if (page.fitsIntoHalf()) {
+        } else if (page.fitsIntoHalfSize()) {
             replace(key, page.size() / 2);
         }
     }
@@ -265,34 +265,34 @@ public final class SlotIndex {
         }
         for (int i = 0; i < directory.length; i++) {
             if (i == 0 || directory[i] != directory[i - 1]) {
-                count(go(directory, i), -1);
-                memory.give(directory[i], page.size());
+                count(pageAt(directory, i), -1);
+                memory.freePage(directory[i], page.size());
             }
         }
         directories[slot] = null;
         entries[slot] = 0;
     }
 
-    private int add(KeyRef key, long place) {
+    private int add(KeyRef key, long location) {
         int[] directory = directories[key.slot];
         if (directory == null) {
-            int first = memory.take(PageMemory.PAGE_BYTES_MIN);
+            int first = memory.allocatePage(PageMemory.PAGE_BYTES_MIN);
             page.clear(first, PageMemory.PAGE_BYTES_MIN, 0);
             directory = new int[] {first};
             directories[key.slot] = directory;
         }
         while (!page.fits(key.length)) {
-            makeRoom(key);
+            growOrSplit(key);
             directory = directories[key.slot];
-            go(directory, position(directory, key.hash));
+            pageAt(directory, position(directory, key.hash));
         }
         entries[key.slot]++;
-        ofSpaces[key.space]++;
-        return page.add(key, place);
+        entriesBySpace[key.space]++;
+        return page.add(key, location);
     }
 
     /** Compacts, grows or splits the current page, which is that of the key. */
-    private void makeRoom(KeyRef key) {
+    private void growOrSplit(KeyRef key) {
         int size = page.size();
         if (page.removedBytes() >= size / 8) {
             replace(key, size);
@@ -305,7 +305,7 @@ public final class SlotIndex {
     }
 
     private void replace(KeyRef key, int size) {
-        int next = memory.take(size);
+        int next = memory.allocatePage(size);
         target.clear(next, size, page.depth());
         for (int i = page.count() - 1; i >= 0; i--) {
             target.copy(page, i);
@@ -320,8 +320,8 @@ public final class SlotIndex {
             directories[key.slot] = doubled(directory);
         }
         int size = page.size();
-        int left = memory.take(size);
-        int right = memory.take(size);
+        int left = memory.allocatePage(size);
+        int right = memory.allocatePage(size);
         target.clear(left, size, depth + 1);
         target.clear(right, size, depth + 1);
         for (int i = page.count() - 1; i >= 0; i--) {
@@ -348,7 +348,7 @@ public final class SlotIndex {
         int[] directory = directories[key.slot];
         int span = directory.length >>> page.depth();
         int first = position(directory, key.hash) / span * span;
-        memory.give(directory[first], page.size());
+        memory.freePage(directory[first], page.size());
         Arrays.fill(directory, first, first + (span + 1) / 2, left);
         Arrays.fill(directory, first + (span + 1) / 2, first + span, right);
     }
