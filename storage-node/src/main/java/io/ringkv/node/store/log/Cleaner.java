@@ -5,11 +5,11 @@ import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.segment.BatchReader;
 import io.ringkv.node.store.log.segment.FileAppender;
-import io.ringkv.node.store.log.segment.NewSegments;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
-import io.ringkv.node.store.log.segment.SegmentHead;
+import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.Segments;
 
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ final class Cleaner {
 
     private static final int RETAINED_BUFFER_BYTES_MAX = 1 << 20;
 
-    private final NewSegments newSegments;
+    private final SegmentPreallocator newSegments;
     private final Segments segments;
     private final LogState content;
     private final LogConfig config;
@@ -47,19 +47,19 @@ final class Cleaner {
     private final long storeId;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer buffer = BatchReader.newBuffer();
-    private final byte[] header = new byte[SegmentHead.BYTES];
+    private final byte[] header = new byte[SegmentHeader.BYTES];
 
     private @Nullable Segment source;
     private @Nullable BatchReader reader;
     private @Nullable IndexWalk walk;
     private @Nullable Segment target;
     private byte[] data = new byte[2 * MOVE_BATCH_BYTES];
-    private int end = Records.BATCH_HEAD;
+    private int end = Records.BATCH_HEADER_BYTES;
     private long[] locations = new long[64];
     private int records;
 
     Cleaner(
-            NewSegments newSegments,
+            SegmentPreallocator newSegments,
             Segments segments,
             LogState content,
             LogConfig config,
@@ -82,7 +82,7 @@ final class Cleaner {
 
     void begin(Segment next) {
         source = next;
-        reader = new BatchReader(next.file, SegmentHead.BYTES, next.length, buffer);
+        reader = new BatchReader(next.file, SegmentHeader.BYTES, next.length, buffer);
     }
 
     /** Abandons the current segment. Each of its rows has either been moved or stays where it is. */
@@ -129,7 +129,7 @@ final class Cleaner {
         } catch (IOException e) {
             return useIndex(from, "cannot be read (" + e.getMessage() + ")");
         }
-        int length = Records.batchLength(batches.text(), batches.batch());
+        int length = Records.batchLength(batches.data(), batches.batch());
         copyRows(from, batches, length);
         moveIfBatchFull();
         return length;
@@ -156,7 +156,7 @@ final class Cleaner {
         int read = page.size();
         List<LiveRow> found = new ArrayList<>();
         for (int i = 0; i < page.count(); i++) {
-            if (page.location(i) != Place.NONE && segments.of(page.location(i)) == from) {
+            if (page.location(i) != RowLocation.NONE && segments.of(page.location(i)) == from) {
                 found.add(new LiveRow(page.space(i), pages.slot(), page.key(i), page.location(i)));
             }
         }
@@ -177,12 +177,12 @@ final class Cleaner {
     }
 
     private void copyRows(Segment from, BatchReader batches, int length) {
-        byte[] batchData = batches.text();
+        byte[] batchData = batches.data();
         int batch = batches.batch();
-        int record = batch + Records.BATCH_HEAD;
+        int record = batch + Records.BATCH_HEADER_BYTES;
         while (record < batch + length) {
             int size = Records.size(batchData, record);
-            long location = Place.of(from.handle, batches.offset() + record - batch, size);
+            long location = RowLocation.of(from.handle, batches.offset() + record - batch, size);
             if ((Records.changes(batchData, record) & Records.PUT) != 0
                     && Records.space(batchData, record) != SlotRows.SPACE
                     && content.index.get(key.set(batchData, record)) == location) {
@@ -213,14 +213,14 @@ final class Cleaner {
         if (to == null || to.length + end > config.segmentBytes(segments.liveBytes())) {
             to = newTarget(to);
         }
-        int headerBytes = to.length == 0 ? SegmentHead.BYTES : 0;
-        Records.putBatchHead(data, 0, end, 0, records, crc);
+        int headerBytes = to.length == 0 ? SegmentHeader.BYTES : 0;
+        Records.putBatchHeader(data, 0, end, 0, records, crc);
         appender.write(to.file, to.length, header, headerBytes, data, end);
         segments.grew(to, headerBytes + end);
-        int record = Records.BATCH_HEAD;
+        int record = Records.BATCH_HEADER_BYTES;
         for (int i = 0; i < records; i++) {
             int size = Records.size(data, record);
-            long location = Place.of(to.handle, to.length - end + record, size);
+            long location = RowLocation.of(to.handle, to.length - end + record, size);
             content.moved(key.set(data, record), locations[i], location);
             record += size;
         }
@@ -229,7 +229,7 @@ final class Cleaner {
 
     private Segment newTarget(@Nullable Segment full) throws IOException {
         Segment next = newSegments.add();
-        new SegmentHead(SegmentHead.CLEANED, storeId, next.number, 0, 0, 0).encode(header);
+        new SegmentHeader(SegmentHeader.CLEANED, storeId, next.number, 0, 0, 0).encode(header);
         if (full != null) {
             full.sealed = true;
         }
@@ -238,7 +238,7 @@ final class Cleaner {
     }
 
     private void clear() {
-        end = Records.BATCH_HEAD;
+        end = Records.BATCH_HEADER_BYTES;
         records = 0;
         if (data.length > RETAINED_BUFFER_BYTES_MAX) {
             data = new byte[2 * MOVE_BATCH_BYTES];

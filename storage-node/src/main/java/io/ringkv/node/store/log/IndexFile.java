@@ -1,7 +1,7 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.port.StoreException;
-import io.ringkv.node.store.log.segment.Condition;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.LogFile;
 import io.ringkv.node.store.log.segment.LogFiles;
@@ -18,11 +18,11 @@ import java.util.List;
 /** Reads the file of the saved index at startup. */
 final class IndexFile {
     private final LogFile file;
-    private final Condition guard;
+    private final StoreGuard guard;
     private final long segmentListAt;
     private final byte[] segmentList;
 
-    private IndexFile(LogFile file, Condition guard, long storeId) throws IOException {
+    private IndexFile(LogFile file, StoreGuard guard, long storeId) throws IOException {
         this.file = file;
         this.guard = guard;
         byte[] header = bytes(0, IndexFormat.HEADER_BYTES);
@@ -34,7 +34,7 @@ final class IndexFile {
     }
 
     /** Returns null if there is no saved index. Then the log has everything. */
-    static @Nullable IndexFile open(LogFiles files, Condition guard, long storeId)
+    static @Nullable IndexFile open(LogFiles files, StoreGuard guard, long storeId)
             throws IOException {
         if (!files.names().contains(IndexFormat.FILE)) {
             return null;

@@ -5,8 +5,8 @@ import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyLeaf;
 import io.ringkv.node.store.log.index.ListWalk;
-import io.ringkv.node.store.log.segment.Condition;
-import io.ringkv.node.store.log.segment.Helper;
+import io.ringkv.node.store.log.segment.StoreGuard;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
@@ -43,8 +43,8 @@ final class IndexSaver {
     private final Segments segments;
     private final LogState content;
     private final Syncs syncs;
-    private final Condition guard;
-    private final Helper background;
+    private final StoreGuard guard;
+    private final SerialIoExecutor background;
     private final AtomicInteger partsWaiting = new AtomicInteger();
 
     private int savesStarted;
@@ -64,8 +64,8 @@ final class IndexSaver {
             Segments segments,
             LogState content,
             Syncs syncs,
-            Condition guard,
-            Helper background,
+            StoreGuard guard,
+            SerialIoExecutor background,
             long storeId) {
         this.files = files;
         this.segments = segments;
@@ -211,7 +211,7 @@ final class IndexSaver {
     }
 
     /** Queues the work, which is skipped if this save has failed. */
-    private void enqueue(Helper.Work next) {
+    private void enqueue(SerialIoExecutor.Work next) {
         CompletableFuture<Void> before = work;
         partsWaiting.incrementAndGet();
         work = background.run(() -> {

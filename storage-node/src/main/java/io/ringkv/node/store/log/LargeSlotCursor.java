@@ -3,7 +3,7 @@ package io.ringkv.node.store.log;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,7 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
             after = next;
             Long old = oldLocations.remove(next);
             location = old == null ? scans.location(space, slot, next) : old;
-            if (location != Place.NONE) {
+            if (location != RowLocation.NONE) {
                 key = next;
                 return true;
             }

@@ -1,9 +1,9 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.FileAppender;
-import io.ringkv.node.store.log.segment.NewSegments;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segment;
-import io.ringkv.node.store.log.segment.SegmentHead;
+import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.Syncs;
 
@@ -17,13 +17,13 @@ import java.io.IOException;
  * read.
  */
 final class LogAppender {
-    private final NewSegments newSegments;
+    private final SegmentPreallocator newSegments;
     private final Segments segments;
     private final Syncs syncs;
     private final long storeId;
     private final LogConfig config;
     private final FileAppender appender;
-    private final byte[] header = new byte[SegmentHead.BYTES];
+    private final byte[] header = new byte[SegmentHeader.BYTES];
 
     private @Nullable Segment newest;
     private int previousSegment;
@@ -31,7 +31,7 @@ final class LogAppender {
 
     /** @param replay the completed replay, after whose end the log continues */
     LogAppender(
-            NewSegments newSegments,
+            SegmentPreallocator newSegments,
             Segments segments,
             Syncs syncs,
             long storeId,
@@ -54,7 +54,7 @@ final class LogAppender {
         int headerBytes = 0;
         if (segment == null || segment.length + length > segmentBytes()) {
             segment = startSegment(segment, number);
-            headerBytes = SegmentHead.BYTES;
+            headerBytes = SegmentHeader.BYTES;
         }
         appender.write(segment.file, segment.length, header, headerBytes, batch, length);
         segments.grew(segment, headerBytes + length);
@@ -68,7 +68,7 @@ final class LogAppender {
             previousLength = full.length;
         }
         Segment next = newSegments.add();
-        new SegmentHead(SegmentHead.LOG, storeId, next.number, previousSegment, previousLength, firstBatch)
+        new SegmentHeader(SegmentHeader.LOG, storeId, next.number, previousSegment, previousLength, firstBatch)
                 .encode(header);
         syncs.add(next);
         newest = next;

@@ -1,6 +1,6 @@
 package io.ringkv.node.store.log;
 
-import static io.ringkv.node.store.log.segment.Records.BATCH_HEAD;
+import static io.ringkv.node.store.log.segment.Records.BATCH_HEADER_BYTES;
 
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
@@ -18,7 +18,7 @@ final class LogBatch implements StoreBatch {
 
     private final CRC32C crc = new CRC32C();
     private byte[] data = new byte[4096];
-    private int end = BATCH_HEAD;
+    private int end = BATCH_HEADER_BYTES;
     private int records;
     private long bytes;
 
@@ -31,7 +31,7 @@ final class LogBatch implements StoreBatch {
     @Override
     public void put(RowSpace space, int slot, byte[] key, byte[] row) {
         int record = begin(Records.number(space), slot, key, row.length);
-        System.arraycopy(row, 0, data, record + Records.HEAD + key.length, row.length);
+        System.arraycopy(row, 0, data, record + Records.HEADER_BYTES + key.length, row.length);
         Records.addChange(data, record, Records.PUT);
         bytes += key.length + row.length;
     }
@@ -63,7 +63,7 @@ final class LogBatch implements StoreBatch {
 
     /** Whether the record is for this key's data row and has no key list change yet. */
     private boolean canMergeInto(int record, int slot, byte[] key) {
-        int from = record + Records.HEAD;
+        int from = record + Records.HEADER_BYTES;
         return (Records.changes(data, record) & (Records.LIST | Records.UNLIST)) == 0
                 && Records.slot(data, record) == slot
                 && Records.space(data, record) == Records.number(RowSpace.DATA)
@@ -87,8 +87,8 @@ final class LogBatch implements StoreBatch {
         }
         end += (int) size;
         LittleEndian.putLong(data, end - Long.BYTES, 0);
-        Records.putHead(data, record, space, slot, key.length, rowLength);
-        System.arraycopy(key, 0, data, record + Records.HEAD, key.length);
+        Records.putHeader(data, record, space, slot, key.length, rowLength);
+        System.arraycopy(key, 0, data, record + Records.HEADER_BYTES, key.length);
         records++;
         unsealedRecord = record;
         return record;
@@ -104,7 +104,7 @@ final class LogBatch implements StoreBatch {
     /** Completes the batch for the log. */
     void finish(long number) {
         seal();
-        Records.putBatchHead(data, 0, end, number, records, crc);
+        Records.putBatchHeader(data, 0, end, number, records, crc);
     }
 
     byte[] data() {
@@ -130,7 +130,7 @@ final class LogBatch implements StoreBatch {
         if (data.length > RETAINED_BUFFER_BYTES_MAX) {
             data = new byte[4096];
         }
-        end = BATCH_HEAD;
+        end = BATCH_HEADER_BYTES;
         records = 0;
         bytes = 0;
         unsealedRecord = -1;

@@ -1,6 +1,6 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.store.log.segment.Helper;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
 import io.ringkv.node.store.log.segment.Segment;
@@ -36,7 +36,7 @@ final class LogMaintenance {
     private final LogFiles files;
     private final LogConfig config;
     private final Scans scans;
-    private final Helper background;
+    private final SerialIoExecutor background;
     private final Cleaner cleaner;
     private final IndexSaver saver;
     private final @Nullable SavedIndex savedIndex;
@@ -75,7 +75,7 @@ final class LogMaintenance {
             LogFiles files,
             LogConfig config,
             Scans scans,
-            Helper background,
+            SerialIoExecutor background,
             Cleaner cleaner,
             IndexSaver saver,
             @Nullable SavedIndex savedIndex,
@@ -232,7 +232,7 @@ final class LogMaintenance {
     /** Cursors that were opened before a segment was emptied may still read from it. */
     private void removeEmptied() {
         for (Segment segment : segments.all()) {
-            if (segment.isEmptiedBefore(saver.lastCompletedSave()) && scans.allClosed(segment.openedBefore)) {
+            if (segment.isEmptiedBefore(saver.lastCompletedSave()) && scans.allClosed(segment.cursorsOpenedBefore)) {
                 segments.remove(segment);
                 var unused = background.run(() -> removeFile(segment));
             }

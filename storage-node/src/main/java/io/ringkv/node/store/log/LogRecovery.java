@@ -3,11 +3,11 @@ package io.ringkv.node.store.log;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.log.index.PageMemory;
-import io.ringkv.node.store.log.segment.Condition;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.FileAppender;
-import io.ringkv.node.store.log.segment.Helper;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LogFiles;
-import io.ringkv.node.store.log.segment.NewSegments;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.StoreId;
 import io.ringkv.node.store.log.segment.Syncs;
@@ -29,7 +29,7 @@ final class LogRecovery {
      */
     private static final long BATCH_NUMBER_GAP = 1L << 32;
 
-    final Condition guard;
+    final StoreGuard guard;
     final LogConfig config;
     final PageMemory memory = new PageMemory();
     final Segments segments = new Segments();
@@ -40,17 +40,17 @@ final class LogRecovery {
     private final LogFiles files;
     private final FileAppender appender = new FileAppender();
     final @Nullable SavedIndex savedIndex;
-    final Helper background;
-    final NewSegments newSegments;
+    final SerialIoExecutor background;
+    final SegmentPreallocator newSegments;
 
     private LogRecovery(Path directory, LogFiles files, LogConfig config, Executor executor)
             throws IOException {
-        this.guard = new Condition(directory);
+        this.guard = new StoreGuard(directory);
         this.config = config;
         this.files = files;
-        this.background = new Helper(executor);
-        this.newSegments = new NewSegments(files, segments, background);
-        this.storeId = StoreId.in(files, guard);
+        this.background = new SerialIoExecutor(executor);
+        this.newSegments = new SegmentPreallocator(files, segments, background);
+        this.storeId = StoreId.readOrCreate(files, guard);
         this.content = new LogState(memory, segments, storeId);
         this.replay = new Replay(files, segments, content, guard, storeId);
         IndexFile saved = IndexFile.open(files, guard, storeId);

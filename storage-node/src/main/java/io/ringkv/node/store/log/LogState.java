@@ -5,7 +5,7 @@ import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
@@ -47,7 +47,7 @@ final class LogState {
     void apply(byte[] data, int batch, Segment segment, long offset) {
         int end = batch + Records.batchLength(data, batch);
         int prefetched = 0;
-        for (int record = batch + Records.BATCH_HEAD; record < end; ) {
+        for (int record = batch + Records.BATCH_HEADER_BYTES; record < end; ) {
             if (record >= prefetched) {
                 prefetched = prefetch.from(data, record, end);
             }
@@ -55,7 +55,7 @@ final class LogState {
             if (Records.space(data, record) == SlotRows.SPACE) {
                 slotRows.apply(data, record);
             } else {
-                apply(data, record, Place.of(segment.handle, offset + record - batch, size));
+                apply(data, record, RowLocation.of(segment.handle, offset + record - batch, size));
             }
             record += size;
         }
@@ -77,7 +77,7 @@ final class LogState {
     }
 
     private void put(long location) {
-        segments.lives(location);
+        segments.addLive(location);
         replaced(index.put(key, location), true);
     }
 
@@ -106,14 +106,14 @@ final class LogState {
     /** Records that a row was copied to another location. It is ignored if the key has a newer row. */
     void moved(KeyRef row, long from, long to) {
         if (index.move(row, from, to)) {
-            segments.dies(from);
-            segments.lives(to);
+            segments.removeLive(from);
+            segments.addLive(to);
         }
     }
 
     private void replaced(long old, boolean hasRow) {
-        if (old != Place.NONE) {
-            segments.dies(old);
+        if (old != RowLocation.NONE) {
+            segments.removeLive(old);
         }
         orders.changed(key, old, hasRow);
     }

@@ -12,12 +12,12 @@ import io.ringkv.node.store.RowKeys;
 import io.ringkv.node.store.Stalls;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
-import io.ringkv.node.store.log.segment.Condition;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.DiskFiles;
-import io.ringkv.node.store.log.segment.Helper;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LogPosition;
-import io.ringkv.node.store.log.segment.NewSegments;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
@@ -37,7 +37,7 @@ public final class LogStore implements KeyValueStore {
     /** Puts leave a tenth of the index's memory free, for the writes in flight and for request ids. */
     private static final int RESERVE_DIVISOR = 10;
 
-    private final Condition guard;
+    private final StoreGuard guard;
     private final LogConfig config;
     private final PageMemory memory;
     private final Segments segments;
@@ -46,9 +46,9 @@ public final class LogStore implements KeyValueStore {
     private final Syncs syncs;
     private final RowReader rows;
     private final Scans scans;
-    private final Helper background;
+    private final SerialIoExecutor background;
     private final IndexSaver saver;
-    private final NewSegments newSegments;
+    private final SegmentPreallocator newSegments;
     private final LogMaintenance maintenance;
     private final @Nullable SavedIndex savedIndex;
     private final KeyRef key;
@@ -78,7 +78,7 @@ public final class LogStore implements KeyValueStore {
 
     /** Opens the store and creates it in an empty or missing directory. Throws if the store is damaged. */
     public static LogStore open(Path directory, LogConfig config) {
-        return LogRecovery.open(directory, new DiskFiles(directory), config, Helper.thread());
+        return LogRecovery.open(directory, new DiskFiles(directory), config, SerialIoExecutor.thread());
     }
 
     /** Whether recovery has found intact writes after missing ones. Only a power cut explains that. */
@@ -94,7 +94,7 @@ public final class LogStore implements KeyValueStore {
             return content.slotRows.get(slot, bytes);
         }
         long location = content.index.get(key.set(Records.number(space), slot, bytes));
-        return location == Place.NONE ? null : rows.row(key, location);
+        return location == RowLocation.NONE ? null : rows.row(key, location);
     }
 
     @Override
@@ -201,7 +201,7 @@ public final class LogStore implements KeyValueStore {
     @Override
     public void close() {
         if (guard.close()) {
-            background.finish();
+            background.awaitAll();
             syncs.close();
             try {
                 saver.close();

@@ -6,7 +6,7 @@ import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -70,8 +70,8 @@ final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
         if (isUnread
                 && changed.space == SPACE
                 && slots.get(changed.slot)
-                && oldLocations.get(changed) == Place.NONE) {
-            oldLocations.put(changed, old == Place.NONE ? ABSENT : old);
+                && oldLocations.get(changed) == RowLocation.NONE) {
+            oldLocations.put(changed, old == RowLocation.NONE ? ABSENT : old);
             if (memory.usedBytes() > oldLocationsBytesMax) {
                 areGivenUp = true;
                 end();
@@ -107,7 +107,7 @@ final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
         last = Long.compareUnsigned(last, lastOld) < 0 ? last : lastOld;
         HashPage livePage = scans.index().page(slot, hash);
         for (int i = livePage == null ? -1 : livePage.count() - 1; i >= 0 && livePage != null; i--) {
-            if (loadIfUnread(livePage, i, last) && oldLocations.get(key) == Place.NONE) {
+            if (loadIfUnread(livePage, i, last) && oldLocations.get(key) == RowLocation.NONE) {
                 add(livePage.location(i));
             }
         }
@@ -135,7 +135,7 @@ final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
      * key} to the entry's key.
      */
     private boolean loadIfUnread(HashPage page, int i, long last) {
-        if (page.space(i) != SPACE || page.location(i) == Place.NONE) {
+        if (page.space(i) != SPACE || page.location(i) == RowLocation.NONE) {
             return false;
         }
         byte[] bytes = page.key(i);

@@ -1,14 +1,14 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.BatchReader;
-import io.ringkv.node.store.log.segment.Condition;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.LogFile;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
-import io.ringkv.node.store.log.segment.SegmentHead;
+import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.Segments;
 
 import org.jspecify.annotations.Nullable;
@@ -28,10 +28,10 @@ final class Replay {
     private final LogFiles files;
     private final Segments segments;
     private final LogState content;
-    private final Condition guard;
+    private final StoreGuard guard;
     private final long storeId;
     private final ByteBuffer buffer = BatchReader.newBuffer();
-    private final Map<Integer, SegmentHead> headers = new TreeMap<>();
+    private final Map<Integer, SegmentHeader> headers = new TreeMap<>();
     private final List<String> leftOver = new ArrayList<>();
 
     private int lastSegment;
@@ -40,7 +40,7 @@ final class Replay {
     private long bytes;
     private boolean hasHole;
 
-    Replay(LogFiles files, Segments segments, LogState content, Condition guard, long storeId) {
+    Replay(LogFiles files, Segments segments, LogState content, StoreGuard guard, long storeId) {
         this.files = files;
         this.segments = segments;
         this.content = content;
@@ -53,24 +53,24 @@ final class Replay {
         int first = saved == null ? 0 : saved.segment();
         for (String name : files.names()) {
             int number = Segment.numberOf(name);
-            segments.taken(number);
+            segments.reserveNumber(number);
             if (number > 0) {
                 readHeader(name, number, first);
             }
         }
         boolean continues = saved == null || read(headerAt(saved), saved.offset(), saved.batch() + 1);
         while (continues) {
-            SegmentHead next = successorOf(lastSegment);
-            continues = next != null && read(next, SegmentHead.BYTES, next.firstBatch());
+            SegmentHeader next = successorOf(lastSegment);
+            continues = next != null && read(next, SegmentHeader.BYTES, next.firstBatch());
         }
-        for (SegmentHead header : headers.values()) {
+        for (SegmentHeader header : headers.values()) {
             hasHole |= header.firstBatch() > lastBatch;
             leftOver.add(Segment.name(header.number()));
         }
     }
 
     private void readHeader(String name, int number, int first) throws IOException {
-        byte[] bytes = new byte[SegmentHead.BYTES];
+        byte[] bytes = new byte[SegmentHeader.BYTES];
         LogFile file = files.open(name);
         long size;
         try {
@@ -79,27 +79,27 @@ final class Replay {
         } finally {
             file.close();
         }
-        boolean isInSavedIndex = segments.numbered(number) != null;
-        if (!SegmentHead.isWhole(bytes)) {
+        boolean isInSavedIndex = segments.byNumber(number) != null;
+        if (!SegmentHeader.isIntact(bytes)) {
             if (!isInSavedIndex) {
                 leftOver.add(name);
-                hasHole |= size >= SegmentHead.BYTES;
+                hasHole |= size >= SegmentHeader.BYTES;
             }
             return;
         }
-        SegmentHead header = SegmentHead.decode(bytes);
+        SegmentHeader header = SegmentHeader.decode(bytes);
         if (header.storeId() != storeId || header.number() != number) {
             throw guard.corrupt(name + " belongs to another store, or had another name");
         }
-        if (header.kind() == SegmentHead.LOG && number >= first) {
+        if (header.kind() == SegmentHeader.LOG && number >= first) {
             headers.put(number, header);
         } else if (!isInSavedIndex) {
             leftOver.add(name);
         }
     }
 
-    private SegmentHead headerAt(LogPosition saved) {
-        SegmentHead header = headers.get(saved.segment());
+    private SegmentHeader headerAt(LogPosition saved) {
+        SegmentHeader header = headers.get(saved.segment());
         if (header == null) {
             throw guard.corrupt(
                     "its file " + Segment.name(saved.segment()) + " is damaged at its beginning");
@@ -109,37 +109,37 @@ final class Replay {
     }
 
     /** Returns the segment that follows. If a crash has left several, the newest one is valid. */
-    private @Nullable SegmentHead successorOf(int number) {
-        SegmentHead found = null;
-        for (SegmentHead header : headers.values()) {
-            found = header.before() == number ? header : found;
+    private @Nullable SegmentHeader successorOf(int number) {
+        SegmentHeader found = null;
+        for (SegmentHeader header : headers.values()) {
+            found = header.previousSegment() == number ? header : found;
         }
         return found;
     }
 
     /** Returns whether the segment is intact, so that the log may continue after it. */
-    private boolean read(SegmentHead header, long from, long firstBatch) throws IOException {
+    private boolean read(SegmentHeader header, long from, long firstBatch) throws IOException {
         headers.remove(header.number());
-        SegmentHead next = successorOf(header.number());
-        Segment segment = segments.numbered(header.number());
+        SegmentHeader next = successorOf(header.number());
+        Segment segment = segments.byNumber(header.number());
         if (segment == null) {
             segment = segments.add(header.number(), files.open(Segment.name(header.number())));
         }
         LogFile file = segment.file;
         long size = file.size();
-        long limit = next == null ? size : Math.min(size, next.lengthBefore());
+        long limit = next == null ? size : Math.min(size, next.previousLength());
         segment.sealed = true;
         BatchReader reader = new BatchReader(file, from, limit, buffer);
         long expected = firstBatch;
         while (expected > lastBatch && reader.next() && reader.number() == expected) {
-            content.apply(reader.text(), reader.batch(), segment, reader.offset());
+            content.apply(reader.data(), reader.batch(), segment, reader.offset());
             lastBatch = expected++;
         }
         lastSegment = header.number();
         lastLength = reader.offset();
         bytes += lastLength - from;
         segments.grew(segment, lastLength - segment.length);
-        boolean isIntact = lastLength == (next == null ? size : next.lengthBefore());
+        boolean isIntact = lastLength == (next == null ? size : next.previousLength());
         hasHole |= !isIntact && hasLaterBatch(file, size);
         return isIntact;
     }
@@ -147,9 +147,9 @@ final class Replay {
     /** Whether an intact later batch lies beyond the end, which a crash of the process alone cannot cause. */
     private boolean hasLaterBatch(LogFile file, long size) throws IOException {
         BatchReader rest = new BatchReader(file, lastLength, size, buffer);
-        while (size - rest.offset() >= Records.BATCH_HEAD) {
+        while (size - rest.offset() >= Records.BATCH_HEADER_BYTES) {
             if (!rest.next()) {
-                rest.skip(Place.UNIT);
+                rest.skip(RowLocation.UNIT);
             } else if (rest.number() > lastBatch) {
                 return true;
             }
@@ -173,7 +173,7 @@ final class Replay {
     /** Describes what is wrong with a log that has lost its end. */
     String describeDamage() {
         if (!headers.isEmpty()) {
-            int before = headers.values().iterator().next().before();
+            int before = headers.values().iterator().next().previousSegment();
             if (before != lastSegment) {
                 return Segment.name(before) + " or " + IndexFormat.FILE + " is gone or damaged";
             }

@@ -1,9 +1,9 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.index.KeyRef;
-import io.ringkv.node.store.log.segment.Condition;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.LogFile;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
@@ -18,19 +18,19 @@ final class RowReader {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Segments segments;
-    private final Condition guard;
+    private final StoreGuard guard;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final byte[] small = new byte[BUFFER_BYTES];
     private final CRC32C crc = new CRC32C();
 
-    RowReader(Segments segments, Condition guard) {
+    RowReader(Segments segments, StoreGuard guard) {
         this.segments = segments;
         this.guard = guard;
     }
 
     byte[] row(KeyRef key, long location) {
         byte[] data = record(key, location);
-        int from = Records.HEAD + key.length;
+        int from = Records.HEADER_BYTES + key.length;
         return Arrays.copyOfRange(data, from, from + Records.rowLength(data, 0));
     }
 
@@ -38,17 +38,17 @@ final class RowReader {
     byte[] record(KeyRef key, long location) {
         guard.check();
         Segment segment = segments.of(location);
-        int size = Place.size(location);
+        int size = RowLocation.size(location);
         byte[] data = size <= BUFFER_BYTES ? small : new byte[size];
         int read;
         try {
-            read = read(segment.file, Place.offset(location), data, size);
+            read = read(segment.file, RowLocation.offset(location), data, size);
         } catch (IOException e) {
             throw guard.failed("read from the store", e);
         }
-        if (!Records.isWhole(data, 0, read, crc) || !isPutOf(data, key)) {
+        if (!Records.isIntact(data, 0, read, crc) || !isPutOf(data, key)) {
             throw guard.corrupt("the row of a key of slot " + key.slot + " is damaged in "
-                    + Segment.name(segment.number) + " at " + Place.offset(location));
+                    + Segment.name(segment.number) + " at " + RowLocation.offset(location));
         }
         return data;
     }
@@ -70,7 +70,7 @@ final class RowReader {
     }
 
     private static boolean isPutOf(byte[] data, KeyRef key) {
-        int from = Records.HEAD;
+        int from = Records.HEADER_BYTES;
         return (Records.changes(data, 0) & Records.PUT) != 0
                 && Records.slot(data, 0) == key.slot
                 && Records.space(data, 0) == key.space

@@ -8,8 +8,8 @@ import io.ringkv.node.store.log.index.ListWalk;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.UnreadPages;
-import io.ringkv.node.store.log.segment.Condition;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.StoreGuard;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segments;
 
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
     private final PageMemory memory;
     private final Segments segments;
     private final LogState content;
-    private final Condition guard;
+    private final StoreGuard guard;
     private final HashPage page;
     private final HashPage merged;
     private final KeyLeaf leaf;
@@ -52,7 +52,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             PageMemory memory,
             Segments segments,
             LogState content,
-            Condition guard,
+            StoreGuard guard,
             long storeId) {
         this.file = file;
         this.memory = memory;
@@ -119,10 +119,10 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             key.bytes = keyBytes;
             merged.key(i, slot, key);
             long location = merged.location(i);
-            if (location != Place.NONE) {
+            if (location != RowLocation.NONE) {
                 long old = content.index.put(key, location);
-                if (old != Place.NONE) {
-                    segments.dies(old);
+                if (old != RowLocation.NONE) {
+                    segments.removeLive(old);
                 }
             }
             if (merged.listed(i)) {
@@ -151,8 +151,8 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
         if ((location & IS_LEAF) == 0) {
             page.at(memoryPage);
             for (int i = page.count() - 1; i >= 0; i--) {
-                if (page.location(i) != Place.NONE) {
-                    segments.lives(page.location(i));
+                if (page.location(i) != RowLocation.NONE) {
+                    segments.addLive(page.location(i));
                 }
             }
         }

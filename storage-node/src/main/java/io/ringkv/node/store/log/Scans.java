@@ -5,7 +5,7 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.Condition;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ import java.util.IdentityHashMap;
 
 /** Opens cursors over slots, and finds and reads rows for them. */
 final class Scans {
-    private final Condition guard;
+    private final StoreGuard guard;
     private final LogState content;
     private final RowReader rows;
     private final KeyRef key;
@@ -22,7 +22,7 @@ final class Scans {
     private final IdentityHashMap<RowCursor, Long> open = new IdentityHashMap<>();
     private long opened;
 
-    Scans(Condition guard, LogState content, RowReader rows, long seed) {
+    Scans(StoreGuard guard, LogState content, RowReader rows, long seed) {
         this.guard = guard;
         this.content = content;
         this.rows = rows;

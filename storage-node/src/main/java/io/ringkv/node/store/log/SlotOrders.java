@@ -5,7 +5,7 @@ import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +88,7 @@ final class SlotOrders {
         for (int i = 0; i < cursors.size(); i++) {
             cursors.get(i).changed(key, old);
         }
-        if (hasRow == (old != Place.NONE)) {
+        if (hasRow == (old != RowLocation.NONE)) {
             return;
         }
         OrderedKeys[] spaces = orders[key.slot];
@@ -110,7 +110,7 @@ final class SlotOrders {
         orders[slot] = spaces;
         built++;
         index.forEach(slot, (page, i) -> {
-            if (page.location(i) != Place.NONE) {
+            if (page.location(i) != RowLocation.NONE) {
                 byte[] key = page.key(i);
                 spaces[page.space(i)].add(slot, key, 0, key.length);
             }

@@ -65,7 +65,7 @@ final class SlotRows {
 
     /** Applies a record of the log. */
     void apply(byte[] data, int record) {
-        int from = record + Records.HEAD;
+        int from = record + Records.HEADER_BYTES;
         int keyLength = Records.keyLength(data, record);
         int slot = Records.slot(data, record);
         if ((Records.changes(data, record) & Records.PUT) != 0) {

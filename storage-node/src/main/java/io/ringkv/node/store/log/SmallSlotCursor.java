@@ -1,7 +1,7 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class SmallSlotCursor implements RowCursor {
         this.space = space;
         this.slot = slot;
         scans.index().forEach(slot, (page, i) -> {
-            if (page.space(i) == space && page.location(i) != Place.NONE) {
+            if (page.space(i) == space && page.location(i) != RowLocation.NONE) {
                 byte[] key = page.key(i);
                 if (after == null || Arrays.compareUnsigned(key, after) > 0) {
                     entries.add(new Entry(key, page.location(i)));

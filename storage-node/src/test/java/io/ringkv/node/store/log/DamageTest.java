@@ -18,7 +18,7 @@ import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.log.segment.DiskFiles;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
-import io.ringkv.node.store.log.segment.SegmentHead;
+import io.ringkv.node.store.log.segment.SegmentHeader;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -166,7 +166,7 @@ class DamageTest {
         String newest = "";
         for (Path file : withSuffix(original, ".seg")) {
             byte[] text = Files.readAllBytes(file);
-            if (text.length > 0 && SegmentHead.decode(text).kind() == SegmentHead.LOG) {
+            if (text.length > 0 && SegmentHeader.decode(text).kind() == SegmentHeader.LOG) {
                 newest = file.getFileName().toString();
             }
         }
@@ -231,7 +231,7 @@ class DamageTest {
         String first = get(open(damaged, MANY_SEGMENTS), 2, "key-00000");
         copy(original, damaged);
         Path oldest = withSuffix(damaged, ".seg").get(0);
-        flipBit(oldest, SegmentHead.BYTES + Records.BATCH_HEAD + Records.HEAD + 12, 3);
+        flipBit(oldest, SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + Records.HEADER_BYTES + 12, 3);
         try (LogStore store = open(damaged, MANY_SEGMENTS)) {
             assertThat(first).startsWith("row-0-");
             assertThatThrownBy(() -> scan(store, 2))

@@ -15,7 +15,7 @@ import io.ringkv.node.store.DamagedFiles;
 import io.ringkv.node.store.log.segment.DiskFiles;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
-import io.ringkv.node.store.log.segment.SegmentHead;
+import io.ringkv.node.store.log.segment.SegmentHeader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -248,7 +248,7 @@ class LogMaintenanceTest {
     void damage_to_a_dead_row_does_not_stop_the_cleaning() {
         try (LogStore store = open()) {
             Path first = firstSegmentWithOneDeadRow(store);
-            DamagedFiles.flipBit(first, SegmentHead.BYTES + Records.BATCH_HEAD + 50, 3);
+            DamagedFiles.flipBit(first, SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + 50, 3);
             rest(store, 100, true);
             assertThat(first).doesNotExist();
         }
@@ -262,7 +262,7 @@ class LogMaintenanceTest {
     void a_damaged_live_row_is_reported_and_not_moved() {
         try (LogStore store = open()) {
             Path first = firstSegmentWithOneDeadRow(store);
-            DamagedFiles.flipBit(first, SegmentHead.BYTES + Records.BATCH_HEAD + 200, 3);
+            DamagedFiles.flipBit(first, SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + 200, 3);
             assertThatThrownBy(() -> rest(store, 100, true))
                     .hasMessageContaining("slot 5 is damaged in " + first.getFileName());
             assertThat(first).exists();

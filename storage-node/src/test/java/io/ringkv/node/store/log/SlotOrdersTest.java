@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class SlotOrdersTest {
         KeyRef key = new KeyRef(1);
         for (int i = 0; i < keys; i++) {
             key.set(0, slot, ("k" + i).getBytes(StandardCharsets.US_ASCII));
-            orders.changed(key, index.put(key, Place.of(1, 64, 64)), true);
+            orders.changed(key, index.put(key, RowLocation.of(1, 64, 64)), true);
         }
     }
 

@@ -44,7 +44,7 @@ public final class KeyRef {
                 Records.space(data, record),
                 Records.slot(data, record),
                 data,
-                record + Records.HEAD,
+                record + Records.HEADER_BYTES,
                 Records.keyLength(data, record));
     }
 

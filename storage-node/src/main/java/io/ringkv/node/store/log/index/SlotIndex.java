@@ -1,7 +1,7 @@
 package io.ringkv.node.store.log.index;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.store.log.segment.Place;
+import io.ringkv.node.store.log.segment.RowLocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,10 +90,10 @@ public final class SlotIndex {
         return page;
     }
 
-    /** Returns {@link Place#NONE} if there is no row. */
+    /** Returns {@link RowLocation#NONE} if there is no row. */
     public long get(KeyRef key) {
         int entry = find(key);
-        return entry < 0 ? Place.NONE : page.location(entry);
+        return entry < 0 ? RowLocation.NONE : page.location(entry);
     }
 
     /** Returns the row's previous location. */
@@ -101,7 +101,7 @@ public final class SlotIndex {
         int entry = find(key);
         if (entry < 0) {
             add(key, location);
-            return Place.NONE;
+            return RowLocation.NONE;
         }
         long old = page.location(entry);
         page.location(entry, location);
@@ -112,11 +112,11 @@ public final class SlotIndex {
     public long remove(KeyRef key) {
         int entry = find(key);
         if (entry < 0) {
-            return Place.NONE;
+            return RowLocation.NONE;
         }
         long old = page.location(entry);
         if (page.listed(entry)) {
-            page.location(entry, Place.NONE);
+            page.location(entry, RowLocation.NONE);
         } else {
             drop(key, entry);
         }
@@ -127,13 +127,13 @@ public final class SlotIndex {
     public boolean list(KeyRef key, boolean listed) {
         int entry = find(key);
         if (entry < 0 && listed) {
-            entry = add(key, Place.NONE);
+            entry = add(key, RowLocation.NONE);
         }
         if (entry < 0 || page.listed(entry) == listed) {
             return false;
         }
         page.listed(entry, listed);
-        if (page.location(entry) == Place.NONE && !listed) {
+        if (page.location(entry) == RowLocation.NONE && !listed) {
             drop(key, entry);
         }
         return true;

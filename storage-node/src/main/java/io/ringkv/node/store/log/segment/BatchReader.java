@@ -12,7 +12,7 @@ public final class BatchReader {
     private final long limit;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer buffer;
-    private byte[] text = new byte[BUFFER_BYTES];
+    private byte[] data = new byte[BUFFER_BYTES];
     private int begin;
     private int end;
     /** The file offset of the buffered data. */
@@ -36,13 +36,13 @@ public final class BatchReader {
     public boolean next() throws IOException {
         begin += length;
         length = 0;
-        if (!has(Records.BATCH_HEAD) || !Records.isBatchHead(text, begin, crc)) {
+        if (!has(Records.BATCH_HEADER_BYTES) || !Records.isBatchHeader(data, begin, crc)) {
             return false;
         }
-        int announced = Records.batchLength(text, begin);
-        if (announced < Records.BATCH_HEAD
+        int announced = Records.batchLength(data, begin);
+        if (announced < Records.BATCH_HEADER_BYTES
                 || !has(announced)
-                || !Records.areWhole(text, begin, crc)) {
+                || !Records.areIntact(data, begin, crc)) {
             return false;
         }
         length = announced;
@@ -60,13 +60,13 @@ public final class BatchReader {
             return false;
         }
         if (end - begin < bytes) {
-            byte[] target = bytes > text.length ? new byte[bytes] : text;
+            byte[] target = bytes > data.length ? new byte[bytes] : data;
             int kept = Math.max(0, end - begin);
             if (kept > 0) {
-                System.arraycopy(text, begin, target, 0, kept);
+                System.arraycopy(data, begin, target, 0, kept);
             }
             at += begin;
-            text = target;
+            data = target;
             begin = 0;
             end = kept;
             fill();
@@ -75,14 +75,14 @@ public final class BatchReader {
     }
 
     private void fill() throws IOException {
-        while (end < text.length) {
-            buffer.clear().limit(Math.min(buffer.capacity(), text.length - end));
+        while (end < data.length) {
+            buffer.clear().limit(Math.min(buffer.capacity(), data.length - end));
             file.read(buffer, at + end);
             int read = buffer.flip().limit();
             if (read == 0) {
                 return;
             }
-            buffer.get(text, end, read);
+            buffer.get(data, end, read);
             end += read;
         }
     }
@@ -92,8 +92,8 @@ public final class BatchReader {
         return at + begin;
     }
 
-    public byte[] text() {
-        return text;
+    public byte[] data() {
+        return data;
     }
 
     public int batch() {
@@ -101,6 +101,6 @@ public final class BatchReader {
     }
 
     public long number() {
-        return Records.batchNumber(text, begin);
+        return Records.batchNumber(data, begin);
     }
 }

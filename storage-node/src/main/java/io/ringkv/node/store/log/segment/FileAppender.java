@@ -13,14 +13,14 @@ public final class FileAppender {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
     /** Writes a short header, which may be empty, and then the data. */
-    public void write(LogFile file, long at, byte[] head, int headBytes, byte[] text, int length)
+    public void write(LogFile file, long at, byte[] header, int headerBytes, byte[] data, int length)
             throws IOException {
-        buffer.clear().put(head, 0, headBytes);
+        buffer.clear().put(header, 0, headerBytes);
         long next = at;
         int from = 0;
         do {
             int part = Math.min(buffer.remaining(), length - from);
-            buffer.put(text, from, part).flip();
+            buffer.put(data, from, part).flip();
             int bytes = buffer.limit();
             file.write(buffer, next);
             next += bytes;

@@ -14,8 +14,8 @@ import java.util.zip.CRC32C;
  * </ul>
  */
 public final class Records {
-    public static final int BATCH_HEAD = 24;
-    public static final int HEAD = 16;
+    public static final int BATCH_HEADER_BYTES = 24;
+    public static final int HEADER_BYTES = 16;
 
     /**
      * The change flags. With PUT, the record has the key's new row; without it, the record has no row and is only read
@@ -42,104 +42,104 @@ public final class Records {
         };
     }
 
-    public static int rowLength(byte[] text, int record) {
-        return LittleEndian.getInt(text, record + 4);
+    public static int rowLength(byte[] data, int record) {
+        return LittleEndian.getInt(data, record + 4);
     }
 
-    public static int keyLength(byte[] text, int record) {
-        return LittleEndian.getShort(text, record + 8);
+    public static int keyLength(byte[] data, int record) {
+        return LittleEndian.getShort(data, record + 8);
     }
 
-    public static int slot(byte[] text, int record) {
-        return LittleEndian.getShort(text, record + 10);
+    public static int slot(byte[] data, int record) {
+        return LittleEndian.getShort(data, record + 10);
     }
 
-    public static int space(byte[] text, int record) {
-        return text[record + 12];
+    public static int space(byte[] data, int record) {
+        return data[record + 12];
     }
 
-    public static int changes(byte[] text, int record) {
-        return text[record + 13];
+    public static int changes(byte[] data, int record) {
+        return data[record + 13];
     }
 
-    public static void addChange(byte[] text, int record, int change) {
-        text[record + 13] |= (byte) change;
+    public static void addChange(byte[] data, int record, int change) {
+        data[record + 13] |= (byte) change;
     }
 
     /** Returns the size of a record with its header and padding. */
     public static long size(int keyLength, int rowLength) {
-        return (long) HEAD + keyLength + rowLength + 7 & -8;
+        return (long) HEADER_BYTES + keyLength + rowLength + 7 & -8;
     }
 
-    public static int size(byte[] text, int record) {
-        return (int) size(keyLength(text, record), rowLength(text, record));
+    public static int size(byte[] data, int record) {
+        return (int) size(keyLength(data, record), rowLength(data, record));
     }
 
-    public static void putHead(
-            byte[] text, int record, int space, int slot, int keyLength, int rowLength) {
-        LittleEndian.putInt(text, record + 4, rowLength);
-        LittleEndian.putShort(text, record + 8, keyLength);
-        LittleEndian.putShort(text, record + 10, slot);
-        LittleEndian.putInt(text, record + 12, space);
+    public static void putHeader(
+            byte[] data, int record, int space, int slot, int keyLength, int rowLength) {
+        LittleEndian.putInt(data, record + 4, rowLength);
+        LittleEndian.putShort(data, record + 8, keyLength);
+        LittleEndian.putShort(data, record + 10, slot);
+        LittleEndian.putInt(data, record + 12, space);
     }
 
-    public static void seal(byte[] text, int record, CRC32C crc) {
-        LittleEndian.putInt(text, record, checksum(text, record, crc));
+    public static void seal(byte[] data, int record, CRC32C crc) {
+        LittleEndian.putInt(data, record, checksum(data, record, crc));
     }
 
-    private static int checksum(byte[] text, int record, CRC32C crc) {
-        int end = HEAD + keyLength(text, record) + rowLength(text, record);
-        return of(text, record + 4, end - 4, crc);
+    private static int checksum(byte[] data, int record, CRC32C crc) {
+        int end = HEADER_BYTES + keyLength(data, record) + rowLength(data, record);
+        return crcOf(data, record + 4, end - 4, crc);
     }
 
-    private static int of(byte[] text, int from, int length, CRC32C crc) {
+    private static int crcOf(byte[] data, int from, int length, CRC32C crc) {
         crc.reset();
-        crc.update(text, from, length);
+        crc.update(data, from, length);
         return (int) crc.getValue();
     }
 
     /** Whether an intact record starts at this offset and ends before {@code end}. */
-    public static boolean isWhole(byte[] text, int record, int end, CRC32C crc) {
-        if (end - record < HEAD) {
+    public static boolean isIntact(byte[] data, int record, int end, CRC32C crc) {
+        if (end - record < HEADER_BYTES) {
             return false;
         }
-        int rowLength = rowLength(text, record);
+        int rowLength = rowLength(data, record);
         return rowLength >= 0
-                && size(keyLength(text, record), rowLength) <= end - record
-                && LittleEndian.getInt(text, record) == checksum(text, record, crc);
+                && size(keyLength(data, record), rowLength) <= end - record
+                && LittleEndian.getInt(data, record) == checksum(data, record, crc);
     }
 
-    public static void putBatchHead(
-            byte[] text, int batch, int length, long number, int records, CRC32C crc) {
-        LittleEndian.putInt(text, batch, MAGIC);
-        LittleEndian.putInt(text, batch + 4, length);
-        LittleEndian.putLong(text, batch + 8, number);
-        LittleEndian.putInt(text, batch + 16, records);
-        LittleEndian.putInt(text, batch + 20, of(text, batch, 20, crc));
+    public static void putBatchHeader(
+            byte[] data, int batch, int length, long number, int records, CRC32C crc) {
+        LittleEndian.putInt(data, batch, MAGIC);
+        LittleEndian.putInt(data, batch + 4, length);
+        LittleEndian.putLong(data, batch + 8, number);
+        LittleEndian.putInt(data, batch + 16, records);
+        LittleEndian.putInt(data, batch + 20, crcOf(data, batch, 20, crc));
     }
 
-    static boolean isBatchHead(byte[] text, int batch, CRC32C crc) {
-        return LittleEndian.getInt(text, batch) == MAGIC
-                && LittleEndian.getInt(text, batch + 20) == of(text, batch, 20, crc);
+    static boolean isBatchHeader(byte[] data, int batch, CRC32C crc) {
+        return LittleEndian.getInt(data, batch) == MAGIC
+                && LittleEndian.getInt(data, batch + 20) == crcOf(data, batch, 20, crc);
     }
 
-    public static int batchLength(byte[] text, int batch) {
-        return LittleEndian.getInt(text, batch + 4);
+    public static int batchLength(byte[] data, int batch) {
+        return LittleEndian.getInt(data, batch + 4);
     }
 
-    static long batchNumber(byte[] text, int batch) {
-        return LittleEndian.getLong(text, batch + 8);
+    static long batchNumber(byte[] data, int batch) {
+        return LittleEndian.getLong(data, batch + 8);
     }
 
     /** Whether all records of a batch are intact and fill it exactly. */
-    static boolean areWhole(byte[] text, int batch, CRC32C crc) {
-        int end = batch + batchLength(text, batch);
-        int record = batch + BATCH_HEAD;
-        for (int left = LittleEndian.getInt(text, batch + 16); left > 0; left--) {
-            if (!isWhole(text, record, end, crc)) {
+    static boolean areIntact(byte[] data, int batch, CRC32C crc) {
+        int end = batch + batchLength(data, batch);
+        int record = batch + BATCH_HEADER_BYTES;
+        for (int left = LittleEndian.getInt(data, batch + 16); left > 0; left--) {
+            if (!isIntact(data, record, end, crc)) {
                 return false;
             }
-            record += size(text, record);
+            record += size(data, record);
         }
         return record == end;
     }

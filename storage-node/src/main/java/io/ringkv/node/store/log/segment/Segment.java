@@ -22,24 +22,24 @@ public final class Segment {
      */
     private int emptied = Integer.MAX_VALUE;
 
-    public long openedBefore;
+    public long cursorsOpenedBefore;
 
     /** Whether the file's directory entry is durable. Only a sync of the log uses it. */
-    boolean named;
+    boolean directorySynced;
 
     /** Whether all of a sealed segment is durable. Only the background thread uses it. */
     public boolean durable;
 
-    /** @param handle stands for the segment in a {@link Place} */
+    /** @param handle stands for the segment in a {@link RowLocation} */
     Segment(int handle, int number, LogFile file) {
         this.handle = handle;
         this.number = number;
         this.file = file;
     }
 
-    void emptied(int savings, long cursors) {
-        emptied = savings;
-        openedBefore = cursors;
+    void emptied(int saves, long cursors) {
+        emptied = saves;
+        cursorsOpenedBefore = cursors;
     }
 
     public boolean isEmptied() {
@@ -47,8 +47,8 @@ public final class Segment {
     }
 
     /** Whether this save of the index started after the segment's last live row was removed. */
-    public boolean isEmptiedBefore(int saving) {
-        return emptied < saving;
+    public boolean isEmptiedBefore(int save) {
+        return emptied < save;
     }
 
     public static String name(int number) {

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /**
  * The segments that have rows. A handle stands for a segment in memory and is reused when the segment is gone, since
- * the ever-growing segment numbers would not fit into a {@link Place}.
+ * the ever-growing segment numbers would not fit into a {@link RowLocation}.
  */
 public final class Segments {
     private @Nullable Segment[] byHandle = new Segment[64];
@@ -24,7 +24,7 @@ public final class Segments {
     }
 
     /** Keeps new segments from getting this number. */
-    public void taken(int number) {
+    public void reserveNumber(int number) {
         highestNumber = Math.max(highestNumber, number);
     }
 
@@ -58,7 +58,7 @@ public final class Segments {
 
     /** Returns null if there is no such segment. */
     @Nullable
-    public Segment numbered(int number) {
+    public Segment byNumber(int number) {
         for (Segment segment : byHandle) {
             if (segment != null && segment.number == number) {
                 return segment;
@@ -68,12 +68,12 @@ public final class Segments {
     }
 
     /** Records that a segment has no live rows. The segment stays while recovery or a cursor may need it. */
-    public void emptied(Segment segment, int savings, long cursors) {
+    public void emptied(Segment segment, int saves, long cursors) {
         if (segment.liveBytes != 0) {
             throw new IllegalStateException(
                     Segment.name(segment.number) + " still has rows: " + segment.liveBytes);
         }
-        segment.emptied(savings, cursors);
+        segment.emptied(saves, cursors);
         emptiedBytes += segment.length;
     }
 
@@ -83,8 +83,8 @@ public final class Segments {
         emptiedBytes -= segment.length;
     }
 
-    public Segment of(long place) {
-        return Objects.requireNonNull(byHandle[Place.handle(place)]);
+    public Segment of(long location) {
+        return Objects.requireNonNull(byHandle[RowLocation.handle(location)]);
     }
 
     public List<Segment> all() {
@@ -103,16 +103,16 @@ public final class Segments {
     }
 
     /** Counts a row as live: it is the newest row of its key. */
-    public void lives(long place) {
-        int size = Place.size(place);
-        of(place).liveBytes += size;
+    public void addLive(long location) {
+        int size = RowLocation.size(location);
+        of(location).liveBytes += size;
         liveBytes += size;
     }
 
     /** Counts a row as dead: it was overwritten, deleted or moved. */
-    public void dies(long place) {
-        int size = Place.size(place);
-        of(place).liveBytes -= size;
+    public void removeLive(long location) {
+        int size = RowLocation.size(location);
+        of(location).liveBytes -= size;
         liveBytes -= size;
     }
 

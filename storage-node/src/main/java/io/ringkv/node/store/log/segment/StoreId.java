@@ -16,7 +16,7 @@ import java.util.List;
 public final class StoreId {
     static final String FILE = "STORE_ID";
 
-    private static final String NEW = "STORE_ID.new";
+    private static final String TEMP_FILE = "STORE_ID.new";
     private static final int MAGIC = 0x4c564b52;
     private static final int FORMAT = 1;
     private static final int BYTES = 20;
@@ -24,19 +24,19 @@ public final class StoreId {
     private StoreId() {}
 
     /** Reads the id, or creates one for a directory without a store. */
-    public static long in(LogFiles files, Condition condition) throws IOException {
+    public static long readOrCreate(LogFiles files, StoreGuard guard) throws IOException {
         List<String> names = files.names();
         if (names.contains(FILE)) {
-            return read(files, condition);
+            return read(files, guard);
         }
         if (names.stream().anyMatch(name -> Segment.numberOf(name) > 0)) {
-            throw condition.corrupt("it has lost its file " + FILE
+            throw guard.corrupt("it has lost its file " + FILE
                     + ", which tells that its segments are one store");
         }
         return create(files);
     }
 
-    private static long read(LogFiles files, Condition condition) throws IOException {
+    private static long read(LogFiles files, StoreGuard guard) throws IOException {
         byte[] found = new byte[BYTES];
         LogFile file = files.open(FILE);
         try {
@@ -52,21 +52,21 @@ public final class StoreId {
                             + FORMAT + ": start the version that wrote it, or a later one");
         }
         if (!Arrays.equals(found, encode(LittleEndian.getLong(found, 8)))) {
-            throw condition.corrupt("its file " + FILE + " is damaged");
+            throw guard.corrupt("its file " + FILE + " is damaged");
         }
         return LittleEndian.getLong(found, 8);
     }
 
     private static long create(LogFiles files) throws IOException {
         long id = new SecureRandom().nextLong();
-        LogFile file = files.create(NEW);
+        LogFile file = files.create(TEMP_FILE);
         try {
             file.write(ByteBuffer.wrap(encode(id)), 0);
             file.force();
         } finally {
             file.close();
         }
-        files.rename(NEW, FILE);
+        files.rename(TEMP_FILE, FILE);
         files.sync();
         return id;
     }

@@ -30,11 +30,11 @@ public final class Syncs {
     }
 
     /**
-     * @param condition checked again here, because the store may have failed or closed while this call waited for the
+     * @param guard checked again here, because the store may have failed or closed while this call waited for the
      *     lock
      */
-    public synchronized void sync(Condition condition) throws IOException {
-        condition.check();
+    public synchronized void sync(StoreGuard guard) throws IOException {
+        guard.check();
         long batch = written;
         if (batch <= mark.number()) {
             return;
@@ -46,9 +46,9 @@ public final class Syncs {
             // as synced.
             boolean sealed = segment.sealed;
             segment.file.force();
-            if (!segment.named) {
+            if (!segment.directorySynced) {
                 files.sync();
-                segment.named = true;
+                segment.directorySynced = true;
             }
             if (sealed) {
                 segments.remove();

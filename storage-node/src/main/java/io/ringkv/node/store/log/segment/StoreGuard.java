@@ -9,25 +9,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Fails all calls after the store was closed, and after the first failed write or sync. Any thread may use it. */
-public final class Condition {
+public final class StoreGuard {
     private final Path directory;
     private volatile @Nullable StoreException refusal;
     private boolean closed;
 
-    public Condition(Path directory) {
+    public StoreGuard(Path directory) {
         this.directory = directory;
     }
 
     public void check() {
-        StoreException why = refusal;
-        if (why != null) {
-            throw new StoreException(why.kind(), String.valueOf(why.getMessage()), why);
+        StoreException reason = refusal;
+        if (reason != null) {
+            throw new StoreException(reason.kind(), String.valueOf(reason.getMessage()), reason);
         }
     }
 
     /** Records a failure and returns the exception to throw. Later calls report the first failure. */
-    public synchronized StoreException failed(String doing, IOException cause) {
-        StoreException failure = StoreErrors.of(doing, directory, cause);
+    public synchronized StoreException failed(String action, IOException cause) {
+        StoreException failure = StoreErrors.of(action, directory, cause);
         return failed(
                 failure.kind() != StoreException.Kind.FULL
                         ? failure

@@ -7,10 +7,10 @@ import java.util.zip.CRC32C;
  * of the log 4 | valid length of that segment 8 | number of the first batch 8 | 0 4 | header checksum 4}.
  *
  * @param kind {@link #LOG}, or {@link #CLEANED} for the output of compaction
- * @param before 0 for the first segment of the log
+ * @param previousSegment 0 for the first segment of the log
  */
-public record SegmentHead(
-        int kind, long storeId, int number, int before, long lengthBefore, long firstBatch) {
+public record SegmentHeader(
+        int kind, long storeId, int number, int previousSegment, long previousLength, long firstBatch) {
     public static final int BYTES = 48;
     public static final int LOG = 1;
     public static final int CLEANED = 2;
@@ -24,22 +24,22 @@ public record SegmentHead(
         LittleEndian.putShort(to, 6, kind);
         LittleEndian.putLong(to, 8, storeId);
         LittleEndian.putInt(to, 16, number);
-        LittleEndian.putInt(to, 20, before);
-        LittleEndian.putLong(to, 24, lengthBefore);
+        LittleEndian.putInt(to, 20, previousSegment);
+        LittleEndian.putLong(to, 24, previousLength);
         LittleEndian.putLong(to, 32, firstBatch);
         LittleEndian.putInt(to, 40, 0);
         LittleEndian.putInt(to, 44, checksum(to));
     }
 
     /** Whether these bytes start with an intact header. */
-    public static boolean isWhole(byte[] from) {
+    public static boolean isIntact(byte[] from) {
         return LittleEndian.getInt(from, 0) == MAGIC
                 && LittleEndian.getShort(from, 4) == FORMAT
                 && LittleEndian.getInt(from, 44) == checksum(from);
     }
 
-    public static SegmentHead decode(byte[] from) {
-        return new SegmentHead(
+    public static SegmentHeader decode(byte[] from) {
+        return new SegmentHeader(
                 from[6],
                 LittleEndian.getLong(from, 8),
                 LittleEndian.getInt(from, 16),
@@ -48,9 +48,9 @@ public record SegmentHead(
                 LittleEndian.getLong(from, 32));
     }
 
-    private static int checksum(byte[] head) {
+    private static int checksum(byte[] header) {
         CRC32C crc = new CRC32C();
-        crc.update(head, 0, BYTES - 4);
+        crc.update(header, 0, BYTES - 4);
         return (int) crc.getValue();
     }
 }

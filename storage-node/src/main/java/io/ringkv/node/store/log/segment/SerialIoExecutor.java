@@ -9,11 +9,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Runs slow file work for the writer thread in the background, one task after another. */
-public final class Helper {
+public final class SerialIoExecutor {
     private final Executor executor;
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
-    public Helper(Executor executor) {
+    public SerialIoExecutor(Executor executor) {
         this.executor = executor;
     }
 
@@ -21,9 +21,9 @@ public final class Helper {
     public static Executor thread() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread made = new Thread(work, "store");
-                    made.setDaemon(true);
-                    return made;
+                    Thread created = new Thread(work, "store");
+                    created.setDaemon(true);
+                    return created;
                 });
         thread.allowCoreThreadTimeOut(true);
         return thread;
@@ -54,7 +54,7 @@ public final class Helper {
      * Waits for all work. The wait is uninterruptible, because interrupting a thread that uses a file would close the
      * file.
      */
-    public void finish() {
+    public void awaitAll() {
         last.join();
     }
 }

@@ -5,7 +5,7 @@ package io.ringkv.node.store.log.segment;
  * units of 8 bytes. The size is {@code mantissa 11 | exponent 4} in the same units. It is rounded up by less than a
  * thousandth, so that a single read gets the whole row.
  */
-public final class Place {
+public final class RowLocation {
     /** Stands for no row. No location is negative. */
     public static final long NONE = -1;
 
@@ -16,7 +16,7 @@ public final class Place {
     private static final int MANTISSA_MAX = (1 << SIZE_BITS - EXPONENT_BITS) - 1;
     private static final int HANDLE_SHIFT = 44;
 
-    private Place() {}
+    private RowLocation() {}
 
     /** @param offset a multiple of the unit, as the size is */
     public static long of(int handle, long offset, int size) {
@@ -34,17 +34,17 @@ public final class Place {
                 : (mantissa + 1) / 2 << EXPONENT_BITS | exponent + 1;
     }
 
-    static int handle(long place) {
-        return (int) (place >>> HANDLE_SHIFT);
+    static int handle(long location) {
+        return (int) (location >>> HANDLE_SHIFT);
     }
 
-    public static long offset(long place) {
-        return (place >>> SIZE_BITS & (1L << 29) - 1) * UNIT;
+    public static long offset(long location) {
+        return (location >>> SIZE_BITS & (1L << 29) - 1) * UNIT;
     }
 
     /** Returns the size in bytes, rounded up. */
-    public static int size(long place) {
-        int mantissa = (int) place >>> EXPONENT_BITS & MANTISSA_MAX;
-        return mantissa << ((int) place & (1 << EXPONENT_BITS) - 1) << 3;
+    public static int size(long location) {
+        int mantissa = (int) location >>> EXPONENT_BITS & MANTISSA_MAX;
+        return mantissa << ((int) location & (1 << EXPONENT_BITS) - 1) << 3;
     }
 }

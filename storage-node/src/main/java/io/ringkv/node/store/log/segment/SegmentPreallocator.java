@@ -9,19 +9,19 @@ import java.util.concurrent.CompletableFuture;
  * Creates the file of the next segment ahead of time, because the file system may block the creation until it has
  * synced other files.
  */
-public final class NewSegments {
+public final class SegmentPreallocator {
     private final LogFiles files;
     private final Segments segments;
-    private final Helper helper;
+    private final SerialIoExecutor background;
     private int lastAdded;
     private int number;
-    private CompletableFuture<Void> made = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> creation = CompletableFuture.completedFuture(null);
     private volatile @Nullable LogFile next;
 
-    public NewSegments(LogFiles files, Segments segments, Helper helper) {
+    public SegmentPreallocator(LogFiles files, Segments segments, SerialIoExecutor background) {
         this.files = files;
         this.segments = segments;
-        this.helper = helper;
+        this.background = background;
     }
 
     /** Adds an empty segment. Its number is above those of all segments that were added before. */
@@ -39,16 +39,16 @@ public final class NewSegments {
             next = null;
         }
         Segment added = segments.add(lastAdded, file);
-        makeNext();
+        precreateNext();
         return added;
     }
 
     /** If this fails, the next segment is created when it is needed, and that attempt reports the error. */
-    private void makeNext() {
-        if (made.isDone() && next == null) {
+    private void precreateNext() {
+        if (creation.isDone() && next == null) {
             number = segments.newNumber();
             String name = Segment.name(number);
-            made = helper.run(() -> next = files.create(name));
+            creation = background.run(() -> next = files.create(name));
         }
     }
 
