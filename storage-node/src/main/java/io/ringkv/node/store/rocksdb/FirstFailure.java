@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class FirstFailure {
 
     /** RocksDB's whole message for a log that failed in an earlier call. */
-    private static final String CONSEQUENCE = "has previous error";
+    private static final String FOLLOW_UP_ERROR = "has previous error";
 
-    private int inside;
+    private int activeCalls;
     private int waiting;
     private @Nullable StoreException first;
 
@@ -23,17 +23,17 @@ final class FirstFailure {
         if (first != null) {
             throw refusal(first);
         }
-        inside++;
+        activeCalls++;
     }
 
     synchronized void leave() {
-        inside--;
+        activeCalls--;
         notifyAll();
     }
 
     /** Returns the exception to throw for a failed call. Call it before {@link #leave}. */
     synchronized StoreException of(StoreException reason) {
-        if (String.valueOf(reason.getMessage()).contains(CONSEQUENCE)) {
+        if (String.valueOf(reason.getMessage()).contains(FOLLOW_UP_ERROR)) {
             waiting++;
             notifyAll();
             awaitFirst();
@@ -49,7 +49,7 @@ final class FirstFailure {
     /** Waits until the cause is known or no other call could still report it. */
     private void awaitFirst() {
         boolean interrupted = false;
-        while (first == null && inside > waiting) {
+        while (first == null && activeCalls > waiting) {
             try {
                 wait();
             } catch (InterruptedException e) {

@@ -38,7 +38,7 @@ public final class LogScan {
     private static final int WRITE_HEADER_BYTES = 12;
 
     private static final int NO_RECORD = 0;
-    private static final int WHOLE = 1;
+    private static final int FULL = 1;
     private static final int FIRST = 2;
     private static final int LAST = 4;
     private static final List<Integer> RECYCLED = List.of(5, 6, 7, 8, 11, 131);
@@ -51,13 +51,13 @@ public final class LogScan {
 
     private boolean inWrite;
     private boolean lostSome;
-    private long next;
-    private long behindHole;
+    private long nextSequence;
+    private long firstAfterHole;
     /** Logs that have no write from before the hole. */
     private final List<Path> logsAfterHole = new ArrayList<>();
 
-    private @Nullable Path endlessLog;
-    private long endlessAt;
+    private @Nullable Path hangingLog;
+    private long hangingAt;
 
     private LogScan() {}
 
@@ -84,17 +84,17 @@ public final class LogScan {
 
     /** Whether a write is missing before a later write. */
     public boolean hasHole() {
-        return behindHole > 0;
+        return firstAfterHole > 0;
     }
 
     /** Whether a synced change is missing according to the logs. Logs without any write prove nothing. */
-    boolean lacks(long synced) {
-        return next > 0 && last() < synced || hasHole() && behindHole <= synced + 1;
+    boolean lacksSynced(long synced) {
+        return nextSequence > 0 && last() < synced || hasHole() && firstAfterHole <= synced + 1;
     }
 
     /** Returns the number of the last change before the first hole; 0 if the logs have none. */
     long last() {
-        return Math.max(0, next - 1);
+        return Math.max(0, nextSequence - 1);
     }
 
     /**
@@ -102,8 +102,8 @@ public final class LogScan {
      * if the log before them is torn. It does not notice a hole after a log that ends with a complete write.
      */
     void cutOff() throws IOException {
-        if (endlessLog != null) {
-            truncate(endlessLog, endlessAt);
+        if (hangingLog != null) {
+            truncate(hangingLog, hangingAt);
         }
         for (Path log : logsAfterHole) {
             truncate(log, 0);
@@ -118,7 +118,7 @@ public final class LogScan {
     }
 
     private void read(Path log) throws IOException {
-        long before = next;
+        long before = nextSequence;
         inWrite = false;
         try (FileChannel channel = FileChannel.open(log, StandardOpenOption.READ)) {
             for (long at = 0; at < channel.size(); at += BLOCK_BYTES) {
@@ -129,8 +129,8 @@ public final class LogScan {
                 readBlock(log, at, block.flip().limit());
             }
         }
-        lostSome |= next == before;
-        if (hasHole() && next == before) {
+        lostSome |= nextSequence == before;
+        if (hasHole() && nextSequence == before) {
             logsAfterHole.add(log);
         }
     }
@@ -141,18 +141,18 @@ public final class LogScan {
         while (at + HEADER_BYTES <= end) {
             int type = Byte.toUnsignedInt(block.get(at + TYPE_AT));
             int length = Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
-            if (RECYCLED.contains(type) && endlessLog == null) {
-                endlessLog = log;
-                endlessAt = blockAt + at;
+            if (RECYCLED.contains(type) && hangingLog == null) {
+                hangingLog = log;
+                hangingAt = blockAt + at;
             }
-            int behind = at + HEADER_BYTES + length;
-            if (type == NO_RECORD || behind > end || !isAsWritten(at, length)) {
+            int recordEnd = at + HEADER_BYTES + length;
+            if (type == NO_RECORD || recordEnd > end || !checksumMatches(at, length)) {
                 inWrite = false;
                 lostSome = true;
                 return;
             }
-            take(type, at + HEADER_BYTES, length);
-            at = behind;
+            addRecord(type, at + HEADER_BYTES, length);
+            at = recordEnd;
         }
     }
 
@@ -160,14 +160,14 @@ public final class LogScan {
      * Whether the record matches its checksum. The checksum covers type and bytes; RocksDB stores it rotated by 15 bits
      * and increased by a constant.
      */
-    private boolean isAsWritten(int at, int length) {
+    private boolean checksumMatches(int at, int length) {
         crc.reset();
         crc.update(block.array(), at + TYPE_AT, length + 1);
         return Integer.rotateRight((int) crc.getValue(), 15) + 0xa282ead8 == block.getInt(at);
     }
 
-    private void take(int type, int from, int length) {
-        if (type == WHOLE || type == FIRST) {
+    private void addRecord(int type, int from, int length) {
+        if (type == FULL || type == FIRST) {
             inWrite = true;
             writeHeader.clear();
         }
@@ -175,7 +175,7 @@ public final class LogScan {
             return;
         }
         writeHeader.put(block.array(), from, Math.min(length, writeHeader.remaining()));
-        if (type == WHOLE || type == LAST) {
+        if (type == FULL || type == LAST) {
             inWrite = false;
             wrote(writeHeader.getLong(0), writeHeader.getInt(Long.BYTES));
         }
@@ -185,10 +185,10 @@ public final class LogScan {
         if (hasHole()) {
             return;
         }
-        if (next == 0 ? lostSome : number != next) {
-            behindHole = number;
+        if (nextSequence == 0 ? lostSome : number != nextSequence) {
+            firstAfterHole = number;
         } else {
-            next = number + changes;
+            nextSequence = number + changes;
         }
     }
 }

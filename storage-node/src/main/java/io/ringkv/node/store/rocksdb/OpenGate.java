@@ -11,11 +11,11 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 final class OpenGate {
 
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    private final String what;
+    private final String name;
     private boolean closed;
 
-    OpenGate(String what) {
-        this.what = what;
+    OpenGate(String name) {
+        this.name = name;
     }
 
     /** Begins a call; {@link #leave} ends it. */
@@ -23,7 +23,7 @@ final class OpenGate {
         lock.readLock().lock();
         if (closed) {
             lock.readLock().unlock();
-            throw new StoreException(StoreException.Kind.IO, what + " is closed");
+            throw new StoreException(StoreException.Kind.IO, name + " is closed");
         }
     }
 

@@ -16,17 +16,17 @@ import java.util.Arrays;
  * change took a quarter of the time of a write.
  */
 final class RocksDbBatch implements StoreBatch {
-    private static final int HEAD_BYTES = 12;
+    private static final int HEADER_BYTES = 12;
     private static final int COUNT_AT = 8;
     private static final byte DELETE = 0;
     private static final byte PUT = 1;
     /** The kind, and two lengths of at most five bytes each. */
-    private static final int BESIDE_BYTES = 11;
+    private static final int CHANGE_OVERHEAD_BYTES = 11;
 
-    private static final int KEPT_BYTES_MAX = 1 << 20;
+    private static final int RETAINED_BUFFER_BYTES_MAX = 1 << 20;
 
-    private byte[] text = new byte[4096];
-    private int end = HEAD_BYTES;
+    private byte[] data = new byte[4096];
+    private int end = HEADER_BYTES;
     private int changes;
     private long bytes;
 
@@ -67,22 +67,22 @@ final class RocksDbBatch implements StoreBatch {
     }
 
     private void begin(byte kind, int length) {
-        int needed = end + BESIDE_BYTES + length;
-        if (needed > text.length) {
-            text = Arrays.copyOf(text, Math.max(2 * text.length, needed));
+        int needed = end + CHANGE_OVERHEAD_BYTES + length;
+        if (needed > data.length) {
+            data = Arrays.copyOf(data, Math.max(2 * data.length, needed));
         }
-        text[end++] = kind;
+        data[end++] = kind;
         changes++;
     }
 
     private void append(byte[] part) {
         int left = part.length;
         while (left >= 0x80) {
-            text[end++] = (byte) (left | 0x80);
+            data[end++] = (byte) (left | 0x80);
             left >>>= 7;
         }
-        text[end++] = (byte) left;
-        System.arraycopy(part, 0, text, end, part.length);
+        data[end++] = (byte) left;
+        System.arraycopy(part, 0, data, end, part.length);
         end += part.length;
     }
 
@@ -98,18 +98,18 @@ final class RocksDbBatch implements StoreBatch {
 
     @Override
     public void clear() {
-        if (text.length > KEPT_BYTES_MAX) {
-            text = new byte[4096];
+        if (data.length > RETAINED_BUFFER_BYTES_MAX) {
+            data = new byte[4096];
         }
-        end = HEAD_BYTES;
+        end = HEADER_BYTES;
         changes = 0;
         bytes = 0;
     }
 
     /** Returns the batch as RocksDB takes it; the caller closes it. */
     WriteBatch batch() {
-        Bytes.putInt(text, COUNT_AT, Integer.reverseBytes(changes));
-        return new WriteBatch(Arrays.copyOf(text, end));
+        Bytes.putInt(data, COUNT_AT, Integer.reverseBytes(changes));
+        return new WriteBatch(Arrays.copyOf(data, end));
     }
 
     @Override

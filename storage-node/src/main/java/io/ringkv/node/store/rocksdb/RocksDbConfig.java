@@ -6,7 +6,7 @@ package io.ringkv.node.store.rocksdb;
  * @param blockCacheBytes cache of table blocks, indexes and bloom filters included
  * @param writeBufferBytes size of one write buffer (memtable). A small one stays in the CPU cache: with 4 MB, a put
  *     took a third less time than with 32 MB
- * @param buffersOfATable number of full buffers that are merged into one table
+ * @param buffersPerTable number of full buffers that are merged into one table
  * @param writeBuffers maximum number of buffers, including those being flushed
  * @param bloomBitsPerKey with 10, one absent key in a hundred costs a read
  * @param openFilesMax maximum number of open table files
@@ -15,7 +15,7 @@ package io.ringkv.node.store.rocksdb;
 public record RocksDbConfig(
         long blockCacheBytes,
         long writeBufferBytes,
-        int buffersOfATable,
+        int buffersPerTable,
         int writeBuffers,
         int bloomBitsPerKey,
         int openFilesMax,
@@ -27,8 +27,8 @@ public record RocksDbConfig(
     public RocksDbConfig {
         atLeast("blockCacheBytes", blockCacheBytes, 1 << 20);
         atLeast("writeBufferBytes", writeBufferBytes, 64 << 10);
-        atLeast("buffersPerTable", buffersOfATable, 1);
-        atLeast("writeBuffers", writeBuffers, buffersOfATable + 1);
+        atLeast("buffersPerTable", buffersPerTable, 1);
+        atLeast("writeBuffers", writeBuffers, buffersPerTable + 1);
         atLeast("bloomBitsPerKey", bloomBitsPerKey, 1);
         atLeast("openFilesMax", openFilesMax, 16);
         atLeast("backgroundJobs", backgroundJobs, 1);

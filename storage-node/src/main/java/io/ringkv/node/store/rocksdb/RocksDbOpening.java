@@ -45,7 +45,7 @@ final class RocksDbOpening {
         try {
             mark = SyncMark.open(directory);
             if (db.getLatestSequenceNumber() < mark.number()) {
-                throw lostEnd(directory, db.getLatestSequenceNumber(), mark.number());
+                throw truncatedLogError(directory, db.getLatestSequenceNumber(), mark.number());
             }
             return new RocksDbStore(directory, tuning, db, mark);
         } catch (StoreException e) {
@@ -62,8 +62,8 @@ final class RocksDbOpening {
     private static void checkLogs(Path directory) {
         LogScan logs = LogScan.of(directory);
         long synced = SyncMark.numberIn(directory);
-        if (logs.lacks(synced)) {
-            throw lostEnd(directory, logs.last(), synced);
+        if (logs.lacksSynced(synced)) {
+            throw truncatedLogError(directory, logs.last(), synced);
         }
         try {
             logs.cutOff();
@@ -104,12 +104,12 @@ final class RocksDbOpening {
         }
     }
 
-    private static StoreException lostEnd(Path directory, long there, long synced) {
+    private static StoreException truncatedLogError(Path directory, long found, long synced) {
         return new StoreException(
                 Kind.CORRUPT,
                 "the store at " + directory
                         + " is corrupt: it has lost the end of its log: writes up to " + synced
-                        + " were synced, and " + there + " are there");
+                        + " were synced, and " + found + " are there");
     }
 
     private static StoreException refusal(Path directory, RocksDBException cause) {

@@ -82,7 +82,7 @@ public final class RocksDbStore implements KeyValueStore {
     @Override
     public void write(StoreBatch batch) {
         RocksDbBatch changes = (RocksDbBatch) batch;
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         change("write to the store", () -> {
             if (!changes.isEmpty()) {
                 try (WriteBatch whole = changes.batch()) {
@@ -90,7 +90,7 @@ public final class RocksDbStore implements KeyValueStore {
                 }
             }
         });
-        stalls.wrote(System.nanoTime() - began);
+        stalls.wrote(System.nanoTime() - startedAt);
     }
 
     @Override
@@ -113,14 +113,14 @@ public final class RocksDbStore implements KeyValueStore {
         void make() throws RocksDBException;
     }
 
-    private void change(String doing, Change change) {
+    private void change(String action, Change change) {
         gate.enter();
         try {
             failure.enter();
             try {
                 change.make();
             } catch (RocksDBException e) {
-                throw failure.of(StoreErrors.of(doing, directory, e));
+                throw failure.of(StoreErrors.of(action, directory, e));
             } catch (StoreException e) {
                 throw failure.of(e);
             } finally {
@@ -144,7 +144,7 @@ public final class RocksDbStore implements KeyValueStore {
     /** RocksDB's iterator has an implicit snapshot, however long it stays open. */
     @Override
     public FrozenRows freeze(SlotSet slots) {
-        return new SomeSlots(
+        return new SlotFilterCursor(
                 cursor(RowKeys.begin(RowSpace.DATA, 0, null), RowKeys.end(RowSpace.DATA), false),
                 slots);
     }

@@ -47,10 +47,10 @@ public final class RocksDbTuning implements AutoCloseable {
         cache = new LRUCache(config.blockCacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE);
         bloom = new BloomFilter(config.bloomBitsPerKey());
         options = options(logsTracked);
-        keepSafe();
+        configureRecovery();
         boundMemory(config);
-        giveWay();
-        stayQuiet();
+        lowerCompactionPriority();
+        reduceLogging();
     }
 
     public Options options() {
@@ -72,7 +72,7 @@ public final class RocksDbTuning implements AutoCloseable {
      * may end early. {@link LogScan} checks beforehand what this mode drops. Recovered writes go into synced tables
      * before the store is open.
      */
-    private void keepSafe() {
+    private void configureRecovery() {
         options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setParanoidChecks(true)
                 .setForceConsistencyChecks(true)
@@ -87,7 +87,7 @@ public final class RocksDbTuning implements AutoCloseable {
     private void boundMemory(RocksDbConfig config) {
         options.setWriteBufferSize(config.writeBufferBytes())
                 .setMaxWriteBufferNumber(config.writeBuffers())
-                .setMinWriteBufferNumberToMerge(config.buffersOfATable())
+                .setMinWriteBufferNumberToMerge(config.buffersPerTable())
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
                 .setMaxOpenFiles(config.openFilesMax())
@@ -114,13 +114,13 @@ public final class RocksDbTuning implements AutoCloseable {
      * for half a second on two busy cores). Flushes keep their priority, because a full write buffer that is not
      * flushed stops the writer.
      */
-    private void giveWay() {
+    private void lowerCompactionPriority() {
         Env env = Env.getDefault();
         env.lowerThreadPoolCPUPriority(Priority.LOW);
         options.setEnv(env);
     }
 
-    private void stayQuiet() {
+    private void reduceLogging() {
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(LOG_FILE_BYTES_MAX)

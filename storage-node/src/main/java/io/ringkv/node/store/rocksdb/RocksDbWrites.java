@@ -18,14 +18,14 @@ import java.util.function.LongSupplier;
  * nor reply.
  */
 final class RocksDbWrites implements AutoCloseable {
-    private static final long LOOK_AGAIN_NANOS = 1_000_000L;
+    private static final long POLL_NANOS = 1_000_000L;
     private static final String STOPPED = "rocksdb.is-write-stopped";
 
     private final RocksDB db;
     private final long tableBytes;
     private final LongSupplier usableBytes;
-    private final WriteOptions patient = new WriteOptions();
-    private final WriteOptions atOnce = new WriteOptions().setNoSlowdown(true);
+    private final WriteOptions blocking = new WriteOptions();
+    private final WriteOptions nonBlocking = new WriteOptions().setNoSlowdown(true);
 
     /**
      * @param tableBytes the disk space that the next table needs
@@ -42,17 +42,17 @@ final class RocksDbWrites implements AutoCloseable {
             if (db.getLongProperty(STOPPED) == 0) {
                 // RocksDB slows writes down but has not stopped them. Repeated attempts without
                 // waiting might never succeed.
-                db.write(patient, batch);
+                db.write(blocking, batch);
                 return;
             }
             refuseFullDisk();
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
     private boolean tryWrite(WriteBatch batch) throws RocksDBException {
         try {
-            db.write(atOnce, batch);
+            db.write(nonBlocking, batch);
             return true;
         } catch (RocksDBException e) {
             Status status = e.getStatus();
@@ -75,7 +75,7 @@ final class RocksDbWrites implements AutoCloseable {
 
     @Override
     public void close() {
-        patient.close();
-        atOnce.close();
+        blocking.close();
+        nonBlocking.close();
     }
 }

@@ -8,43 +8,43 @@ import io.ringkv.protocol.view.SlotSet;
 import java.util.BitSet;
 
 /** Filters a cursor over all slots down to some of them. It seeks past the other slots, which may be the majority. */
-final class SomeSlots implements FrozenRows {
+final class SlotFilterCursor implements FrozenRows {
     private final RocksDbCursor all;
     private final BitSet slots = new BitSet(SlotSet.SLOTS);
-    private boolean isThere;
+    private boolean isOnRow;
 
-    SomeSlots(RocksDbCursor all, SlotSet slots) {
+    SlotFilterCursor(RocksDbCursor all, SlotSet slots) {
         this.all = all;
         slots.addTo(this.slots);
     }
 
     @Override
     public boolean next() {
-        isThere = all.next();
-        while (isThere && !slots.get(all.slot())) {
+        isOnRow = all.next();
+        while (isOnRow && !slots.get(all.slot())) {
             int next = slots.nextSetBit(all.slot());
-            isThere = next >= 0 && all.nextFrom(RowKeys.begin(RowSpace.DATA, next, null));
+            isOnRow = next >= 0 && all.nextFrom(RowKeys.begin(RowSpace.DATA, next, null));
         }
-        return isThere;
+        return isOnRow;
     }
 
     @Override
     public int slot() {
-        return here().slot();
+        return current().slot();
     }
 
     @Override
     public byte[] key() {
-        return here().key();
+        return current().key();
     }
 
     @Override
     public byte[] row() {
-        return here().row();
+        return current().row();
     }
 
-    private RocksDbCursor here() {
-        if (!isThere) {
+    private RocksDbCursor current() {
+        if (!isOnRow) {
             throw new IllegalStateException("the cursor is not positioned on a row");
         }
         return all;
