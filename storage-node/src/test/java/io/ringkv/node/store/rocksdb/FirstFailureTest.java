@@ -20,31 +20,31 @@ class FirstFailureTest {
         return new StoreException(Kind.IO, "cannot sync: Input/output error");
     }
 
-    private static StoreException consequence() {
+    private static StoreException followUpError() {
         return new StoreException(Kind.IO, "cannot write: Writer has previous error.");
     }
 
     /** Uses a dedicated thread, because the common pool may have only one. */
-    private CompletableFuture<StoreException> meetsTheConsequence() {
+    private CompletableFuture<StoreException> failWithFollowUpError() {
         return CompletableFuture.supplyAsync(
-                () -> failure.of(consequence()), task -> new Thread(task).start());
+                () -> failure.of(followUpError()), task -> new Thread(task).start());
     }
 
-    private static void assertWaits(CompletableFuture<StoreException> told) {
-        assertThatThrownBy(() -> told.get(100, TimeUnit.MILLISECONDS))
+    private static void assertWaits(CompletableFuture<StoreException> reported) {
+        assertThatThrownBy(() -> reported.get(100, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
     }
 
     @Test
-    void who_meets_the_consequence_first_waits_for_the_cause_and_tells_it()
+    void a_follow_up_error_waits_for_the_root_cause_and_reports_it()
             throws InterruptedException, ExecutionException {
         failure.enter();
         failure.enter();
-        CompletableFuture<StoreException> told = meetsTheConsequence();
-        assertWaits(told);
+        CompletableFuture<StoreException> reported = failWithFollowUpError();
+        assertWaits(reported);
         StoreException cause = cause();
         assertThat(failure.of(cause)).isSameAs(cause);
-        assertThat(told.get()).hasMessageContaining("Input/output error").hasCause(cause);
+        assertThat(reported.get()).hasMessageContaining("Input/output error").hasCause(cause);
         assertThatThrownBy(failure::enter)
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("Input/output error")
@@ -52,29 +52,29 @@ class FirstFailureTest {
     }
 
     @Test
-    void a_call_that_ends_well_brings_no_cause_and_is_waited_for_no_longer()
+    void a_call_that_succeeds_is_no_longer_waited_for()
             throws InterruptedException, ExecutionException {
         failure.enter();
         failure.enter();
-        CompletableFuture<StoreException> told = meetsTheConsequence();
-        assertWaits(told);
+        CompletableFuture<StoreException> reported = failWithFollowUpError();
+        assertWaits(reported);
         failure.leave();
-        assertThat(told.get()).hasMessageContaining("previous error");
+        assertThat(reported.get()).hasMessageContaining("previous error");
     }
 
     @Test
-    void two_that_meet_the_consequence_do_not_wait_for_each_other()
+    void two_follow_up_errors_do_not_wait_for_each_other()
             throws InterruptedException, ExecutionException {
         failure.enter();
         failure.enter();
-        CompletableFuture<StoreException> one = meetsTheConsequence();
-        CompletableFuture<StoreException> other = meetsTheConsequence();
+        CompletableFuture<StoreException> one = failWithFollowUpError();
+        CompletableFuture<StoreException> other = failWithFollowUpError();
         assertThat(one.get()).hasMessageContaining("previous error");
         assertThat(other.get()).hasMessageContaining("previous error");
     }
 
     @Test
-    void the_first_cause_stays_the_first() {
+    void the_first_cause_is_kept() {
         failure.enter();
         failure.enter();
         StoreException cause = cause();

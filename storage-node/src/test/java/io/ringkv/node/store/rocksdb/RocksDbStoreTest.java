@@ -53,7 +53,7 @@ class RocksDbStoreTest extends KeyValueStoreContract {
     }
 
     @Test
-    void what_a_killed_process_never_synced_is_durable_once_the_store_is_open_again()
+    void unsynced_writes_of_a_killed_process_are_durable_after_reopening()
             throws IOException {
         put(store, 1, "a", "1");
         Path killed = temp.resolve("killed");

@@ -62,7 +62,7 @@ class RocksDbWritesTest {
     }
 
     @Test
-    void a_write_that_a_full_disk_holds_up_fails_instead_of_waiting() {
+    void a_write_that_stalls_on_a_full_disk_fails_instead_of_waiting() {
         try (RocksDbWrites writes = new RocksDbWrites(db, BUFFER_BYTES, () -> 1_000)) {
             assertThatThrownBy(() -> writeUntilStopped(writes, 1_000))
                     .isInstanceOfSatisfying(
@@ -72,21 +72,21 @@ class RocksDbWritesTest {
     }
 
     @Test
-    void with_room_on_the_disk_a_write_waits_for_its_buffer() throws RocksDBException {
-        AtomicInteger looks = new AtomicInteger();
+    void with_space_on_the_disk_a_stalled_write_waits_for_the_flush() throws RocksDBException {
+        AtomicInteger spaceChecks = new AtomicInteger();
         try (RocksDbWrites writes = new RocksDbWrites(db, BUFFER_BYTES, () -> {
-            if (looks.incrementAndGet() == 5) {
-                goOn();
+            if (spaceChecks.incrementAndGet() == 5) {
+                resumeFlushes();
             }
             return 1 << 30;
         })) {
             writeUntilStopped(writes, 1_000);
-            assertThat(looks).hasValueGreaterThanOrEqualTo(5);
+            assertThat(spaceChecks).hasValueGreaterThanOrEqualTo(5);
             assertThat(db.get(Rows.bytes("key-999"))).hasSize(1 << 10);
         }
     }
 
-    private void goOn() {
+    private void resumeFlushes() {
         try {
             db.continueBackgroundWork();
             paused = false;
