@@ -35,7 +35,7 @@ final class ClientLoop implements AutoCloseable {
         Limits limits = Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
         loop = ActorLoop.create("ringkv-client", limits, this::failed);
         core = new ClientCore(settings, loop.network(), new SplittableRandom());
-        loop.protectBy(tls);
+        loop.useTls(tls);
         loop.run(core);
     }
 

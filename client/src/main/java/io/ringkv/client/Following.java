@@ -52,7 +52,7 @@ public final class Following implements AutoCloseable {
             Consumer<Following> onClose) {
         Following following = new Following(listener, follow.database(), onClose);
         ActorLoop loop = following.loop;
-        loop.protectBy(tls);
+        loop.useTls(tls);
         loop.run(new ChangeSubscriber(
                 settings,
                 loop.network(),

@@ -77,7 +77,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
 
     /** Enables TLS for new connections. */
     public ScriptedServer with(ServerTls tls) {
-        loop.protectBy(tls);
+        loop.useTls(tls);
         return this;
     }
 

@@ -5,7 +5,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.Visitor;
+import io.ringkv.transport.HttpCaller;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -20,7 +20,7 @@ final class BasicLogin {
     /** Executes a request as the HTTP request's user. The reply is an error if that user lacks the permission. */
     static CompletableFuture<Reply> executeAsUser(ActorLoop loop, Request request, HttpCall httpRequest) {
         try {
-            return loop.ask(request, visitor(httpRequest));
+            return loop.submit(request, visitor(httpRequest));
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(
                     Reply.error(ErrorCode.NOT_LOGGED_IN, String.valueOf(invalid.getMessage())));
@@ -28,10 +28,10 @@ final class BasicLogin {
     }
 
     /** Returns the client's identity. Throws an IllegalArgumentException if the header is malformed. */
-    static Visitor visitor(HttpCall httpRequest) {
+    static HttpCaller visitor(HttpCall httpRequest) {
         String given = httpRequest.headers().get(HttpHeaderNames.AUTHORIZATION);
         if (given == null) {
-            return new Visitor(httpRequest.address(), httpRequest.certifiedUser(), null);
+            return new HttpCaller(httpRequest.address(), httpRequest.certifiedUser(), null);
         }
         if (!given.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw malformedHeader();
@@ -41,7 +41,7 @@ final class BasicLogin {
         if (colon < 0) {
             throw malformedHeader();
         }
-        return Visitor.named(
+        return HttpCaller.withPassword(
                 httpRequest.address(), pair.substring(0, colon), pair.substring(colon + 1));
     }
 

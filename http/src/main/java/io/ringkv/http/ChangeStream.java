@@ -50,7 +50,7 @@ final class ChangeStream implements Subscriber {
     }
 
     @Override
-    public void answered(Reply reply) {
+    public void replied(Reply reply) {
         boolean isNew = response.complete(
                 reply.isError() ? errorResponse(reply) : HttpReply.streaming(TYPE, this::begin));
         assert isNew;

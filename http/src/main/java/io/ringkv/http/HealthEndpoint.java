@@ -65,7 +65,7 @@ public final class HealthEndpoint implements Endpoint {
         if (stopping) {
             return CompletableFuture.completedStage(HttpReply.text(503, "this process is stopping"));
         }
-        return loop.ask(readinessProbe)
+        return loop.submit(readinessProbe)
                 .thenApply(notReadyReason)
                 .completeOnTimeout(
                         "it does not answer within " + TIMEOUT_SECONDS + " s",

@@ -1,7 +1,7 @@
 package io.ringkv.http;
 
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.LoopFigures;
+import io.ringkv.transport.LoopStats;
 import io.ringkv.transport.process.Version;
 
 import java.util.concurrent.CompletionStage;
@@ -23,10 +23,10 @@ public final class LoopMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         // Off the event loop: formatting must not delay requests.
-        return loop.figures().thenApplyAsync(this::metrics);
+        return loop.stats().thenApplyAsync(this::metrics);
     }
 
-    private Metrics metrics(LoopFigures figures) {
+    private Metrics metrics(LoopStats figures) {
         Metrics.Points failures = new Metrics.Points();
         figures.failedLogins().forEach((reason, count) -> failures.with(count, "reason", reason));
         return new Metrics()

@@ -1,7 +1,7 @@
 package io.ringkv.http;
 
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.LoopFigures;
+import io.ringkv.transport.LoopStats;
 
 import java.util.concurrent.CompletionStage;
 
@@ -19,13 +19,13 @@ public final class RequestMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         // Off the event loop: formatting must not delay requests.
-        return loop.figures().thenApplyAsync(RequestMetrics::metrics);
+        return loop.stats().thenApplyAsync(RequestMetrics::metrics);
     }
 
-    private static Metrics metrics(LoopFigures figures) {
+    private static Metrics metrics(LoopStats figures) {
         Metrics.Points requests = new Metrics.Points();
-        Metrics.Durations durations = new Metrics.Durations(LoopFigures.BOUNDS_MICROS);
-        for (LoopFigures.OfCommand command : figures.commands()) {
+        Metrics.Durations durations = new Metrics.Durations(LoopStats.BOUNDS_MICROS);
+        for (LoopStats.CommandStats command : figures.commands()) {
             command.outcomes()
                     .forEach((outcome, count) ->
                             requests.with(count, COMMAND, command.name(), "outcome", outcome));

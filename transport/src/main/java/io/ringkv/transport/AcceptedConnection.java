@@ -36,56 +36,56 @@ final class AcceptedConnection extends Connection {
      * A Redis client that closes its socket after waiting this long has timed out, and may retry its command. A program
      * like netcat closes its output at once, and still reads the replies.
      */
-    private static final long GAVE_UP_NANOS = 200_000_000L;
+    private static final long CLIENT_TIMED_OUT_NANOS = 200_000_000L;
 
     /** Netty's largest read, plus the unread remainder of the previous read. */
     private static final int READ_BYTES_MAX = 128 << 10;
 
-    private final LocalAnswers localAnswers;
-    private final AnswerClock clock;
+    private final LocalReplies localReplies;
+    private final ReplyClock clock;
 
     private final boolean loopback;
     private final String clientAddress;
     private final String peer;
     private final Limits limits;
     private final Limits nodeLimits;
-    private final SpokenProtocol protocol;
+    private final ProtocolNegotiator negotiator;
     private final Pipeline pipeline;
-    private final Barrier barrier = new Barrier();
+    private final OrderingBarrier barrier = new OrderingBarrier();
     private final Admission admission;
-    private final SecretRequests secretRequests;
+    private final PasswordRequests passwordRequests;
     private final RequestTimes times;
-    private final UnsentOutput.Share share;
-    private final UnfinishedInput.Share unfinished;
+    private final OutputBudget.Share outputShare;
+    private final InputBudget.Share inputShare;
     /** The number of pending events (a yield or a password check) that must finish before the next request is read. */
-    private int holds;
+    private int readBlockers;
 
-    private long nodeHello = -1;
-    private boolean promoted;
+    private long serverHelloSequence = -1;
+    private boolean isServer;
     private boolean paused;
-    private boolean ending;
-    private boolean inputOver;
+    private boolean draining;
+    private boolean inputClosed;
 
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
-        this.localAnswers = owner.localAnswers();
+        this.localReplies = owner.localAnswers();
         this.clock = owner.turns().clock();
         this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
         this.clientAddress = Sockets.text(channel.remoteAddress());
         this.peer = "from " + clientAddress;
         this.nodeLimits = nodeLimits;
-        this.share = owner.unsentOutput().share(this);
-        this.unfinished = owner.unfinishedInput().share(this);
+        this.outputShare = owner.outputBudget().share(this);
+        this.inputShare = owner.inputBudget().share(this);
         this.limits = limits;
         this.admission = new Admission(owner.users());
-        this.secretRequests = owner.secretRequests();
-        this.protocol = new SpokenProtocol(
-                new TextCodec(new ClientState(id, clientAddress, false), admission.login(), limits, unfinished::tryHold, System::currentTimeMillis),
+        this.passwordRequests = owner.secretRequests();
+        this.negotiator = new ProtocolNegotiator(
+                new TextCodec(new ClientState(id, clientAddress, false), admission.login(), limits, inputShare::tryHold, System::currentTimeMillis),
                 () -> respCodec(false),
                 owner.clientCounts());
-        this.pipeline = new Pipeline(limits, owner.crowd(), this::write);
+        this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
         this.times = owner.requestTimes(clientAddress);
     }
 
@@ -95,32 +95,32 @@ final class AcceptedConnection extends Connection {
     }
 
     /** Admits only servers, because the limit for client connections has been reached. */
-    void admitServersAlone() {
-        admission.admitServersAlone();
+    void admitServersOnly() {
+        admission.admitServersOnly();
     }
 
     /** Uses RESP from the first byte, so that a plain text line is parsed as a RESP inline command. */
-    void speakOnlyResp(boolean ofClusterNode) {
-        protocol.speak(respCodec(ofClusterNode));
+    void forceResp(boolean onClusterPort) {
+        negotiator.useResp(respCodec(onClusterPort));
     }
 
-    private RespCodec respCodec(boolean ofClusterNode) {
+    private RespCodec respCodec(boolean onClusterPort) {
         return new RespCodec(
-                new ClientState(id(), clientAddress, ofClusterNode),
+                new ClientState(id(), clientAddress, onClusterPort),
                 admission.login(),
                 limits,
-                unfinished::tryHold, System::currentTimeMillis);
+                inputShare::tryHold, System::currentTimeMillis);
     }
 
     /**
      * Applies a changed user list. If the connection's user was deleted, or may no longer run its FOLLOW, the
      * connection closes after its pending replies.
      */
-    void admit(Users users) {
-        if (!admission.adopt(users) && !promoted) {
-            end();
+    void updateUsers(Users users) {
+        if (!admission.updateUsers(users) && !isServer) {
+            closeAfterReplies();
         }
-        goOn();
+        checkResume();
     }
 
     @Override
@@ -128,13 +128,13 @@ final class AcceptedConnection extends Connection {
         actor.accepted(System.nanoTime(), id(), loopback);
         Channel current = channel();
         if (current != null) {
-            admission.opened(current, this::endUnlessServer, this::goOn);
+            admission.opened(current, this::closeUnlessServer, this::checkResume);
         }
     }
 
-    private void endUnlessServer() {
-        if (!promoted && !ending && !closing()) {
-            turns().input(actor -> refuse(Refusal.of(Connections.tooMany(), true)));
+    private void closeUnlessServer() {
+        if (!isServer && !draining && !closing()) {
+            turns().input(actor -> refuse(Refusal.of(Connections.tooManyConnections(), true)));
         }
     }
 
@@ -144,14 +144,14 @@ final class AcceptedConnection extends Connection {
     void decode(Actor actor, ByteBuf bytes) {
         decodeAll(actor, bytes);
         long held = heldBytes(bytes);
-        if (paused || ending || closing()) {
+        if (paused || draining || closing()) {
             // This connection reads no more input for now, so its bytes are only accounted for, and
             // never refused.
-            unfinished.holds(held);
-        } else if (!unfinished.tryHold(held)) {
-            refuse(protocol.codec().closeOutOfMemory());
+            inputShare.setHeld(held);
+        } else if (!inputShare.tryHold(held)) {
+            refuse(negotiator.codec().closeOutOfMemory());
             bytes.skipBytes(bytes.readableBytes());
-            unfinished.holds(0);
+            inputShare.setHeld(0);
         }
     }
 
@@ -161,35 +161,35 @@ final class AcceptedConnection extends Connection {
      * would use up the budget, and any request that arrives in two fragments would be refused.
      */
     private long heldBytes(ByteBuf bytes) {
-        boolean waitsForTurn = paused && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
-        return protocol.codec().heldBytes()
+        boolean onlyDeferred = paused && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
+        return negotiator.codec().heldBytes()
                 + barrier.heldBytes()
-                + (bytes.isReadable() && !waitsForTurn ? bytes.capacity() : 0);
+                + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
     }
 
     private void decodeAll(Actor actor, ByteBuf bytes) {
-        Slice slice = turns().slice();
+        ReadSlice slice = turns().slice();
         slice.begin();
-        while (!ending && !closing() && !mustPause()) {
-            Inbound found = barrier.holdsOne() ? barrier.release() : protocol.next(bytes);
-            if (found == null && protocol.codec().isPaused()) {
+        while (!draining && !closing() && !mustPause()) {
+            Inbound found = barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
+            if (found == null && negotiator.codec().isPaused()) {
                 break;
             }
             if (found == null) {
                 return;
             }
-            long now = slice.take(found);
-            clock.event();
-            if (slice.isOver(promoted)) {
+            long now = slice.countRequest(found);
+            clock.invalidate();
+            if (slice.isExhausted(isServer)) {
                 yieldLoop();
             }
-            if (found instanceof Request request && barrier.lets(request, pipeline.keepsOrder())) {
+            if (found instanceof Request request && barrier.tryStart(request, pipeline.keepsOrder())) {
                 serve(now, actor, request);
             } else if (found instanceof Refusal refusal) {
                 refuse(refusal);
             }
         }
-        if (ending) {
+        if (draining) {
             bytes.skipBytes(bytes.readableBytes());
         } else if (!closing()) {
             pause(true);
@@ -202,12 +202,12 @@ final class AcceptedConnection extends Connection {
      */
     private boolean mustPause() {
         boolean waits =
-                barrier.holdsOne() ? !pipeline.isEmpty() : protocol.codec().isPaused();
-        if (holds > 0 || waits) {
+                barrier.hasWaitingRequest() ? !pipeline.isEmpty() : negotiator.codec().isPaused();
+        if (readBlockers > 0 || waits) {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
-        return unsent || !promoted && (pipeline.isFull(paused) || share.mustWait());
+        return unsent || !isServer && (pipeline.isFull(paused) || outputShare.mustWait());
     }
 
     /**
@@ -215,56 +215,56 @@ final class AcceptedConnection extends Connection {
      */
     private void yieldLoop() {
         Channel current = channel();
-        if (current != null && holds == 0) {
-            holds++;
+        if (current != null && readBlockers == 0) {
+            readBlockers++;
             Future<?> unused =
                     current.eventLoop().schedule(this::resumeAfterYield, 1, TimeUnit.MILLISECONDS);
         }
     }
 
     private void resumeAfterYield() {
-        holds--;
-        goOn();
+        readBlockers--;
+        checkResume();
     }
 
     private void pause(boolean on) {
         if (paused != on) {
             paused = on;
             // A socket cannot be read after its input has been closed.
-            autoRead(!on && !inputOver);
+            autoRead(!on && !inputClosed);
         }
         if (on) {
-            mark();
+            scheduleFlush();
         }
     }
 
     private void serve(long now, Actor actor, Request request) {
         long sequence = pipeline.arrived(request);
-        if (!promoted && admission.hasNoRoomFor(request)) {
-            answer(sequence, Connections.tooMany());
-            end();
+        if (!isServer && admission.rejectsOverLimit(request)) {
+            answer(sequence, Connections.tooManyConnections());
+            closeAfterReplies();
             return;
         }
-        if (request.verb().secret() && !promoted) {
-            serveSecret(sequence, request);
+        if (request.verb().secret() && !isServer) {
+            servePasswordRequest(sequence, request);
             return;
         }
-        Reply local = localAnswers.to(request, loopback || promoted);
+        Reply local = localReplies.replyTo(request, loopback || isServer);
         if (local != null) {
             answer(sequence, local);
             if (request.verb() == Verb.QUIT) {
-                end();
+                closeAfterReplies();
             }
             return;
         }
-        if (Admission.introducesServer(request)) {
-            nodeHello = sequence;
+        if (Admission.isServerHello(request)) {
+            serverHelloSequence = sequence;
         }
         if (request.verb() == Verb.FOLLOW) {
             // Not timed: FOLLOW waits for changes, so it is not a slow request.
             admission.follows(request);
         } else if (request.verb().role() != Verb.Role.NODE) {
-            times.began(sequence, now, request);
+            times.started(sequence, now, request);
         }
         try {
             actor.request(now, id(), sequence, request);
@@ -280,17 +280,17 @@ final class AcceptedConnection extends Connection {
      * Stops reading until the password request has finished, because its result determines the permissions of the next
      * request.
      */
-    private void serveSecret(long sequence, Request request) {
-        holds++;
+    private void servePasswordRequest(long sequence, Request request) {
+        readBlockers++;
         String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
-        secretRequests.take(admission.login(), request, host, next -> {
-            holds--;
-            if (next instanceof Request goesOn && !closing()) {
-                turns().input(actor -> actor.request(System.nanoTime(), id(), sequence, goesOn));
+        passwordRequests.handle(admission.login(), request, host, next -> {
+            readBlockers--;
+            if (next instanceof Request hashedRequest && !closing()) {
+                turns().input(actor -> actor.request(System.nanoTime(), id(), sequence, hashedRequest));
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
                 answer(sequence, refusal.reply());
             }
-            goOn();
+            checkResume();
         });
     }
 
@@ -305,36 +305,36 @@ final class AcceptedConnection extends Connection {
             out(channel()).writeBytes(raw);
         }
         if (refusal.closes()) {
-            end();
+            closeAfterReplies();
         }
     }
 
     /** Stops reading. The connection closes once all its pending requests have their replies. */
-    private void end() {
-        ending = true;
-        mark();
+    private void closeAfterReplies() {
+        draining = true;
+        scheduleFlush();
     }
 
     @Override
     void inputEnded() {
         turns().input(actor -> {
-            if (protocol.isResp() && times.longestWaitNanos() > GAVE_UP_NANOS) {
+            if (negotiator.isResp() && times.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
                 actor.abandoned(id());
             }
             if (!paused) {
                 finishInput();
             }
         });
-        inputOver = true;
+        inputClosed = true;
     }
 
     /** Handles the end of the input. A truncated request gets an error reply, because its client may be waiting. */
     private void finishInput() {
-        Refusal brokenOff = ending || closing() ? null : protocol.codec().onEndOfInput(received());
-        if (brokenOff != null) {
-            refuse(brokenOff);
+        Refusal truncated = draining || closing() ? null : negotiator.codec().onEndOfInput(received());
+        if (truncated != null) {
+            refuse(truncated);
         }
-        end();
+        closeAfterReplies();
     }
 
     // ---- replies out
@@ -343,19 +343,19 @@ final class AcceptedConnection extends Connection {
         if (closing() || channel() == null) {
             return;
         }
-        Reply fitting = share.fitting(times.open(sequence), reply);
+        Reply bounded = outputShare.replyOrError(times.inFlight(sequence), reply);
         long before = pipeline.parkedBytes() + outBytes();
-        pipeline.answer(sequence, fitting);
-        times.answered(sequence, clock.now(), fitting);
-        share.grew(pipeline.parkedBytes() + outBytes() - before);
-        if (sequence == nodeHello && reply.isOk() && !promoted) {
-            promoted = true;
-            times.ofServer();
-            protocol.isOfServer(nodeLimits);
-            share.release();
-            unfinished.release();
+        pipeline.complete(sequence, bounded);
+        times.finished(sequence, clock.now(), bounded);
+        outputShare.grew(pipeline.parkedBytes() + outBytes() - before);
+        if (sequence == serverHelloSequence && reply.isOk() && !isServer) {
+            isServer = true;
+            times.fromServer();
+            negotiator.useServerCodec(nodeLimits);
+            outputShare.release();
+            inputShare.release();
         }
-        mark();
+        scheduleFlush();
     }
 
     /**
@@ -369,7 +369,7 @@ final class AcceptedConnection extends Connection {
     private void write(Reply reply) {
         Channel to = channel();
         if (to != null) {
-            protocol.codec().write(reply, out(to));
+            negotiator.codec().write(reply, out(to));
         }
     }
 
@@ -390,45 +390,45 @@ final class AcceptedConnection extends Connection {
     }
 
     /** Schedules a check, at the end of the turn, of whether reading can resume. */
-    void goOn() {
+    void checkResume() {
         if (paused) {
-            mark();
+            scheduleFlush();
         }
     }
 
     /**
      * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
      */
-    boolean waitsForAnswers() {
+    boolean waitsForReplies() {
         return (paused || !pipeline.isEmpty() && !admission.follows()) && unsentBytes() == 0;
     }
 
     /** Closes the connection, because other connections need the memory of its incomplete request. */
-    void giveUpInput() {
-        protocol.codec().close();
+    void closeStalledInput() {
+        negotiator.codec().close();
         closeNow("its incomplete request has not grown for a while, and others need the memory");
     }
 
     @Override
     void freeResources() {
-        protocol.release();
-        times.clientLeft();
+        negotiator.release();
+        times.clientDisconnected();
         pipeline.release();
-        share.release();
-        unfinished.release();
+        outputShare.release();
+        inputShare.release();
     }
 
     @Override
     void flushed() {
-        share.count();
-        if (ending) {
+        outputShare.count();
+        if (draining) {
             if (pipeline.isEmpty()) {
                 close();
             }
         } else if (paused && !mustPause()) {
             pause(false);
             decodeMore();
-            if (inputOver && !paused) {
+            if (inputClosed && !paused) {
                 turns().input(actor -> finishInput());
             }
         }
@@ -437,7 +437,7 @@ final class AcceptedConnection extends Connection {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == TlsDoor.PLAIN_REFUSED) {
-            protocol.refuse();
+            negotiator.refusePlaintext();
         }
         if (event instanceof CertifiedUser user) {
             admission.login().logInByCertificate(user.name());
@@ -448,7 +448,7 @@ final class AcceptedConnection extends Connection {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (paused && writable()) {
-            mark();
+            scheduleFlush();
         }
     }
 }

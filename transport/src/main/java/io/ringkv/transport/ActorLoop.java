@@ -65,7 +65,7 @@ public final class ActorLoop implements AutoCloseable {
     /** @param slowAfter {@code SLOWLOG} records requests that take at least this long; zero records every request */
     public static ActorLoop create(
             String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
-        long bytesMax = UnsentOutput.bytesMax(limits);
+        long bytesMax = OutputBudget.bytesMax(limits);
         return new ActorLoop(name, limits, bytesMax, null, new SlowLog(slowAfter), onFailure);
     }
 
@@ -104,20 +104,20 @@ public final class ActorLoop implements AutoCloseable {
 
     private void tick() {
         turns.input(actor -> actor.tick(now()));
-        connections.unsentOutput().tick();
+        connections.outputBudget().tick();
     }
 
     /**
      * Sets the TLS policy for the connections that the actor opens; call it before {@link #run}. The default is
      * plaintext.
      */
-    public void protectBy(Outgoing outgoing) {
-        loop.execute(() -> connections.protectBy(outgoing));
+    public void useTls(Outgoing outgoing) {
+        loop.execute(() -> connections.useTls(outgoing));
     }
 
     /** Enables TLS for a server's inbound and outbound connections; call it before {@link #run}. */
-    public void protectBy(ServerTls tls) {
-        loop.execute(() -> connections.protectBy(tls));
+    public void useTls(ServerTls tls) {
+        loop.execute(() -> connections.useTls(tls));
     }
 
     /** Listens on the main port; 0 picks a free one. Connections are not accepted before {@link #run}. */
@@ -166,11 +166,11 @@ public final class ActorLoop implements AutoCloseable {
 
     private static IOException cannotListen(String host, int port, String option, Throwable cause) {
         String message = String.valueOf(cause.getMessage());
-        boolean used = message.contains("in use");
-        boolean foreign = cause instanceof BindException || message.contains("assign");
-        String why = used
+        boolean isInUse = message.contains("in use");
+        boolean isBadAddress = cause instanceof BindException || message.contains("assign");
+        String why = isInUse
                 ? "another process listens there; stop it, or choose another " + option
-                : foreign
+                : isBadAddress
                         ? "this machine has no such address, or it is not allowed (" + message
                                 + "); check --host and " + option
                         : message;
@@ -184,12 +184,12 @@ public final class ActorLoop implements AutoCloseable {
 
     /** For tests, on the event loop thread: the bytes of replies that clients have not read. */
     long unsentBytes() {
-        return connections.unsentOutput().bytes();
+        return connections.outputBudget().bytes();
     }
 
     /** For tests, on the event loop thread: the bytes of incomplete requests. */
-    long unfinishedBytes() {
-        return connections.unfinishedInput().bytes();
+    long partialRequestBytes() {
+        return connections.inputBudget().bytes();
     }
 
     /** Whether the caller runs on the loop, and so must not wait for it. */
@@ -213,38 +213,38 @@ public final class ActorLoop implements AutoCloseable {
      * Sends a request to the actor, as a local client would; callable from any thread. The future never completes if
      * the actor has failed or the loop has stopped, so the caller must set a timeout.
      */
-    public CompletableFuture<Reply> ask(Request request) {
-        CompletableFuture<Reply> answer = new CompletableFuture<>();
-        execute(actor -> connections.own().ask(actor, request, answer));
-        return answer;
+    public CompletableFuture<Reply> submit(Request request) {
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        execute(actor -> connections.own().submit(actor, request, reply));
+        return reply;
     }
 
     /** Sends a request on behalf of an HTTP client. The reply is an error if that user lacks the permission. */
-    public CompletableFuture<Reply> ask(Request request, Visitor visitor) {
-        CompletableFuture<Reply> answer = new CompletableFuture<>();
-        execute(actor -> connections.own().ask(actor, request, visitor, answer));
-        return answer;
+    public CompletableFuture<Reply> submit(Request request, HttpCaller visitor) {
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        execute(actor -> connections.own().submit(actor, request, visitor, reply));
+        return reply;
     }
 
     /**
      * Sends a request on behalf of an HTTP client, and delivers pushes to it until either side cancels the
      * subscription.
      */
-    public void subscribe(Request request, Visitor visitor, Subscriber subscriber) {
+    public void subscribe(Request request, HttpCaller visitor, Subscriber subscriber) {
         execute(actor -> connections.subscribe(actor, request, visitor, subscriber));
     }
 
     /** Cancels the subscriber's subscription; callable from any thread. */
     public void unsubscribe(Subscriber subscriber) {
-        execute(actor -> connections.subscriptions().leave(actor, subscriber));
+        execute(actor -> connections.subscriptions().unsubscribe(actor, subscriber));
     }
 
-    /** Returns this loop's metrics; callable from any thread. The caller must set a timeout, as for {@link #ask}. */
-    public CompletableFuture<LoopFigures> figures() {
-        CompletableFuture<LoopFigures> figures = new CompletableFuture<>();
-        execute(actor -> figures.complete(connections.figures(
+    /** Returns this loop's metrics; callable from any thread. The caller must set a timeout, as for {@link #submit}. */
+    public CompletableFuture<LoopStats> stats() {
+        CompletableFuture<LoopStats> stats = new CompletableFuture<>();
+        execute(actor -> stats.complete(connections.stats(
                 ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime())));
-        return figures;
+        return stats;
     }
 
     /** Returns the monotonic clock that drives the actor, in nanoseconds. */

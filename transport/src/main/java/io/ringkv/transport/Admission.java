@@ -19,16 +19,16 @@ import java.util.concurrent.TimeUnit;
  * connections is reached.
  */
 final class Admission {
-    private static final int INTRODUCTION_SECONDS = 2;
+    private static final int HANDSHAKE_TIMEOUT_SECONDS = 2;
 
     /** A starting server receives the user list within this time, unless no coordinator responds. */
-    private static final int USERS_SECONDS = 5;
+    private static final int USERS_TIMEOUT_SECONDS = 5;
 
     private final Login login;
-    private boolean serversAlone;
+    private boolean serversOnly;
 
     /** The FOLLOW request with which this client subscribed to changes; null if there is none. */
-    private @Nullable Request followed;
+    private @Nullable Request followRequest;
 
     Admission(Users users) {
         login = new Login(users);
@@ -38,50 +38,50 @@ final class Admission {
         return login;
     }
 
-    void admitServersAlone() {
-        serversAlone = true;
+    void admitServersOnly() {
+        serversOnly = true;
     }
 
     /**
      * Starts the timeouts of a new connection.
      *
-     * @param endUnlessServer runs when the timeout for a server's HELLO expires, if only servers are admitted
-     * @param goOn runs when requests stop waiting for the user list
+     * @param closeUnlessServer runs when the timeout for a server's HELLO expires, if only servers are admitted
+     * @param resume runs when requests stop waiting for the user list
      */
-    void opened(Channel channel, Runnable endUnlessServer, Runnable goOn) {
-        if (serversAlone) {
+    void opened(Channel channel, Runnable closeUnlessServer, Runnable resume) {
+        if (serversOnly) {
             Future<?> unused = channel.eventLoop()
-                    .schedule(endUnlessServer, INTRODUCTION_SECONDS, TimeUnit.SECONDS);
+                    .schedule(closeUnlessServer, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
         if (!login.users().areKnown()) {
             login.waitForUsers(true);
             Runnable stopWaiting = () -> {
                 login.waitForUsers(false);
-                goOn.run();
+                resume.run();
             };
             Future<?> unused =
-                    channel.eventLoop().schedule(stopWaiting, USERS_SECONDS, TimeUnit.SECONDS);
+                    channel.eventLoop().schedule(stopWaiting, USERS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 
-    static boolean introducesServer(Request request) {
+    static boolean isServerHello(Request request) {
         return request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request);
     }
 
-    boolean hasNoRoomFor(Request request) {
-        return serversAlone && !introducesServer(request);
+    boolean rejectsOverLimit(Request request) {
+        return serversOnly && !isServerHello(request);
     }
 
     void follows(Request follow) {
-        followed = follow;
+        followRequest = follow;
     }
 
     boolean follows() {
-        return followed != null;
+        return followRequest != null;
     }
 
     /** Applies a changed user list. Returns false if the user was deleted, or may no longer run its FOLLOW. */
-    boolean adopt(Users users) {
-        return login.updateUsers(users) && (followed == null || VerbPermissions.refusal(login, followed) == null);
+    boolean updateUsers(Users users) {
+        return login.updateUsers(users) && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);
     }
 }

@@ -36,7 +36,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
     private static final int OUT_BYTES_MIN = 512;
     private static final int OUT_BYTES_MAX = 8 << 10;
-    private static final long LAST_BYTES_SECONDS = 1;
+    private static final long LINGER_SECONDS = 1;
     private static final long DROPPED_BYTES_MAX = 8 << 20;
 
     private final long id;
@@ -44,12 +44,12 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable Channel channel;
     private @Nullable ByteBuf in;
     private @Nullable ByteBuf out;
-    private boolean marked;
+    private boolean flushScheduled;
     private boolean closing;
-    private boolean forgotten;
-    private boolean lingers;
+    private boolean closedByActor;
+    private boolean lingering;
     private long dropped;
-    private long handedBytes;
+    private long flushedBytes;
 
     /**
      * The initial capacity of a turn's output buffer: about the size of the last output, so that it seldom has to grow.
@@ -107,11 +107,11 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
      * Returns the bytes that the socket has accepted so far. Once the socket buffers are full, the number grows only
      * when the peer reads.
      */
-    final long takenBytes() {
+    final long sentBytes() {
         ChannelOutboundBuffer buffer = buffer();
         return buffer == null
-                ? handedBytes
-                : handedBytes
+                ? flushedBytes
+                : flushedBytes
                         - (buffer.totalPendingWriteBytes() - (long) buffer.size() * ENTRY_BYTES)
                         + buffer.currentProgress();
     }
@@ -133,7 +133,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         if (bytes == null) {
             bytes = to.alloc().ioBuffer(expectedBytes);
             out = bytes;
-            mark();
+            scheduleFlush();
         }
         return bytes;
     }
@@ -143,15 +143,15 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Schedules a flush at the end of the turn, even if nothing is written. */
-    final void mark() {
-        if (!marked) {
-            marked = true;
+    final void scheduleFlush() {
+        if (!flushScheduled) {
+            flushScheduled = true;
             turns().written(this);
         }
     }
 
     final void flush() {
-        marked = false;
+        flushScheduled = false;
         ByteBuf bytes = out;
         out = null;
         Channel to = channel;
@@ -160,7 +160,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         }
         if (!closing) {
             if (bytes != null) {
-                handedBytes += bytes.readableBytes();
+                flushedBytes += bytes.readableBytes();
                 expectedBytes =
                         Math.max(OUT_BYTES_MIN, Math.min(OUT_BYTES_MAX, bytes.readableBytes()));
                 ChannelFuture unused = to.writeAndFlush(bytes, to.voidPromise());
@@ -171,16 +171,16 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         // The close must follow the output of earlier turns, even if this turn wrote nothing.
         ChannelFuture sent = to.writeAndFlush(bytes == null ? Unpooled.EMPTY_BUFFER : bytes);
         if (to instanceof DuplexChannel duplex
-                && !forgotten
-                && !lingers
+                && !closedByActor
+                && !lingering
                 && !duplex.isInputShutdown()) {
             sent.addListener(done -> linger(duplex));
             return;
         }
         sent.addListener(ChannelFutureListener.CLOSE);
-        if (forgotten && !sent.isDone()) {
+        if (closedByActor && !sent.isDone()) {
             Future<?> unused = to.eventLoop()
-                    .schedule(() -> breakOff(to), LAST_BYTES_SECONDS, TimeUnit.SECONDS);
+                    .schedule(() -> closeChannel(to), LINGER_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -189,7 +189,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
      * connection, which discards the replies that the peer has not read yet.
      */
     private void linger(DuplexChannel to) {
-        lingers = true;
+        lingering = true;
         SslHandler tls = to.pipeline().get(SslHandler.class);
         if (tls == null) {
             ChannelFuture unused = to.shutdownOutput();
@@ -201,37 +201,37 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         }
         to.config().setAutoRead(true);
         Future<?> unusedToo =
-                to.eventLoop().schedule(() -> breakOff(to), LAST_BYTES_SECONDS, TimeUnit.SECONDS);
+                to.eventLoop().schedule(() -> closeChannel(to), LINGER_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static void breakOff(Channel broken) {
-        ChannelFuture unused = broken.close();
+    private static void closeChannel(Channel toClose) {
+        ChannelFuture unused = toClose.close();
     }
 
     /** Closes the connection once its output is sent, or cannot be sent. */
     final void close() {
         closing = true;
-        mark();
+        scheduleFlush();
     }
 
     /** Closes the channel so that another one can replace it, without notifying the actor. */
-    final void leaveChannel() {
-        Channel left = channel;
+    final void detachChannel() {
+        Channel detached = channel;
         ByteBuf unsent = out;
         channel = null;
         out = null;
         if (unsent != null) {
             unsent.release();
         }
-        if (left != null) {
-            left.pipeline().remove(this);
-            breakOff(left);
+        if (detached != null) {
+            detached.pipeline().remove(this);
+            closeChannel(detached);
         }
     }
 
     /** Closes the connection at the actor's request, so the actor gets no disconnect event. */
-    final void forget() {
-        forgotten = true;
+    final void closeByActor() {
+        closedByActor = true;
         close();
     }
 
@@ -242,15 +242,15 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         LOG.warn("closes the connection {}: {}", peer(), why);
         closing = true;
         if (channel != null) {
-            breakOff(channel);
+            closeChannel(channel);
         }
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
-        if (forgotten) {
-            breakOff(context.channel());
+        if (closedByActor) {
+            closeChannel(context.channel());
         } else {
             turns().input(this::opened);
         }
@@ -262,11 +262,11 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (lingers) {
+        if (lingering) {
             dropped += bytes.readableBytes();
             bytes.release();
             if (dropped > DROPPED_BYTES_MAX) {
-                breakOff(context.channel());
+                closeChannel(context.channel());
             }
             return;
         }
@@ -320,8 +320,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof ChannelInputShutdownEvent && lingers) {
-            breakOff(context.channel());
+        if (event instanceof ChannelInputShutdownEvent && lingering) {
+            closeChannel(context.channel());
         } else if (event instanceof ChannelInputShutdownEvent) {
             inputEnded();
         }
@@ -330,23 +330,23 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("the connection {} broke", peer(), cause);
-        breakOff(context.channel());
+        closeChannel(context.channel());
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        gone();
+        onChannelClosed();
     }
 
-    private void gone() {
-        end(actor -> actor.disconnected(System.nanoTime(), id));
+    private void onChannelClosed() {
+        terminate(actor -> actor.disconnected(System.nanoTime(), id));
     }
 
     /** Removes the connection and notifies the actor, unless the actor closed the connection itself. */
-    final void end(Consumer<Actor> told) {
+    final void terminate(Consumer<Actor> notification) {
         closing = true;
-        if (owner.remove(this) && !forgotten) {
-            turns().input(told);
+        if (owner.remove(this) && !closedByActor) {
+            turns().input(notification);
         }
         release();
     }

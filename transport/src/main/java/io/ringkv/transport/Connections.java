@@ -39,7 +39,7 @@ final class Connections implements Network {
      * Above the limit only other servers are accepted, so clients that keep connections open cannot partition a
      * cluster.
      */
-    static final int CONNECTIONS_OF_SERVERS = 256;
+    static final int RESERVED_FOR_SERVERS = 256;
 
     /**
      * The remaining file descriptors are for the store, the log and libraries. Also, a process may have two loops that
@@ -54,26 +54,26 @@ final class Connections implements Network {
     }
 
     /** A client's longest line grows when a node forwards it, to three times its length if it is not UTF-8. */
-    private static final int LINES_PASSED_ON = 4;
+    private static final int FORWARDED_LINE_FACTOR = 4;
 
     private final Turns turns;
     private final Limits limits;
     private final Limits nodeLimits;
     private final Dialer dialer;
     private final SlowLog slowLog;
-    private final Crowd crowd = new Crowd();
+    private final GlobalInFlightLimit inFlightLimit = new GlobalInFlightLimit();
     private final ClientCounts clientCounts = new ClientCounts();
     private final Latencies latencies = new Latencies();
     private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
-    private final LocalAnswers localAnswers;
-    private final UnsentOutput unsentOutput;
-    private final UnfinishedInput unfinishedInput;
+    private final LocalReplies localAnswers;
+    private final OutputBudget outputBudget;
+    private final InputBudget inputBudget;
     private final Map<Long, Connection> byId = new HashMap<>();
     private long nextId = 1;
-    private final OwnRequests own;
-    private final OwnSubscriptions subscriptions;
+    private final InProcessRequests own;
+    private final InProcessSubscriptions subscriptions;
     private final PasswordWorker passwordWorker;
-    private final SecretRequests secretRequests;
+    private final PasswordRequests secretRequests;
     private Users users = Users.NONE;
     private @Nullable ServerTls tls;
 
@@ -86,20 +86,20 @@ final class Connections implements Network {
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
-        this.localAnswers = new LocalAnswers(slowLog, latencies, clientCounts);
+        this.localAnswers = new LocalReplies(slowLog, latencies, clientCounts);
         this.turns = turns;
-        this.unsentOutput = new UnsentOutput(bytesMax, stallClock);
-        this.unfinishedInput = new UnfinishedInput(bytesMax, stallClock);
+        this.outputBudget = new OutputBudget(bytesMax, stallClock);
+        this.inputBudget = new InputBudget(bytesMax, stallClock);
         this.limits = limits;
         // A record is longer than the value in it, and a batch is longer than a record.
         this.nodeLimits = limits.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING)
-                .withLineBytesMax(LINES_PASSED_ON * limits.lineBytesMax());
+                .withLineBytesMax(FORWARDED_LINE_FACTOR * limits.lineBytesMax());
         this.dialer = new Dialer(loop, sockets);
         this.passwordWorker =
                 new PasswordWorker(work -> loop.execute(() -> turns.input(actor -> work.run())));
-        this.secretRequests = new SecretRequests(passwordWorker);
-        this.subscriptions = new OwnSubscriptions(input -> loop.execute(() -> turns.input(input)));
-        this.own = new OwnRequests(
+        this.secretRequests = new PasswordRequests(passwordWorker);
+        this.subscriptions = new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
+        this.own = new InProcessRequests(
                 nextId++, localAnswers, requestTimes("the HTTP port"), secretRequests);
     }
 
@@ -107,31 +107,31 @@ final class Connections implements Network {
         return turns;
     }
 
-    Crowd crowd() {
-        return crowd;
+    GlobalInFlightLimit inFlightLimit() {
+        return inFlightLimit;
     }
 
     ClientCounts clientCounts() {
         return clientCounts;
     }
 
-    UnsentOutput unsentOutput() {
-        return unsentOutput;
+    OutputBudget outputBudget() {
+        return outputBudget;
     }
 
-    UnfinishedInput unfinishedInput() {
-        return unfinishedInput;
+    InputBudget inputBudget() {
+        return inputBudget;
     }
 
     RequestTimes requestTimes(String from) {
         return new RequestTimes(slowLog, latencies, counts, from);
     }
 
-    LocalAnswers localAnswers() {
+    LocalReplies localAnswers() {
         return localAnswers;
     }
 
-    SecretRequests secretRequests() {
+    PasswordRequests secretRequests() {
         return secretRequests;
     }
 
@@ -142,49 +142,49 @@ final class Connections implements Network {
     @Override
     public void enforceUsers(Users changed) {
         users = changed;
-        own.admit(changed);
-        subscriptions.admit(changed);
+        own.updateUsers(changed);
+        subscriptions.updateUsers(changed);
         for (Connection connection : byId.values()) {
             if (connection instanceof AcceptedConnection accepted) {
-                accepted.admit(changed);
+                accepted.updateUsers(changed);
             }
         }
     }
 
     /** Enables TLS for all new connections. */
-    void protectBy(ServerTls protection) {
-        tls = protection;
-        dialer.protectBy(protection.outgoing());
+    void useTls(ServerTls serverTls) {
+        tls = serverTls;
+        dialer.useTls(serverTls.outgoing());
     }
 
     /** Sets the TLS policy for new connections that the actor opens. */
-    void protectBy(Outgoing outgoing) {
-        dialer.protectBy(outgoing);
+    void useTls(Outgoing outgoing) {
+        dialer.useTls(outgoing);
     }
 
     /** Returns the handler for requests that originate in this process. */
-    OwnRequests own() {
+    InProcessRequests own() {
         return own;
     }
 
     /** Authorizes an HTTP client's subscription request, and then opens the subscription. */
-    void subscribe(Actor actor, Request request, Visitor visitor, Subscriber subscriber) {
+    void subscribe(Actor actor, Request request, HttpCaller visitor, Subscriber subscriber) {
         long connection = nextId++;
-        own.judge(
+        own.authorize(
                 request,
                 visitor,
                 login -> subscriptions.open(actor, connection, request, login, subscriber),
-                subscriber::answered);
+                subscriber::replied);
     }
 
-    OwnSubscriptions subscriptions() {
+    InProcessSubscriptions subscriptions() {
         return subscriptions;
     }
 
     /** @param cpuNanos the CPU time of the event loop thread */
-    LoopFigures figures(long cpuNanos) {
+    LoopStats stats(long cpuNanos) {
         int clients = clientCounts.clients();
-        return new LoopFigures(
+        return new LoopStats(
                 clients,
                 byId.size() - clients,
                 CONNECTIONS_MAX,
@@ -195,7 +195,7 @@ final class Connections implements Network {
 
     void accept(Channel channel, PortKind port) {
         int connections = byId.size();
-        int reserve = port == PortKind.MAIN ? CONNECTIONS_OF_SERVERS : 0;
+        int reserve = port == PortKind.MAIN ? RESERVED_FOR_SERVERS : 0;
         if (connections >= CONNECTIONS_MAX + reserve) {
             refuse(channel, port);
             return;
@@ -203,10 +203,10 @@ final class Connections implements Network {
         AcceptedConnection accepted =
                 new AcceptedConnection(nextId++, this, channel, limits, nodeLimits);
         if (port != PortKind.MAIN) {
-            accepted.speakOnlyResp(port == PortKind.REDIS_CLUSTER);
+            accepted.forceResp(port == PortKind.REDIS_CLUSTER);
         }
         if (connections >= CONNECTIONS_MAX) {
-            accepted.admitServersAlone();
+            accepted.admitServersOnly();
         }
         byId.put(accepted.id(), accepted);
         if (tls != null) {
@@ -218,7 +218,7 @@ final class Connections implements Network {
     private static void refuse(Channel channel, PortKind port) {
         ByteBuf bytes = channel.alloc().ioBuffer();
         if (port == PortKind.MAIN) {
-            ReplyEncoder.encode(tooMany(), bytes);
+            ReplyEncoder.encode(tooManyConnections(), bytes);
         } else {
             ByteBufUtil.writeAscii(bytes, "-ERR max number of clients reached\r\n");
         }
@@ -227,7 +227,7 @@ final class Connections implements Network {
                         channel.writeAndFlush(bytes).addListener(ChannelFutureListener.CLOSE));
     }
 
-    static Reply tooMany() {
+    static Reply tooManyConnections() {
         return Reply.error(
                         ErrorCode.OVERLOADED,
                         "this process has " + CONNECTIONS_MAX
@@ -242,25 +242,25 @@ final class Connections implements Network {
 
     @Override
     public long connect(String host, int port) {
-        OpenedConnection opened = new OpenedConnection(nextId++, this, host, port, nodeLimits);
+        OutboundConnection opened = new OutboundConnection(nextId++, this, host, port, nodeLimits);
         byId.put(opened.id(), opened);
         dialer.dial(host, port, opened);
         return opened.id();
     }
 
     /** Reconnects with TLS after a plaintext connection was rejected. Returns false if this process cannot use TLS. */
-    boolean dialWithTls(String host, int port, OpenedConnection opened) {
-        boolean protects = dialer.protection().refusedPlain(host, port);
-        if (protects) {
-            opened.leaveChannel();
+    boolean dialWithTls(String host, int port, OutboundConnection opened) {
+        boolean usesTls = dialer.tlsPolicy().refusedPlain(host, port);
+        if (usesTls) {
+            opened.detachChannel();
             dialer.dial(host, port, opened);
         }
-        return protects;
+        return usesTls;
     }
 
     @Override
     public void request(long connection, Request request) {
-        if (byId.get(connection) instanceof OpenedConnection opened) {
+        if (byId.get(connection) instanceof OutboundConnection opened) {
             opened.request(request);
         }
     }
@@ -270,8 +270,8 @@ final class Connections implements Network {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.answer(sequence, reply);
         } else {
-            own.answer(connection, sequence, reply);
-            subscriptions.answer(connection, reply);
+            own.onReply(connection, sequence, reply);
+            subscriptions.sendReply(connection, reply);
         }
     }
 
@@ -302,7 +302,7 @@ final class Connections implements Network {
     public void close(long connection) {
         Connection known = byId.remove(connection);
         if (known != null) {
-            known.forget();
+            known.closeByActor();
         } else {
             subscriptions.close(connection);
         }

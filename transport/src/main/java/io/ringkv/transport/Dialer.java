@@ -43,9 +43,9 @@ final class Dialer implements AutoCloseable {
     private final EventLoop loop;
     private final Bootstrap bootstrap;
     private final AddressOrder order = new AddressOrder();
-    private Outgoing protection = Outgoing.PLAIN;
+    private Outgoing tlsPolicy = Outgoing.PLAIN;
     /** Each lookup has its own thread, so a lookup that hangs delays no other. */
-    private final ExecutorService names =
+    private final ExecutorService resolvers =
             Executors.newCachedThreadPool(new DefaultThreadFactory("names", true));
 
     /** The callbacks that wait for each name; for the event loop thread only. */
@@ -63,15 +63,15 @@ final class Dialer implements AutoCloseable {
     }
 
     /** Sets the TLS policy for new connections. */
-    void protectBy(Outgoing outgoing) {
-        protection = outgoing;
+    void useTls(Outgoing outgoing) {
+        tlsPolicy = outgoing;
     }
 
-    Outgoing protection() {
-        return protection;
+    Outgoing tlsPolicy() {
+        return tlsPolicy;
     }
 
-    void dial(String host, int port, OpenedConnection connection) {
+    void dial(String host, int port, OutboundConnection connection) {
         Consumer<List<InetAddress>> connect = addresses -> {
             if (addresses.isEmpty()) {
                 connection.failed("its name cannot be resolved");
@@ -87,26 +87,26 @@ final class Dialer implements AutoCloseable {
         }
     }
 
-    private void lookUp(String host, Consumer<List<InetAddress>> then) {
+    private void lookUp(String host, Consumer<List<InetAddress>> callback) {
         List<Consumer<List<InetAddress>>> others = waiting.get(host);
         if (others != null) {
-            others.add(then);
+            others.add(callback);
             return;
         }
-        waiting.put(host, new ArrayList<>(List.of(then)));
-        names.execute(() -> {
+        waiting.put(host, new ArrayList<>(List.of(callback)));
+        resolvers.execute(() -> {
             List<InetAddress> addresses = AddressOrder.lookUp(host);
             loop.execute(() -> Objects.requireNonNull(waiting.remove(host))
                     .forEach(one -> one.accept(addresses)));
         });
     }
 
-    private void tryNext(Deque<InetSocketAddress> left, String host, OpenedConnection connection) {
-        protection.protectionTo(host, left.element().getPort()).whenComplete((tls, failure) -> {
-            ChannelHandler first = tls == null ? connection : secured(tls, host, connection);
+    private void tryNext(Deque<InetSocketAddress> remaining, String host, OutboundConnection connection) {
+        tlsPolicy.protectionTo(host, remaining.element().getPort()).whenComplete((tls, failure) -> {
+            ChannelHandler first = tls == null ? connection : tlsInitializer(tls, host, connection);
             loop.execute(() -> {
                 if (failure == null) {
-                    open(first, left, host, connection);
+                    open(first, remaining, host, connection);
                 } else {
                     connection.failed(HandshakeProblem.why(failure, host));
                 }
@@ -114,19 +114,19 @@ final class Dialer implements AutoCloseable {
         });
     }
 
-    private ChannelHandler secured(SslHandler tls, String host, OpenedConnection connection) {
+    private ChannelHandler tlsInitializer(SslHandler tls, String host, OutboundConnection connection) {
         return new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
                 HandshakeWait.protect(
-                        channel, tls, failure -> unprotected(failure, host, connection));
+                        channel, tls, failure -> handshakeFailed(failure, host, connection));
                 channel.pipeline().addLast(connection);
             }
         };
     }
 
-    private void unprotected(Throwable failure, String host, OpenedConnection connection) {
-        Reply refusal = protection.refusal(failure);
+    private void handshakeFailed(Throwable failure, String host, OutboundConnection connection) {
+        Reply refusal = tlsPolicy.refusal(failure);
         if (refusal == null) {
             connection.failed(HandshakeProblem.why(failure, host));
         } else {
@@ -136,24 +136,24 @@ final class Dialer implements AutoCloseable {
 
     private void open(
             ChannelHandler first,
-            Deque<InetSocketAddress> left,
+            Deque<InetSocketAddress> remaining,
             String host,
-            OpenedConnection connection) {
-        InetSocketAddress to = left.remove();
+            OutboundConnection connection) {
+        InetSocketAddress to = remaining.remove();
         order.connecting(to);
         ChannelFuture connecting = bootstrap.clone().handler(first).connect(to);
         connecting.addListener(done -> loop.execute(() -> {
             if (done.isSuccess()) {
                 order.connected(to);
-            } else if (left.isEmpty() || connection.closing()) {
-                connection.failed(why(done.cause()));
+            } else if (remaining.isEmpty() || connection.closing()) {
+                connection.failed(describeFailure(done.cause()));
             } else {
-                tryNext(left, host, connection);
+                tryNext(remaining, host, connection);
             }
         }));
     }
 
-    private static String why(@Nullable Throwable cause) {
+    private static String describeFailure(@Nullable Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
             return Network.TIMEOUT_REASON;
         }
@@ -164,6 +164,6 @@ final class Dialer implements AutoCloseable {
 
     @Override
     public void close() {
-        names.shutdownNow();
+        resolvers.shutdownNow();
     }
 }

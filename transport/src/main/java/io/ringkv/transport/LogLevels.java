@@ -15,7 +15,7 @@ import java.util.List;
 
 /** {@code LOG_LEVEL}: sets the log level of this process, until the next such request or until the process exits. */
 final class LogLevels {
-    private static final String OURS = "io.ringkv";
+    private static final String DEFAULT_LOGGER = "io.ringkv";
     private static final List<Level> LEVELS =
             List.of(Level.OFF, Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG, Level.TRACE);
 
@@ -29,7 +29,7 @@ final class LogLevels {
                     "LOG_LEVEL is taken from this machine only; send it from there");
         }
         int last = request.arguments().size() - 1;
-        String logger = last == 0 ? OURS : request.argument(0);
+        String logger = last == 0 ? DEFAULT_LOGGER : request.argument(0);
         Level level = named(request.argument(last));
         if (level == null) {
             return Reply.error(

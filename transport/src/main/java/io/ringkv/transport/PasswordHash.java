@@ -37,20 +37,20 @@ final class PasswordHash {
     }
 
     private static StoredPassword of(byte[] digest, String salt, int rounds) {
-        PBEKeySpec from = new PBEKeySpec(
+        PBEKeySpec keySpec = new PBEKeySpec(
                 HexFormat.of().formatHex(digest).toCharArray(),
                 HexFormat.of().parseHex(salt),
                 rounds,
                 HASH_BITS);
         try {
             byte[] hash = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                    .generateSecret(from)
+                    .generateSecret(keySpec)
                     .getEncoded();
             return new StoredPassword(rounds, salt, HexFormat.of().formatHex(hash));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has PBKDF2 with SHA-256", e);
         } finally {
-            from.clearPassword();
+            keySpec.clearPassword();
         }
     }
 

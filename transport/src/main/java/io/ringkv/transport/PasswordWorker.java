@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 final class PasswordWorker implements AutoCloseable {
     private static final int WAITING_MAX = 500;
-    private static final int WAITING_OF_ADDRESS_MAX = 4;
+    private static final int WAITING_PER_ADDRESS_MAX = 4;
     private static final long IDLE_SECONDS = 10;
 
     private final Executor loop;
@@ -29,17 +29,17 @@ final class PasswordWorker implements AutoCloseable {
         this.loop = loop;
         this.thread = new ThreadPoolExecutor(
                 1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread made = new Thread(work, "passwords");
-                    made.setDaemon(true);
-                    return made;
+                    Thread worker = new Thread(work, "passwords");
+                    worker.setDaemon(true);
+                    return worker;
                 });
         thread.allowCoreThreadTimeOut(true);
     }
 
     /** Returns false, and does nothing, if the queue or this address's share of it is full. */
-    <T> boolean submit(String address, Supplier<T> work, Consumer<T> then) {
+    <T> boolean submit(String address, Supplier<T> work, Consumer<T> callback) {
         int ofAddress = waiting.getOrDefault(address, 0);
-        if (allWaiting >= WAITING_MAX || ofAddress >= WAITING_OF_ADDRESS_MAX) {
+        if (allWaiting >= WAITING_MAX || ofAddress >= WAITING_PER_ADDRESS_MAX) {
             return false;
         }
         allWaiting++;
@@ -49,7 +49,7 @@ final class PasswordWorker implements AutoCloseable {
             loop.execute(() -> {
                 allWaiting--;
                 waiting.computeIfPresent(address, (any, count) -> count > 1 ? count - 1 : null);
-                then.accept(result);
+                callback.accept(result);
             });
         });
         return true;

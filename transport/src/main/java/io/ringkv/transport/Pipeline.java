@@ -15,48 +15,48 @@ import java.util.function.Consumer;
  */
 final class Pipeline {
     private final ReplyOrder order = new ReplyOrder();
-    private final ReplyOrder.OrderedReplySink leaving = this::leave;
-    private final OpenRequests open;
-    private final Crowd crowd;
+    private final ReplyOrder.OrderedReplySink sender = this::send;
+    private final PipelineBudget budget;
+    private final GlobalInFlightLimit inFlightLimit;
     private final Consumer<Reply> out;
     private long parkedBytes;
     private boolean released;
 
     /** @param out receives each reply when it is next in order */
-    Pipeline(Limits limits, Crowd crowd, Consumer<Reply> out) {
-        this.open = new OpenRequests(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
-        this.crowd = crowd;
+    Pipeline(Limits limits, GlobalInFlightLimit inFlightLimit, Consumer<Reply> out) {
+        this.budget = new PipelineBudget(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
+        this.inFlightLimit = inFlightLimit;
         this.out = out;
     }
 
     /** Returns the sequence number for the request's reply. */
     long arrived(Request request) {
         long sequence = next(request.tag());
-        open.arrived(sequence, request);
+        budget.arrived(sequence, request);
         return sequence;
     }
 
     /** Returns the sequence number for the error reply to input that is not a valid request. */
     long refused(@Nullable String tag) {
         long sequence = next(tag);
-        open.arrived(sequence, 0);
+        budget.arrived(sequence, 0);
         return sequence;
     }
 
     private long next(@Nullable String tag) {
-        crowd.add(released ? 0 : 1);
+        inFlightLimit.add(released ? 0 : 1);
         return order.arrived(tag);
     }
 
-    void answer(long sequence, Reply reply) {
+    void complete(long sequence, Reply reply) {
         parkedBytes += reply.blockBytes();
-        open.answered(sequence, reply);
-        order.complete(sequence, reply, leaving);
+        budget.replied(sequence, reply);
+        order.complete(sequence, reply, sender);
     }
 
-    private void leave(long sequence, Reply reply) {
-        open.left(sequence);
-        crowd.add(released ? 0 : -1);
+    private void send(long sequence, Reply reply) {
+        budget.sent(sequence);
+        inFlightLimit.add(released ? 0 : -1);
         parkedBytes -= reply.blockBytes();
         out.accept(reply);
     }
@@ -86,14 +86,14 @@ final class Pipeline {
      * @param wasFull if so, the pipeline stays full until it is half empty
      */
     boolean isFull(boolean wasFull) {
-        return (wasFull ? !open.halfEmpty() : open.full())
+        return (wasFull ? !budget.halfEmpty() : budget.full())
                 || !order.allowsOutOfOrder()
-                        && crowd.holdsUp(wasFull ? 2 * order.pending() : order.pending());
+                        && inFlightLimit.throttles(wasFull ? 2 * order.pending() : order.pending());
     }
 
     /** Removes this pipeline's requests from the global count, because the connection is closed. */
     void release() {
-        crowd.add(released ? 0 : -order.pending());
+        inFlightLimit.add(released ? 0 : -order.pending());
         released = true;
     }
 }

@@ -22,50 +22,50 @@ import java.util.Map;
  * thread.
  */
 final class RequestCounts {
-    private static final long[] BOUNDS =
-            LoopFigures.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
+    private static final long[] BUCKET_BOUNDS_MICROS =
+            LoopStats.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
 
-    private final @Nullable OfVerb[] all = new @Nullable OfVerb[Verb.values().length];
+    private final @Nullable CommandCounters[] byVerb = new @Nullable CommandCounters[Verb.values().length];
 
     /**
      * The counters of all Redis commands and verbs, by name. A command and a verb with the same name share their
      * counters.
      */
-    private final Map<String, OfVerb> byName = new LinkedHashMap<>();
+    private final Map<String, CommandCounters> byName = new LinkedHashMap<>();
 
     /**
-     * @param ready verbs whose counters are reported from the start, at zero, so that their first request shows as an
+     * @param preregistered verbs whose counters are reported from the start, at zero, so that their first request shows as an
      *     increase
      */
-    RequestCounts(Verb... ready) {
-        for (Verb verb : ready) {
+    RequestCounts(Verb... preregistered) {
+        for (Verb verb : preregistered) {
             of(verb);
         }
     }
 
-    private static final class OfVerb {
+    private static final class CommandCounters {
         final long[] statuses = new long[Status.values().length];
         final long[] errors = new long[ErrorClass.values().length];
-        final long[] buckets = new long[BOUNDS.length + 1];
+        final long[] buckets = new long[BUCKET_BOUNDS_MICROS.length + 1];
         long nanos;
     }
 
-    private OfVerb of(Verb verb) {
-        OfVerb counts = all[verb.ordinal()];
+    private CommandCounters of(Verb verb) {
+        CommandCounters counts = byVerb[verb.ordinal()];
         if (counts == null) {
             counts = named(lower(verb));
-            all[verb.ordinal()] = counts;
+            byVerb[verb.ordinal()] = counts;
         }
         return counts;
     }
 
-    private OfVerb named(String name) {
-        return byName.computeIfAbsent(name, any -> new OfVerb());
+    private CommandCounters named(String name) {
+        return byName.computeIfAbsent(name, any -> new CommandCounters());
     }
 
-    void answered(Request request, Reply reply, long tookNanos) {
+    void record(Request request, Reply reply, long tookNanos) {
         Invocation command = request.invocation();
-        OfVerb counts = command == null ? of(request.verb()) : named(command.name());
+        CommandCounters counts = command == null ? of(request.verb()) : named(command.name());
         Status status = reply.status();
         ErrorClass error = status == Status.ERR ? reply.errorClass() : null;
         if (error == null && command != null && RespValue.errorIn(reply.block()) != null) {
@@ -78,21 +78,21 @@ final class RequestCounts {
         }
         long micros = tookNanos / 1_000;
         int bucket = 0;
-        while (bucket < BOUNDS.length && micros > BOUNDS[bucket]) {
+        while (bucket < BUCKET_BOUNDS_MICROS.length && micros > BUCKET_BOUNDS_MICROS[bucket]) {
             bucket++;
         }
         counts.buckets[bucket]++;
         counts.nanos += tookNanos;
     }
 
-    List<LoopFigures.OfCommand> read() {
-        List<LoopFigures.OfCommand> read = new ArrayList<>();
-        byName.forEach((name, counts) -> read.add(new LoopFigures.OfCommand(name, outcomes(counts), counts.buckets.clone(), counts.nanos)));
+    List<LoopStats.CommandStats> read() {
+        List<LoopStats.CommandStats> read = new ArrayList<>();
+        byName.forEach((name, counts) -> read.add(new LoopStats.CommandStats(name, outcomes(counts), counts.buckets.clone(), counts.nanos)));
         return read;
     }
 
     /** Returns the counts of successes and of every error class, and of the other statuses that have occurred. */
-    private static Map<String, Long> outcomes(OfVerb counts) {
+    private static Map<String, Long> outcomes(CommandCounters counts) {
         Map<String, Long> outcomes = new LinkedHashMap<>();
         outcomes.put("ok", 0L);
         for (Status status : Status.values()) {

@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestTimes {
     /** The slow log status of a request whose client disconnected before the reply. */
-    private static final String LEFT = "LEFT";
+    private static final String CLIENT_LEFT_STATUS = "LEFT";
 
     /** Must be a power of two. Most connections have one request in flight at a time. */
-    private static final int FIRST_OPEN = 4;
+    private static final int INITIAL_CAPACITY = 4;
 
     private final SlowLog log;
     private final Latencies latencies;
     private final RequestCounts counts;
     private final String from;
-    private @Nullable Request[] requests = new @Nullable Request[FIRST_OPEN];
-    private long[] began = new long[FIRST_OPEN];
+    private @Nullable Request[] requests = new @Nullable Request[INITIAL_CAPACITY];
+    private long[] started = new long[INITIAL_CAPACITY];
     private long first;
     private long next;
-    private int open;
-    private boolean ofServer;
+    private int inFlight;
+    private boolean fromServer;
 
     /** @param from the client's address */
     RequestTimes(SlowLog log, Latencies latencies, RequestCounts counts, String from) {
@@ -38,43 +38,43 @@ final class RequestTimes {
     }
 
     /** Marks the connection as coming from another server, which has already counted the requests that it forwards. */
-    void ofServer() {
-        ofServer = true;
+    void fromServer() {
+        fromServer = true;
     }
 
     /** Records the start of a request. Sequences only increase, with gaps for requests that are not timed. */
-    void began(long sequence, long now, Request request) {
-        if (open == 0) {
+    void started(long sequence, long now, Request request) {
+        if (inFlight == 0) {
             first = sequence;
         }
         next = sequence + 1;
         while (next - first > requests.length) {
             grow();
         }
-        requests[at(sequence)] = request;
-        began[at(sequence)] = now;
-        open++;
+        requests[indexOf(sequence)] = request;
+        started[indexOf(sequence)] = now;
+        inFlight++;
     }
 
     /** Returns the request with this sequence while it is in flight; otherwise null. */
     @Nullable
-    Request open(long sequence) {
-        return sequence >= first && sequence < next ? requests[at(sequence)] : null;
+    Request inFlight(long sequence) {
+        return sequence >= first && sequence < next ? requests[indexOf(sequence)] : null;
     }
 
     /** Records that the actor has replied. The time that the reply then waits for earlier replies does not count. */
-    void answered(long sequence, long now, Reply reply) {
-        Request request = open(sequence);
+    void finished(long sequence, long now, Reply reply) {
+        Request request = inFlight(sequence);
         if (request == null) {
             return;
         }
-        requests[at(sequence)] = null;
-        open--;
-        long took = now - began[at(sequence)];
+        requests[indexOf(sequence)] = null;
+        inFlight--;
+        long took = now - started[indexOf(sequence)];
         if (request.verb().isData()) {
             latencies.add(now, took);
-            if (!ofServer) {
-                counts.answered(request, reply, took);
+            if (!fromServer) {
+                counts.record(request, reply, took);
             }
         }
         if (log.isSlow(took)) {
@@ -82,45 +82,45 @@ final class RequestTimes {
             String status = code == null ? reply.line().words().get(0) : code;
             log.add(SlowRequest.of(request, took, status, from));
         }
-        while (first < next && requests[at(first)] == null) {
+        while (first < next && requests[indexOf(first)] == null) {
             first++;
         }
     }
 
     /** Returns how long the oldest pending request has waited; 0 if there is none. */
     long longestWaitNanos() {
-        return open == 0 ? 0 : System.nanoTime() - began[at(first)];
+        return inFlight == 0 ? 0 : System.nanoTime() - started[indexOf(first)];
     }
 
     /** Logs the slow requests that were pending when the client disconnected, because operators look for those. */
-    void clientLeft() {
+    void clientDisconnected() {
         long now = System.nanoTime();
-        for (long sequence = first; open > 0 && sequence < next; sequence++) {
-            Request request = requests[at(sequence)];
+        for (long sequence = first; inFlight > 0 && sequence < next; sequence++) {
+            Request request = requests[indexOf(sequence)];
             if (request != null) {
-                open--;
-                requests[at(sequence)] = null;
-                long took = now - began[at(sequence)];
+                inFlight--;
+                requests[indexOf(sequence)] = null;
+                long took = now - started[indexOf(sequence)];
                 if (log.isSlow(took)) {
-                    log.add(SlowRequest.of(request, took, LEFT, from));
+                    log.add(SlowRequest.of(request, took, CLIENT_LEFT_STATUS, from));
                 }
             }
         }
     }
 
-    private int at(long sequence) {
+    private int indexOf(long sequence) {
         return (int) sequence & requests.length - 1;
     }
 
     private void grow() {
         @Nullable Request[] oldRequests = requests;
-        long[] oldBegan = began;
+        long[] oldStarted = started;
         int mask = oldRequests.length - 1;
         requests = new @Nullable Request[2 * oldRequests.length];
-        began = new long[2 * oldBegan.length];
+        started = new long[2 * oldStarted.length];
         for (long sequence = first; sequence < first + oldRequests.length; sequence++) {
-            requests[at(sequence)] = oldRequests[(int) sequence & mask];
-            began[at(sequence)] = oldBegan[(int) sequence & mask];
+            requests[indexOf(sequence)] = oldRequests[(int) sequence & mask];
+            started[indexOf(sequence)] = oldStarted[(int) sequence & mask];
         }
     }
 }

@@ -6,7 +6,7 @@ import io.ringkv.protocol.Reply;
 /** An HTTP client that receives pushes. All methods are called on the event loop thread, so none may block. */
 public interface Subscriber {
     /** Receives the reply to the subscription request. No further calls follow an error. */
-    void answered(Reply reply);
+    void replied(Reply reply);
 
     void pushed(Push push);
 

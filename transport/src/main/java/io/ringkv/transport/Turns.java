@@ -19,16 +19,16 @@ import java.util.function.Consumer;
 final class Turns {
     private final EventLoop loop;
     private final Consumer<Throwable> onFailure;
-    private final List<Consumer<Actor>> early = new ArrayList<>();
-    private final AnswerClock clock = new AnswerClock();
-    private final Slice slice = new Slice();
+    private final List<Consumer<Actor>> earlyInputs = new ArrayList<>();
+    private final ReplyClock clock = new ReplyClock();
+    private final ReadSlice slice = new ReadSlice();
     private final Runnable end = this::end;
     private final Runnable resume = this::resume;
     private List<Connection> written = new ArrayList<>();
     private List<Connection> flushing = new ArrayList<>();
     private @Nullable Actor actor;
-    private boolean open;
-    private boolean resumes;
+    private boolean inTurn;
+    private boolean resumeScheduled;
     private boolean stopped;
     /** 0 before the actor starts. */
     private volatile long endedAt;
@@ -43,11 +43,11 @@ final class Turns {
         return endedAt;
     }
 
-    AnswerClock clock() {
+    ReplyClock clock() {
         return clock;
     }
 
-    Slice slice() {
+    ReadSlice slice() {
         return slice;
     }
 
@@ -60,32 +60,32 @@ final class Turns {
         actor = newActor;
         endedAt = System.nanoTime();
         input(a -> a.start(System.nanoTime()));
-        early.forEach(this::input);
-        early.clear();
+        earlyInputs.forEach(this::input);
+        earlyInputs.clear();
     }
 
     /** Passes an input to the actor, within the turn. */
-    void input(Consumer<Actor> what) {
+    void input(Consumer<Actor> event) {
         Actor current = actor;
         if (stopped) {
             return;
         }
         if (current == null) {
-            early.add(what);
+            earlyInputs.add(event);
             return;
         }
         openTurn();
-        clock.event();
+        clock.invalidate();
         try {
-            what.accept(current);
+            event.accept(current);
         } catch (Throwable failure) {
             fail(failure);
         }
     }
 
     private void openTurn() {
-        if (!open) {
-            open = true;
+        if (!inTurn) {
+            inTurn = true;
             loop.execute(end);
         }
     }
@@ -97,7 +97,7 @@ final class Turns {
     }
 
     private void end() {
-        open = false;
+        inTurn = false;
         slice.endTurn();
         long now = System.nanoTime();
         endedAt = now;
@@ -105,7 +105,7 @@ final class Turns {
         if (current == null || stopped) {
             return;
         }
-        clock.event();
+        clock.invalidate();
         try {
             current.endTurn(now);
         } catch (Throwable failure) {
@@ -120,16 +120,16 @@ final class Turns {
             all.get(i).flush();
         }
         all.clear();
-        if (current.hasPendingWork() && !resumes) {
+        if (current.hasPendingWork() && !resumeScheduled) {
             // Netty keeps running tasks that add tasks for up to a second before it polls its
             // sockets again. A scheduled task runs after that poll.
-            resumes = true;
+            resumeScheduled = true;
             Future<?> unused = loop.schedule(resume, 0, TimeUnit.NANOSECONDS);
         }
     }
 
     private void resume() {
-        resumes = false;
+        resumeScheduled = false;
         openTurn();
     }
 

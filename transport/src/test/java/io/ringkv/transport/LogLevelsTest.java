@@ -16,15 +16,15 @@ import java.time.Duration;
 class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 
-    private final LocalAnswers answers =
-            new LocalAnswers(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts());
+    private final LocalReplies answers =
+            new LocalReplies(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts());
 
     private Reply ask(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);
         for (String word : words) {
             request.argument(word);
         }
-        Reply reply = answers.to(request.build(), trusted);
+        Reply reply = answers.replyTo(request.build(), trusted);
         assertThat(reply).isNotNull();
         return reply;
     }
@@ -65,9 +65,9 @@ class LogLevelsTest {
     @Test
     void theSlowLogTakesACount() {
         Request wrong = Request.builder(Verb.SLOWLOG).argument("many").build();
-        Reply refused = answers.to(wrong, false);
+        Reply refused = answers.replyTo(wrong, false);
         assertThat(refused).isNotNull();
         assertThat(refused.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
-        assertThat(answers.to(Request.of(Verb.SLOWLOG), false)).hasToString("OK slow-after-ms=0");
+        assertThat(answers.replyTo(Request.of(Verb.SLOWLOG), false)).hasToString("OK slow-after-ms=0");
     }
 }

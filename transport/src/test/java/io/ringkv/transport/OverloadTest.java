@@ -62,15 +62,15 @@ class OverloadTest {
         allGet("later");
 
         assertThat(actor.mostHeld.get())
-                .isLessThanOrEqualTo(Crowd.OPEN_MAX + CLIENTS * Crowd.SHORT_PIPELINE);
+                .isLessThanOrEqualTo(GlobalInFlightLimit.IN_FLIGHT_MAX + CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE);
     }
 
     @Test
     void requests_that_wait_for_their_turn_leave_the_room_for_incomplete_ones() throws IOException {
         AtomicLong whileAllWait = new AtomicLong(-1);
         actor.eachTurn(() -> {
-            if (actor.requests.get() >= CLIENTS * Crowd.SHORT_PIPELINE) {
-                whileAllWait.compareAndSet(-1, loop.unfinishedBytes());
+            if (actor.requests.get() >= CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE) {
+                whileAllWait.compareAndSet(-1, loop.partialRequestBytes());
             }
         });
 
@@ -94,23 +94,23 @@ class OverloadTest {
         // A client may get one slice of requests for the rest of its last read, and one for the
         // next read.
         assertThat(most.get())
-                .isLessThanOrEqualTo(Slice.FULL_TURN + 2 * CLIENTS * Slice.REQUESTS_MIN);
+                .isLessThanOrEqualTo(ReadSlice.TURN_REQUESTS_MAX + 2 * CLIENTS * ReadSlice.REQUESTS_MIN);
     }
 
     @Test
     void a_client_that_leaves_takes_its_requests_out_of_the_crowd_once() {
-        Crowd crowd = new Crowd();
-        crowd.add(Crowd.OPEN_MAX - 1);
+        GlobalInFlightLimit crowd = new GlobalInFlightLimit();
+        crowd.add(GlobalInFlightLimit.IN_FLIGHT_MAX - 1);
         Pipeline pipeline = new Pipeline(Limits.DEFAULT, crowd, reply -> {});
         pipeline.arrived(Request.of(Verb.PING));
-        assertThat(crowd.holdsUp(DEPTH)).isTrue();
-        assertThat(crowd.holdsUp(1)).isFalse();
+        assertThat(crowd.throttles(DEPTH)).isTrue();
+        assertThat(crowd.throttles(1)).isFalse();
 
         pipeline.release();
         pipeline.release();
 
-        assertThat(crowd.holdsUp(DEPTH)).isFalse();
+        assertThat(crowd.throttles(DEPTH)).isFalse();
         crowd.add(1);
-        assertThat(crowd.holdsUp(DEPTH)).isTrue();
+        assertThat(crowd.throttles(DEPTH)).isTrue();
     }
 }

@@ -37,7 +37,7 @@ class PeerTlsTest {
 
         Server(ServerTls tls) throws IOException {
             this.tls = tls;
-            loop.protectBy(tls);
+            loop.useTls(tls);
             loop.bind("127.0.0.1", 0);
             loop.run(actor);
         }

@@ -35,12 +35,12 @@ class RequestTimesTest {
 
     @Test
     void onlyWhatTookLongIsRememberedTheNewestFirst() {
-        times.began(0, LONG_AGO, get("a"));
-        times.began(1, System.nanoTime(), get("quick"));
-        times.began(2, LONG_AGO, get("b"));
-        times.answered(0, System.nanoTime(), Reply.ok());
-        times.answered(1, System.nanoTime(), Reply.ok());
-        times.answered(2, System.nanoTime(), Reply.ok());
+        times.started(0, LONG_AGO, get("a"));
+        times.started(1, System.nanoTime(), get("quick"));
+        times.started(2, LONG_AGO, get("b"));
+        times.finished(0, System.nanoTime(), Reply.ok());
+        times.finished(1, System.nanoTime(), Reply.ok());
+        times.finished(2, System.nanoTime(), Reply.ok());
         assertThat(keys()).containsExactly("b", "a");
         assertThat(log.reply(1).items()).hasSize(1);
         assertThat(log.reply(1).field("slow-after-ms")).isEqualTo("60000");
@@ -55,8 +55,8 @@ class RequestTimesTest {
                 .argument("k\n" + "x".repeat(100))
                 .value(new byte[] {'s', 'e', 'c', 'r', 'e', 't'})
                 .build();
-        times.began(0, LONG_AGO, put);
-        times.answered(0, System.nanoTime(), Reply.error(ErrorCode.TIMEOUT, "too few"));
+        times.started(0, LONG_AGO, put);
+        times.finished(0, System.nanoTime(), Reply.error(ErrorCode.TIMEOUT, "too few"));
         Item item = log.reply(1).items().get(0);
         assertThat(item.word(0)).isEqualTo("PUT");
         assertThat(item.word(1)).startsWith("k\\x0Axxx").endsWith("...").hasSizeLessThan(60);
@@ -74,22 +74,22 @@ class RequestTimesTest {
     @Test
     void answersMayComeInAnyOrderWithOthersBetweenThem() {
         for (int i = 0; i < 300; i += 3) {
-            times.began(i, LONG_AGO, get("k" + i));
+            times.started(i, LONG_AGO, get("k" + i));
         }
         for (int i = 299; i >= 0; i--) {
-            times.answered(i, System.nanoTime(), Reply.ok());
+            times.finished(i, System.nanoTime(), Reply.ok());
         }
-        times.began(1_000_000, LONG_AGO, get("last"));
-        times.answered(1_000_000, System.nanoTime(), Reply.ok());
+        times.started(1_000_000, LONG_AGO, get("last"));
+        times.finished(1_000_000, System.nanoTime(), Reply.ok());
         assertThat(keys()).hasSize(101).startsWith("last", "k0", "k3").endsWith("k297");
     }
 
     @Test
     void aClientThatLeftWasAlsoKeptWaiting() {
-        times.began(0, LONG_AGO, get("a"));
-        times.began(1, System.nanoTime(), get("b"));
-        times.clientLeft();
-        times.clientLeft();
+        times.started(0, LONG_AGO, get("a"));
+        times.started(1, System.nanoTime(), get("b"));
+        times.clientDisconnected();
+        times.clientDisconnected();
         assertThat(keys()).containsExactly("a");
         assertThat(log.reply(1).items().get(0).field("status")).isEqualTo("LEFT");
     }
@@ -100,12 +100,12 @@ class RequestTimesTest {
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         Request request = get("k");
         Reply reply = Reply.ok();
-        times.began(0, System.nanoTime(), request);
-        times.answered(0, System.nanoTime(), reply);
+        times.started(0, System.nanoTime(), request);
+        times.finished(0, System.nanoTime(), reply);
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 1; i <= 10_000; i++) {
-            times.began(i, System.nanoTime(), request);
-            times.answered(i, System.nanoTime(), reply);
+            times.started(i, System.nanoTime(), request);
+            times.finished(i, System.nanoTime(), reply);
         }
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10_000);
         assertThat(keys()).isEmpty();
@@ -114,8 +114,8 @@ class RequestTimesTest {
     @Test
     void soManyAreKeptAndNoMore() {
         for (int i = 0; i < 1000; i++) {
-            times.began(i, LONG_AGO, get("k" + i));
-            times.answered(i, System.nanoTime(), Reply.ok());
+            times.started(i, LONG_AGO, get("k" + i));
+            times.finished(i, System.nanoTime(), Reply.ok());
         }
         assertThat(keys()).hasSize(SlowLog.REQUESTS_MAX).startsWith("k999").endsWith("k872");
     }

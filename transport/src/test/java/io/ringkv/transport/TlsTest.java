@@ -64,7 +64,7 @@ class TlsTest {
 
     private void protectBy(ServerTls protection) {
         tls = protection;
-        loop.protectBy(protection);
+        loop.useTls(protection);
     }
 
     private TestCertificate make() throws Exception {

@@ -25,7 +25,7 @@ final class CoordinatorMetrics implements MetricSource {
 
     @Override
     public CompletionStage<Metrics> read() {
-        return loop.ask(Request.of(Verb.INFO))
+        return loop.submit(Request.of(Verb.INFO))
                 .thenCombine(leaderTerms(), (info, times) -> {
                     String leader = info.field("leader");
                     boolean hasLeader = leader != null && !leader.equals("-");
@@ -52,9 +52,9 @@ final class CoordinatorMetrics implements MetricSource {
     }
 
     private CompletionStage<Metrics> cluster(Metrics metrics) {
-        return loop.ask(Request.of(Verb.STATUS))
+        return loop.submit(Request.of(Verb.STATUS))
                 .thenCombine(
-                        loop.ask(Request.of(Verb.LIST_NODES)),
+                        loop.submit(Request.of(Verb.LIST_NODES)),
                         (status, nodes) -> metrics.gauge(
                                         "nodes", "Members of the cluster, by state.", states(nodes))
                                 .gauge(
@@ -66,7 +66,7 @@ final class CoordinatorMetrics implements MetricSource {
                                         "Slots that have fewer replicas than they should.",
                                         status.longField("under-replicated", 0)))
                 .thenCombine(
-                        loop.ask(moves()),
+                        loop.submit(moves()),
                         (withStatus, plan) -> withStatus.gauge(
                                 "slots_moving",
                                 "Slots that still have to move to other nodes.",

@@ -73,7 +73,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);
         this.events = new EventsEndpoint(loop);
         this.tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
-        loop.protectBy(tls);
+        loop.useTls(tls);
         this.log = new DeferredLog(settings.self(), settings.peers());
         this.membershipCheck = new MembershipCheck(
                 settings.self().coordinator(), directory, settings.listen().dataDir(), access());

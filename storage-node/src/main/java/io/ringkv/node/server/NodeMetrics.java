@@ -58,7 +58,7 @@ final class NodeMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         // Off the event loop: a slow disk must not block requests.
-        return loop.ask(Request.of(Verb.STATS)).thenApplyAsync(stats -> metrics(counts(stats)));
+        return loop.submit(Request.of(Verb.STATS)).thenApplyAsync(stats -> metrics(counts(stats)));
     }
 
     /** Returns the numeric items, by name. */

@@ -105,7 +105,7 @@ public final class NodeProcess implements ServerCommand.Running {
         HttpPort http;
         try {
             tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
-            loop.protectBy(tls);
+            loop.useTls(tls);
             loop.bind(settings.listen().host(), settings.listen().port());
             redisPorts = RedisPorts.open(loop, settings);
             http = NodeHttp.open(settings, opened, tls, loop, events);
@@ -155,7 +155,7 @@ public final class NodeProcess implements ServerCommand.Running {
         DiskWatch watch =
                 new DiskWatch(opened, loop, disk, directory, settings.storeReserveBytes());
         ActorLoop pulse = ActorLoop.create("pulse", settings.limits(), failed);
-        pulse.protectBy(tls);
+        pulse.useTls(tls);
         loop.run(core);
         pulse.run(new Pulse(config.get(), pulse.network(), loop::turnAgeNanos, disk::newestView));
         watch.start();

@@ -20,65 +20,65 @@ import java.util.function.Consumer;
  * The change subscriptions of HTTP clients. The actor sees each as a local client with its own connection, which has no
  * socket. Must be used only on the event loop thread.
  */
-final class OwnSubscriptions {
-    private record Open(Request request, Login login, Subscriber subscriber) {}
+final class InProcessSubscriptions {
+    private record ActiveSubscription(Request request, Login login, Subscriber subscriber) {}
 
     /** Schedules a call into the actor, to run after the current one. */
-    private final Consumer<Consumer<Actor>> later;
+    private final Consumer<Consumer<Actor>> scheduler;
 
-    private final Map<Long, Open> byConnection = new HashMap<>();
+    private final Map<Long, ActiveSubscription> byConnection = new HashMap<>();
 
-    OwnSubscriptions(Consumer<Consumer<Actor>> later) {
-        this.later = later;
+    InProcessSubscriptions(Consumer<Consumer<Actor>> scheduler) {
+        this.scheduler = scheduler;
     }
 
     /** @param login the login of a user who is allowed to send the request */
     void open(Actor actor, long connection, Request request, Login login, Subscriber subscriber) {
-        byConnection.put(connection, new Open(request, login, subscriber));
+        byConnection.put(connection, new ActiveSubscription(request, login, subscriber));
         long now = System.nanoTime();
         actor.accepted(now, connection, true);
         actor.request(now, connection, 0, request);
     }
 
     /** Closes the subscriptions of a subscriber that has disconnected. */
-    void leave(Actor actor, Subscriber subscriber) {
-        for (Map.Entry<Long, Open> one : List.copyOf(byConnection.entrySet())) {
-            if (one.getValue().subscriber == subscriber) {
-                end(actor, one.getKey());
+    void unsubscribe(Actor actor, Subscriber subscriber) {
+        for (Map.Entry<Long, ActiveSubscription> entry : List.copyOf(byConnection.entrySet())) {
+            if (entry.getValue().subscriber == subscriber) {
+                disconnect(actor, entry.getKey());
             }
         }
     }
 
-    private void end(Actor actor, long connection) {
+    private void disconnect(Actor actor, long connection) {
         if (byConnection.remove(connection) != null) {
             actor.disconnected(System.nanoTime(), connection);
         }
     }
 
     /** Applies a changed user list, and closes the subscriptions of users who have lost the permission. */
-    void admit(Users users) {
-        for (Map.Entry<Long, Open> one : List.copyOf(byConnection.entrySet())) {
-            Open open = one.getValue();
+    void updateUsers(Users users) {
+        for (Map.Entry<Long, ActiveSubscription> entry : List.copyOf(byConnection.entrySet())) {
+            ActiveSubscription open = entry.getValue();
             if (!open.login.updateUsers(users) || VerbPermissions.refusal(open.login, open.request) != null) {
                 open.subscriber.pushed(Push.of("END").withText("this user may no longer follow"));
                 open.subscriber.ended();
-                later.accept(actor -> end(actor, one.getKey()));
+                scheduler.accept(actor -> disconnect(actor, entry.getKey()));
             }
         }
     }
 
     /** Returns the connection's subscriber; null if the connection is not one of these subscriptions. */
     private @Nullable Subscriber subscriber(long connection) {
-        Open open = byConnection.get(connection);
+        ActiveSubscription open = byConnection.get(connection);
         return open == null ? null : open.subscriber;
     }
 
-    void answer(long connection, Reply reply) {
+    void sendReply(long connection, Reply reply) {
         Subscriber subscriber = subscriber(connection);
         if (subscriber != null) {
-            subscriber.answered(reply);
+            subscriber.replied(reply);
             if (reply.isError()) {
-                later.accept(actor -> end(actor, connection));
+                scheduler.accept(actor -> disconnect(actor, connection));
             }
         }
     }
@@ -97,7 +97,7 @@ final class OwnSubscriptions {
 
     /** Closes a subscription at the actor's request, so the actor is not notified. */
     void close(long connection) {
-        Open closed = byConnection.remove(connection);
+        ActiveSubscription closed = byConnection.remove(connection);
         if (closed != null) {
             closed.subscriber.ended();
         }

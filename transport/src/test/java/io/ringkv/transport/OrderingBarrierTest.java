@@ -9,39 +9,39 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class BarrierTest {
+class OrderingBarrierTest {
     private static final Request PUT = Request.of(Verb.PUT, new byte[1], new byte[7]);
 
-    private final Barrier barrier = new Barrier();
+    private final OrderingBarrier barrier = new OrderingBarrier();
 
     @ParameterizedTest
     @EnumSource(names = {"SCAN", "COUNT", "DELETE_ALL"})
     void a_request_about_all_keys_neither_passes_a_write_nor_is_passed(Verb verb) {
         Request all = Request.of(verb);
-        assertThat(barrier.lets(PUT, false)).isTrue();
-        assertThat(barrier.lets(PUT, true)).isTrue();
+        assertThat(barrier.tryStart(PUT, false)).isTrue();
+        assertThat(barrier.tryStart(PUT, true)).isTrue();
 
-        assertThat(barrier.lets(all, true)).isFalse();
+        assertThat(barrier.tryStart(all, true)).isFalse();
         assertThat(barrier.release()).isSameAs(all);
-        assertThat(barrier.lets(all, false)).isTrue();
+        assertThat(barrier.tryStart(all, false)).isTrue();
 
-        assertThat(barrier.lets(PUT, true)).isFalse();
+        assertThat(barrier.tryStart(PUT, true)).isFalse();
         assertThat(barrier.heldBytes()).isEqualTo(7);
         assertThat(barrier.release()).isSameAs(PUT);
-        assertThat(barrier.holdsOne()).isFalse();
+        assertThat(barrier.hasWaitingRequest()).isFalse();
     }
 
     @Test
     void a_list_of_the_users_waits_for_their_change() {
         Request change = Request.builder(Verb.SET_USER).argument("a").build();
-        assertThat(barrier.lets(change, false)).isTrue();
-        assertThat(barrier.lets(Request.of(Verb.LIST_USERS), true)).isFalse();
+        assertThat(barrier.tryStart(change, false)).isTrue();
+        assertThat(barrier.tryStart(Request.of(Verb.LIST_USERS), true)).isFalse();
     }
 
     @Test
     void the_deletes_of_all_databases_begin_together_and_a_count_waits_for_them() {
-        assertThat(barrier.lets(Request.of(Verb.DELETE_ALL), false)).isTrue();
-        assertThat(barrier.lets(Request.of(Verb.DELETE_ALL), true)).isTrue();
-        assertThat(barrier.lets(Request.of(Verb.COUNT), true)).isFalse();
+        assertThat(barrier.tryStart(Request.of(Verb.DELETE_ALL), false)).isTrue();
+        assertThat(barrier.tryStart(Request.of(Verb.DELETE_ALL), true)).isTrue();
+        assertThat(barrier.tryStart(Request.of(Verb.COUNT), true)).isFalse();
     }
 }

@@ -20,14 +20,14 @@ import java.util.function.LongSupplier;
  * longest stalled first. Above three quarters, such connections get errors instead of values. So there is always memory
  * for the replies of clients that do read.
  */
-final class UnsentOutput {
+final class OutputBudget {
     static final long STALLED_NANOS = 1_000_000_000L;
 
     private static final long BYTES_MAX = 64L << 20;
     private static final int HEAP_SHARE = 4;
     private static final long RECOUNT_NANOS = 1_000_000L;
 
-    private static final Reply LOST = Reply.error(
+    private static final Reply WRITE_REPLY_DROPPED = Reply.error(
             ErrorCode.TIMEOUT,
             "clients of this process leave too many replies unread, so this one was dropped; the write may have taken effect. Read the pending replies, then check the key");
 
@@ -38,7 +38,7 @@ final class UnsentOutput {
     private long recountedAt;
 
     /** @param clock monotonic, in nanoseconds */
-    UnsentOutput(long bytesMax, LongSupplier clock) {
+    OutputBudget(long bytesMax, LongSupplier clock) {
         this.bytesMax = bytesMax;
         this.clock = clock;
         this.recountedAt = clock.getAsLong();
@@ -53,8 +53,8 @@ final class UnsentOutput {
         return Math.max(share, 2L * limits.valueBytesMax());
     }
 
-    Share share(AcceptedConnection of) {
-        return new Share(of);
+    Share share(AcceptedConnection connection) {
+        return new Share(connection);
     }
 
     /**
@@ -65,7 +65,7 @@ final class UnsentOutput {
         return bytes;
     }
 
-    private boolean tight() {
+    private boolean isUnderPressure() {
         return bytes > bytesMax / 2;
     }
 
@@ -77,10 +77,10 @@ final class UnsentOutput {
             return;
         }
         recount();
-        if (tight()) {
+        if (isUnderPressure()) {
             closeStalled(clock.getAsLong());
         }
-        waiting.forEach(share -> share.of.goOn());
+        waiting.forEach(share -> share.connection.checkResume());
     }
 
     private void recount() {
@@ -92,30 +92,30 @@ final class UnsentOutput {
 
     private void closeStalled(long now) {
         List<Share> stalled = new ArrayList<>(waiting);
-        stalled.removeIf(share -> now - share.movedAt < STALLED_NANOS);
-        stalled.sort(Comparator.comparingLong(share -> share.movedAt));
-        for (int i = 0; i < stalled.size() && tight(); i++) {
+        stalled.removeIf(share -> now - share.lastProgressAt < STALLED_NANOS);
+        stalled.sort(Comparator.comparingLong(share -> share.lastProgressAt));
+        for (int i = 0; i < stalled.size() && isUnderPressure(); i++) {
             stalled.get(i).close();
         }
     }
 
     /** One connection's share of the limit. */
     final class Share {
-        private final AcceptedConnection of;
+        private final AcceptedConnection connection;
         private long unsent;
-        private long taken;
-        private long movedAt;
+        private long sentBytes;
+        private long lastProgressAt;
         private boolean released;
         /** Whether this share is in the {@code waiting} set; cached, because every flush checks it. */
         private boolean isWaiting;
 
-        private Share(AcceptedConnection of) {
-            this.of = of;
+        private Share(AcceptedConnection connection) {
+            this.connection = connection;
         }
 
         /** Whether the client must read some replies before more of its requests are read. */
         boolean mustWait() {
-            return unsent > 0 && tight();
+            return unsent > 0 && isUnderPressure();
         }
 
         /**
@@ -123,21 +123,21 @@ final class UnsentOutput {
          * A write has already been applied, so its value may use twice the limit; beyond that, the error must not tell
          * the client to retry.
          */
-        Reply fitting(@Nullable Request request, Reply reply) {
+        Reply replyOrError(@Nullable Request request, Reply reply) {
             long size = reply.blockBytes();
-            if (released || size == 0 || hasRoom(size)) {
+            if (released || size == 0 || fits(size)) {
                 return reply;
             }
             if (clock.getAsLong() - recountedAt > RECOUNT_NANOS) {
                 recount();
             }
             if (request != null && request.changes()) {
-                return bytes + size <= 2 * bytesMax ? reply : LOST;
+                return bytes + size <= 2 * bytesMax ? reply : WRITE_REPLY_DROPPED;
             }
-            return hasRoom(size) ? reply : refusal();
+            return fits(size) ? reply : refusal();
         }
 
-        private boolean hasRoom(long size) {
+        private boolean fits(long size) {
             return bytes + size <= (unsent > 0 ? bytesMax / 4 * 3 : bytesMax);
         }
 
@@ -149,11 +149,11 @@ final class UnsentOutput {
         }
 
         /** Counts a new reply. What the client has read meanwhile is subtracted at the end of the event loop turn. */
-        void grew(long more) {
+        void grew(long extraBytes) {
             if (!released) {
-                movedAt = unsent == 0 ? clock.getAsLong() : movedAt;
-                unsent += more;
-                bytes += more;
+                lastProgressAt = unsent == 0 ? clock.getAsLong() : lastProgressAt;
+                unsent += extraBytes;
+                bytes += extraBytes;
             }
         }
 
@@ -162,12 +162,12 @@ final class UnsentOutput {
             if (released) {
                 return;
             }
-            long takenNow = of.takenBytes();
-            if (takenNow > taken || unsent == 0) {
-                taken = takenNow;
-                movedAt = clock.getAsLong();
+            long sentNow = connection.sentBytes();
+            if (sentNow > sentBytes || unsent == 0) {
+                sentBytes = sentNow;
+                lastProgressAt = clock.getAsLong();
             }
-            long unsentNow = of.unsentBytes();
+            long unsentNow = connection.unsentBytes();
             bytes += unsentNow - unsent;
             unsent = unsentNow;
             if (isWaiting == unsent > 0) {
@@ -180,13 +180,13 @@ final class UnsentOutput {
                 waiting.remove(this);
                 // This is the only place that resumes a connection that paused because of unsent
                 // output, once that output is gone.
-                of.goOn();
+                connection.checkResume();
             }
         }
 
         private void close() {
             release();
-            of.closeNow("it does not read its replies, and other clients need the memory");
+            connection.closeNow("it does not read its replies, and other clients need the memory");
         }
 
         /** Stops counting this connection. Either it is closed, or it comes from a node and has its own limits. */

@@ -24,7 +24,7 @@ import java.util.List;
  * reading, because two processes that each waited for the other to read would deadlock.
  */
 @ChannelHandler.Sharable // After a reconnect with TLS, the handler is added to a second channel.
-final class OpenedConnection extends Connection {
+final class OutboundConnection extends Connection {
     private final Connections owner;
     private final String host;
     private final int port;
@@ -33,11 +33,11 @@ final class OpenedConnection extends Connection {
      * The requests sent before the first reply, kept for a resend in case the server requires TLS; null after that
      * reply.
      */
-    private @Nullable List<Request> unheard = new ArrayList<>();
+    private @Nullable List<Request> replayBuffer = new ArrayList<>();
 
-    private boolean told;
+    private boolean actorNotified;
 
-    OpenedConnection(long id, Connections owner, String host, int port, Limits limits) {
+    OutboundConnection(long id, Connections owner, String host, int port, Limits limits) {
         super(id, owner);
         this.owner = owner;
         this.host = host;
@@ -52,38 +52,38 @@ final class OpenedConnection extends Connection {
 
     @Override
     void opened(Actor actor) {
-        if (!told) {
-            told = true;
+        if (!actorNotified) {
+            actorNotified = true;
             actor.connected(System.nanoTime(), id());
-        } else if (unheard != null) {
-            unheard.forEach(this::send);
+        } else if (replayBuffer != null) {
+            replayBuffer.forEach(this::send);
         }
     }
 
     /** The connection could not be opened. */
     void failed(String why) {
-        end(actor -> actor.notConnected(System.nanoTime(), id(), why));
+        terminate(actor -> actor.notConnected(System.nanoTime(), id(), why));
     }
 
     /**
      * The TLS handshake was rejected, so no request was sent. The actor gets the error reply that it would have got
      * without TLS.
      */
-    void refused(Reply answer) {
+    void refused(Reply errorReply) {
         turns().input(actor -> {
             if (!closing()) {
                 opened(actor);
             }
-            if (!closing() && unheard != null && !unheard.isEmpty()) {
-                deliver(System.nanoTime(), actor, answer.withTag(unheard.get(0).tag()));
+            if (!closing() && replayBuffer != null && !replayBuffer.isEmpty()) {
+                deliver(System.nanoTime(), actor, errorReply.withTag(replayBuffer.get(0).tag()));
             }
         });
-        end(actor -> actor.disconnected(System.nanoTime(), id()));
+        terminate(actor -> actor.disconnected(System.nanoTime(), id()));
     }
 
     void request(Request request) {
-        if (unheard != null) {
-            unheard.add(request);
+        if (replayBuffer != null) {
+            replayBuffer.add(request);
         }
         send(request);
     }
@@ -110,11 +110,11 @@ final class OpenedConnection extends Connection {
     }
 
     private void deliver(long now, Actor actor, Incoming found) {
-        boolean first = unheard != null;
-        if (first && isRefusal(found) && owner.dialWithTls(host, port, this)) {
+        boolean first = replayBuffer != null;
+        if (first && isTlsRequired(found) && owner.dialWithTls(host, port, this)) {
             return;
         }
-        unheard = null;
+        replayBuffer = null;
         if (found instanceof Reply reply) {
             actor.reply(now, id(), reply);
         } else if (found instanceof Push push) {
@@ -122,7 +122,7 @@ final class OpenedConnection extends Connection {
         }
     }
 
-    private static boolean isRefusal(Incoming found) {
+    private static boolean isTlsRequired(Incoming found) {
         return found instanceof Reply reply && reply.isError(ErrorCode.TLS_REQUIRED);
     }
 

@@ -11,9 +11,9 @@ import io.ringkv.protocol.Verb;
  * requests would fill the heap, and other nodes would consider this one dead. Unread input waits in the sockets. Must
  * be used only on the event loop thread.
  */
-final class Slice {
+final class ReadSlice {
     /** Beyond this number of requests, a larger turn does not improve the batching of messages or disk writes. */
-    static final int FULL_TURN = 2_048;
+    static final int TURN_REQUESTS_MAX = 2_048;
 
     /** The number of requests that each client may still send once the turn is full. */
     static final int REQUESTS_MIN = 32;
@@ -21,49 +21,49 @@ final class Slice {
     private static final long NANOS_MAX = 5_000_000L;
 
     /** This many cheap requests share one reading of the clock. */
-    private static final int QUICK_MAX = 16;
+    private static final int REQUESTS_PER_CLOCK_READ = 16;
 
-    private int ofTurn;
+    private int turnRequests;
     private int requests;
-    private int quick;
-    private long began;
+    private int sinceClockRead;
+    private long startedAt;
     private long now;
 
     /** Starts the slice of a connection that has input. */
     void begin() {
-        began = System.nanoTime();
-        now = began;
+        startedAt = System.nanoTime();
+        now = startedAt;
         requests = 0;
-        quick = 0;
+        sinceClockRead = 0;
     }
 
     /** Counts a request that is about to be served. Returns its timestamp, which is never before its arrival. */
-    long take(Inbound found) {
-        if (quick == QUICK_MAX) {
-            quick = 0;
+    long countRequest(Inbound found) {
+        if (sinceClockRead == REQUESTS_PER_CLOCK_READ) {
+            sinceClockRead = 0;
             now = System.nanoTime();
         }
-        quick = isQuick(found) ? quick + 1 : QUICK_MAX;
+        sinceClockRead = isCheap(found) ? sinceClockRead + 1 : REQUESTS_PER_CLOCK_READ;
         requests++;
-        ofTurn++;
+        turnRequests++;
         return now;
     }
 
-    private static boolean isQuick(Inbound found) {
+    private static boolean isCheap(Inbound found) {
         return found instanceof Request request
                 && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
     }
 
     /**
-     * @param ofServer whether the peer is a server. Its messages complete requests that are already in flight, so a
+     * @param fromServer whether the peer is a server. Its messages complete requests that are already in flight, so a
      *     full turn does not delay them.
      */
-    boolean isOver(boolean ofServer) {
-        return now - began > NANOS_MAX
-                || !ofServer && ofTurn > FULL_TURN && requests >= REQUESTS_MIN;
+    boolean isExhausted(boolean fromServer) {
+        return now - startedAt > NANOS_MAX
+                || !fromServer && turnRequests > TURN_REQUESTS_MAX && requests >= REQUESTS_MIN;
     }
 
     void endTurn() {
-        ofTurn = 0;
+        turnRequests = 0;
     }
 }

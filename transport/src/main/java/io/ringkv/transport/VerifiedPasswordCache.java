@@ -18,21 +18,21 @@ import javax.crypto.spec.SecretKeySpec;
  * An LRU cache of successful password checks, so that these passwords are not hashed again. Its keys are HMACs, which
  * are useless without a secret that exists only in the memory of this process.
  */
-final class RightPasswords {
-    private static final int REMEMBERED_MAX = 10_000;
+final class VerifiedPasswordCache {
+    private static final int ENTRIES_MAX = 10_000;
     private static final String HMAC = "HmacSHA256";
 
     private final Mac mac;
-    private final Map<String, StoredPassword> remembered = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<String, StoredPassword> entries = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, StoredPassword> eldest) {
-            return size() > REMEMBERED_MAX;
+            return size() > ENTRIES_MAX;
         }
     };
 
-    RightPasswords() {
+    VerifiedPasswordCache() {
         byte[] key = new byte[32];
         new SecureRandom().nextBytes(key);
         try {
@@ -44,7 +44,7 @@ final class RightPasswords {
     }
 
     /** Returns the cache key of a login attempt. */
-    String nameOf(String user, byte[] digest) {
+    String keyOf(String user, byte[] digest) {
         mac.update(digest);
         return HexFormat.of().formatHex(mac.doFinal(user.getBytes(StandardCharsets.UTF_8)));
     }
@@ -52,10 +52,10 @@ final class RightPasswords {
     /** Returns the stored password that this attempt matched before; null if there is none. */
     @Nullable
     StoredPassword find(String attempt) {
-        return remembered.get(attempt);
+        return entries.get(attempt);
     }
 
-    void add(String attempt, StoredPassword met) {
-        remembered.put(attempt, met);
+    void add(String attempt, StoredPassword matched) {
+        entries.put(attempt, matched);
     }
 }

@@ -10,38 +10,38 @@ import java.util.Arrays;
  * earlier ones. For each request without a reply it adds the size of recent replies on this connection. So a pipeline
  * of small requests for large values stays within the limit too.
  */
-final class OpenRequests {
+final class PipelineBudget {
     /** The first replies are assumed to take 1/16 of the limit each, so 16 requests can be in flight at first. */
     private static final int FIRST_REPLIES = 16;
 
-    private static final int LEFT = 1 << 31;
+    private static final int SENT = 1 << 31;
 
     private final int countMax;
     private final int bytesMax;
     private int[] costs = new int[16];
     private long first;
     private long next;
-    private int unanswered;
+    private int awaitingReply;
     private int count;
     private long bytes;
     private long expectedReplyBytes;
 
-    OpenRequests(int countMax, int bytesMax) {
+    PipelineBudget(int countMax, int bytesMax) {
         this.countMax = countMax;
         this.bytesMax = bytesMax;
         this.expectedReplyBytes = bytesMax / FIRST_REPLIES;
     }
 
     boolean full() {
-        return count >= countMax || held() >= bytesMax;
+        return count >= countMax || estimatedBytes() >= bytesMax;
     }
 
     boolean halfEmpty() {
-        return count <= countMax / 2 && held() <= bytesMax / 2;
+        return count <= countMax / 2 && estimatedBytes() <= bytesMax / 2;
     }
 
-    private long held() {
-        return bytes + unanswered * expectedReplyBytes;
+    private long estimatedBytes() {
+        return bytes + awaitingReply * expectedReplyBytes;
     }
 
     void arrived(long sequence, Request request) {
@@ -57,34 +57,34 @@ final class OpenRequests {
         if (next - first > costs.length) {
             grow();
         }
-        costs[at(sequence)] = cost;
+        costs[indexOf(sequence)] = cost;
         bytes += cost;
-        unanswered++;
+        awaitingReply++;
         count++;
     }
 
     /** Records the request's reply, which has been sent or waits for the replies to earlier requests. */
-    void answered(long sequence, Reply reply) {
+    void replied(long sequence, Reply reply) {
         int size = (int) Math.min(reply.blockBytes(), Integer.MAX_VALUE);
         // The estimate rises at once and falls slowly, because an underestimate would exceed the
         // memory limit.
         expectedReplyBytes = Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
-        unanswered--;
-        bytes += size - costs[at(sequence)];
-        costs[at(sequence)] = size;
+        awaitingReply--;
+        bytes += size - costs[indexOf(sequence)];
+        costs[indexOf(sequence)] = size;
     }
 
     /** Records that the reply has been sent, and no longer counts toward the limit. */
-    void left(long sequence) {
-        bytes -= costs[at(sequence)];
+    void sent(long sequence) {
+        bytes -= costs[indexOf(sequence)];
         count--;
-        costs[at(sequence)] = LEFT;
-        while (first < next && costs[at(first)] == LEFT) {
+        costs[indexOf(sequence)] = SENT;
+        while (first < next && costs[indexOf(first)] == SENT) {
             first++;
         }
     }
 
-    private int at(long sequence) {
+    private int indexOf(long sequence) {
         return (int) sequence & costs.length - 1;
     }
 
@@ -92,7 +92,7 @@ final class OpenRequests {
         int[] old = costs;
         costs = Arrays.copyOf(old, 2 * old.length);
         for (long sequence = first; sequence < next - 1; sequence++) {
-            costs[at(sequence)] = old[(int) sequence & old.length - 1];
+            costs[indexOf(sequence)] = old[(int) sequence & old.length - 1];
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.Locale;
  * Handles the requests that are the same for every kind of process, without involving the actor. The replies come from
  * the verb table and from the transport's statistics.
  */
-final class LocalAnswers {
+final class LocalReplies {
     /** The section of INFO that generates a random password. */
     private static final String PASSWORD = "password";
 
@@ -30,7 +30,7 @@ final class LocalAnswers {
     private final Latencies latencies;
     private final ClientCounts clients;
 
-    LocalAnswers(SlowLog slowLog, Latencies latencies, ClientCounts clients) {
+    LocalReplies(SlowLog slowLog, Latencies latencies, ClientCounts clients) {
         this.clients = clients;
         this.slowLog = slowLog;
         this.latencies = latencies;
@@ -42,7 +42,7 @@ final class LocalAnswers {
      * @param trusted whether the sender may change this process's settings
      */
     @Nullable
-    Reply to(Request request, boolean trusted) {
+    Reply replyTo(Request request, boolean trusted) {
         return switch (request.verb()) {
             case HELP -> help(request);
             case INFO -> info(request);
@@ -53,7 +53,7 @@ final class LocalAnswers {
                 Reply.error(
                         ErrorCode.UNSUPPORTED,
                         "servers have no users; they prove the cluster's secret with HELLO");
-            default -> request.verb().supported() ? null : later(request.verb());
+            default -> request.verb().supported() ? null : unsupported(request.verb());
         };
     }
 
@@ -81,7 +81,7 @@ final class LocalAnswers {
         };
     }
 
-    private static Reply later(Verb verb) {
+    private static Reply unsupported(Verb verb) {
         return Reply.error(
                 ErrorCode.UNSUPPORTED,
                 verb
@@ -99,11 +99,11 @@ final class LocalAnswers {
             return help(command);
         }
         if (verb == null) {
-            Verb meant = Verb.nearest(name);
+            Verb suggestion = Verb.nearest(name);
             return Reply.error(
                     ErrorCode.UNKNOWN_COMMAND,
                     "there is no such command"
-                            + (meant == null ? "; HELP lists them all" : "; HELP " + meant + "?"));
+                            + (suggestion == null ? "; HELP lists them all" : "; HELP " + suggestion + "?"));
         }
         VerbHelp help = verb.help();
         List<Item> items = new ArrayList<>();

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * finish.
  */
 @Timeout(60)
-class UnfinishedInputTest {
+class InputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final int HALF_BYTES = 1_000_000;
     private static final long BYTES_MAX = 7L << 19;
@@ -41,8 +41,8 @@ class UnfinishedInputTest {
     @BeforeEach
     void start() throws IOException {
         actor.eachTurn(() -> {
-            current.set(loop.unfinishedBytes());
-            most.accumulateAndGet(loop.unfinishedBytes(), Math::max);
+            current.set(loop.partialRequestBytes());
+            most.accumulateAndGet(loop.partialRequestBytes(), Math::max);
         });
         loop.bind("127.0.0.1", 0);
         loop.run(actor);
@@ -110,7 +110,7 @@ class UnfinishedInputTest {
     @Test
     void whoStallsMakesRoomForWhoSends() throws IOException {
         fill();
-        clock.addAndGet(UnfinishedInput.STALLED_NANOS);
+        clock.addAndGet(InputBudget.STALLED_NANOS);
         for (Socket late : List.of(half(), half())) {
             assertServedAfter(late, HALF_BYTES);
         }
@@ -121,7 +121,7 @@ class UnfinishedInputTest {
     void whoKeepsSendingIsNotClosedForOthers() throws IOException {
         fill();
         Socket slow = open.get(0);
-        clock.addAndGet(UnfinishedInput.STALLED_NANOS);
+        clock.addAndGet(InputBudget.STALLED_NANOS);
         drip(List.of(slow));
         half();
         half();
@@ -132,7 +132,7 @@ class UnfinishedInputTest {
     @Test
     void whileNobodyStallsTheOneThatAsksIsRefused() throws IOException {
         fill();
-        clock.addAndGet(UnfinishedInput.STALLED_NANOS - 1);
+        clock.addAndGet(InputBudget.STALLED_NANOS - 1);
         Socket fourth = connect();
         send(fourth, "@a " + PUT + "x".repeat(HALF_BYTES));
         assertThat(line(fourth)).startsWith("@a ERR BUSY OVERLOADED ");
@@ -169,7 +169,7 @@ class UnfinishedInputTest {
     @Test
     void whoSendsByDripsMakesRoomInTheEnd() throws IOException {
         fill();
-        clock.addAndGet(UnfinishedInput.SLOW_NANOS);
+        clock.addAndGet(InputBudget.SLOW_NANOS);
         drip(open);
         Socket whole = connect();
         send(whole, PUT + "x".repeat(VALUE_BYTES) + "\n");

@@ -26,23 +26,23 @@ import java.util.function.Consumer;
  * Handles the requests that carry passwords, so that no password is passed on: {@code AUTH} gets its reply here, and
  * {@code SET_USER} continues with password hashes instead. For the event loop thread only.
  */
-final class SecretRequests {
+final class PasswordRequests {
     /** Checked for users that do not exist, so that timing does not reveal which user names exist. */
     private static final StoredPassword DECOY =
             new StoredPassword(100_000, "0".repeat(32), "0".repeat(64));
 
     private final PasswordWorker worker;
-    private final RightPasswords right = new RightPasswords();
+    private final VerifiedPasswordCache verified = new VerifiedPasswordCache();
     /**
      * The callbacks that wait for each pending password check. After a restart, many clients log in with the same
      * credentials at once.
      */
-    private final Map<String, List<Consumer<@Nullable StoredPassword>>> open = new HashMap<>();
+    private final Map<String, List<Consumer<@Nullable StoredPassword>>> pendingChecks = new HashMap<>();
 
     private final Map<String, Long> failures =
             new TreeMap<>(Map.of("password", 0L, "user", 0L, "busy", 0L));
 
-    SecretRequests(PasswordWorker worker) {
+    PasswordRequests(PasswordWorker worker) {
         this.worker = worker;
     }
 
@@ -56,65 +56,65 @@ final class SecretRequests {
      *
      * @param login the connection's login state
      * @param address the client's address, without the port
-     * @param then receives the reply, wrapped in a {@code Refusal}, or the request to pass on; it may be called before
+     * @param callback receives the reply, wrapped in a {@code Refusal}, or the request to pass on; it may be called before
      *     this method returns
      */
-    void take(Login login, Request request, String address, Consumer<Inbound> then) {
+    void handle(Login login, Request request, String address, Consumer<Inbound> callback) {
         if (request.verb() == Verb.AUTH) {
             int last = request.arguments().size() - 1;
             String name = last == 0 ? User.DEFAULT : request.argument(0);
-            logIn(login, name, request.arguments().get(last), address, then);
+            logIn(login, name, request.arguments().get(last), address, callback);
         } else {
-            setUser(login.users(), request, address, then);
+            setUser(login.users(), request, address, callback);
         }
     }
 
-    private static void answer(Consumer<Inbound> then, Reply reply) {
-        then.accept(Refusal.of(reply, false));
+    private static void respond(Consumer<Inbound> callback, Reply reply) {
+        callback.accept(Refusal.of(reply, false));
     }
 
     // ---- AUTH
 
     private void logIn(
-            Login login, String name, byte[] password, String address, Consumer<Inbound> then) {
+            Login login, String name, byte[] password, String address, Consumer<Inbound> callback) {
         if (!login.users().areKnown()) {
             // Released clients retry a login only if the server reports that it is busy.
-            answer(
-                    then,
+            respond(
+                    callback,
                     Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
                             .with("retry-after", "1s"));
             return;
         }
-        User user = whoMayLogIn(login, name);
+        User user = enabledUser(login, name);
         if (user != null && user.nopass()) {
-            answer(then, admitted(login, user));
+            respond(callback, loggedIn(login, user));
             return;
         }
         byte[] digest = PasswordRule.digestOf(password);
-        String attempt = right.nameOf(name, digest);
-        StoredPassword known = right.find(attempt);
+        String attempt = verified.keyOf(name, digest);
+        StoredPassword known = verified.find(attempt);
         if (user != null && known != null && user.passwords().contains(known)) {
-            answer(then, admitted(login, user));
+            respond(callback, loggedIn(login, user));
             return;
         }
         List<StoredPassword> stored = user == null ? List.of(DECOY) : user.passwords();
         String reason = user == null ? "user" : "password";
-        boolean waits = check(attempt, stored, digest, address, met -> {
+        boolean accepted = check(attempt, stored, digest, address, matching -> {
             // The user may have changed meanwhile.
-            User now = whoMayLogIn(login, name);
-            answer(
-                    then,
-                    now != null && met != null && now.passwords().contains(met)
-                            ? admitted(login, now)
+            User now = enabledUser(login, name);
+            respond(
+                    callback,
+                    now != null && matching != null && now.passwords().contains(matching)
+                            ? loggedIn(login, now)
                             : refused(reason));
         });
-        if (!waits) {
+        if (!accepted) {
             failures.merge("busy", 1L, Long::sum);
-            answer(then, busy());
+            respond(callback, busy());
         }
     }
 
-    private static @Nullable User whoMayLogIn(Login login, String name) {
+    private static @Nullable User enabledUser(Login login, String name) {
         User user = login.users().find(name);
         return user != null && user.on() ? user : null;
     }
@@ -124,36 +124,36 @@ final class SecretRequests {
             List<StoredPassword> stored,
             byte[] digest,
             String address,
-            Consumer<@Nullable StoredPassword> then) {
-        List<Consumer<@Nullable StoredPassword>> others = open.get(attempt);
+            Consumer<@Nullable StoredPassword> callback) {
+        List<Consumer<@Nullable StoredPassword>> others = pendingChecks.get(attempt);
         if (others != null) {
-            others.add(then);
+            others.add(callback);
             return true;
         }
-        boolean begun = worker.submit(address, () -> met(stored, digest), met -> {
-            if (!met.isEmpty()) {
-                right.add(attempt, met.get(0));
+        boolean submitted = worker.submit(address, () -> matching(stored, digest), matching -> {
+            if (!matching.isEmpty()) {
+                verified.add(attempt, matching.get(0));
             }
-            List<Consumer<@Nullable StoredPassword>> all = open.remove(attempt);
+            List<Consumer<@Nullable StoredPassword>> all = pendingChecks.remove(attempt);
             if (all != null) {
-                all.forEach(one -> one.accept(met.isEmpty() ? null : met.get(0)));
+                all.forEach(one -> one.accept(matching.isEmpty() ? null : matching.get(0)));
             }
         });
-        if (begun) {
-            open.put(attempt, new ArrayList<>(List.of(then)));
+        if (submitted) {
+            pendingChecks.put(attempt, new ArrayList<>(List.of(callback)));
         }
-        return begun;
+        return submitted;
     }
 
     /** Returns the stored password that matches the digest, or an empty list. */
-    private static List<StoredPassword> met(List<StoredPassword> stored, byte[] digest) {
+    private static List<StoredPassword> matching(List<StoredPassword> stored, byte[] digest) {
         return stored.stream()
                 .filter(one -> PasswordHash.matches(one, digest))
                 .limit(1)
                 .toList();
     }
 
-    private static Reply admitted(Login login, User user) {
+    private static Reply loggedIn(Login login, User user) {
         login.logInAs(user);
         return Reply.ok().with("user", user.name());
     }
@@ -174,7 +174,7 @@ final class SecretRequests {
 
     // ---- SET_USER
 
-    private void setUser(Users users, Request request, String address, Consumer<Inbound> then) {
+    private void setUser(Users users, Request request, String address, Consumer<Inbound> callback) {
         String name = request.argument(0);
         List<String> rules = new ArrayList<>();
         for (int i = 1; i < request.arguments().size(); i++) {
@@ -184,27 +184,27 @@ final class SecretRequests {
             List<String> others = PasswordRule.withoutPasswordRules(rules);
             Users unused = users.with(name, others);
             if (others.size() == rules.size()) {
-                then.accept(request);
+                callback.accept(request);
                 return;
             }
         } catch (BadRuleException e) {
-            answer(then, refused(e));
+            respond(callback, refused(e));
             return;
         }
         User before = users.find(name);
         List<StoredPassword> stored = before == null ? List.of() : before.passwords();
-        if (!worker.submit(address, () -> withStored(name, rules, stored), then)) {
-            answer(then, busy());
+        if (!worker.submit(address, () -> withHashes(name, rules, stored), callback)) {
+            respond(callback, busy());
         }
     }
 
-    private static Reply refused(BadRuleException wrong) {
+    private static Reply refused(BadRuleException error) {
         return Reply.error(
-                ErrorCode.BAD_ARGUMENT, wrong.getMessage() + "; the user was not changed");
+                ErrorCode.BAD_ARGUMENT, error.getMessage() + "; the user was not changed");
     }
 
     /** Returns the request with password hashes in place of its passwords. */
-    private static Inbound withStored(
+    private static Inbound withHashes(
             String name, List<String> rules, List<StoredPassword> stored) {
         // With one salt for all passwords of a user, one hash shows whether a password is among
         // them.
@@ -224,7 +224,7 @@ final class SecretRequests {
 
     private static StoredPassword storedAs(
             PasswordRule password, List<StoredPassword> stored, String salt) {
-        List<StoredPassword> met = met(stored, password.digest());
-        return met.isEmpty() ? PasswordHash.of(password.digest(), salt) : met.get(0);
+        List<StoredPassword> matching = matching(stored, password.digest());
+        return matching.isEmpty() ? PasswordHash.of(password.digest(), salt) : matching.get(0);
     }
 }

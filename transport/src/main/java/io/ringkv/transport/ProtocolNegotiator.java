@@ -28,29 +28,29 @@ import java.util.function.Supplier;
  * Detects a client's protocol, text protocol or RESP, from the first byte of its connection, and holds the matching
  * codec.
  */
-final class SpokenProtocol {
-    private static final Logger LOG = LoggerFactory.getLogger(SpokenProtocol.class);
-    private static final String FOR_CLIENTS =
+final class ProtocolNegotiator {
+    private static final Logger LOG = LoggerFactory.getLogger(ProtocolNegotiator.class);
+    private static final String CLIENT_TLS_ERROR =
             "TLS is required here, so connect with it (--tls); if you have sent a password,"
                     + " change it, because it went over the network unencrypted";
 
-    private static final String FOR_SERVERS =
+    private static final String SERVER_TLS_ERROR =
             "this cluster requires TLS between servers, which make their certificates from the"
                     + " cluster secret; give all processes the same --secret-file";
 
-    private final Supplier<RespCodec> resp;
+    private final Supplier<RespCodec> respFactory;
     private final ClientCounts counts;
     private ClientCodec codec;
     private boolean isCounted = true;
-    private boolean isKnown;
+    private boolean isDetected;
     private boolean lacksTls;
 
-    /** @param resp creates the codec for a client that turns out to speak RESP */
-    SpokenProtocol(TextCodec text, Supplier<RespCodec> resp, ClientCounts counts) {
+    /** @param respFactory creates the codec for a client that turns out to speak RESP */
+    ProtocolNegotiator(TextCodec text, Supplier<RespCodec> respFactory, ClientCounts counts) {
         this.counts = counts;
         counts.connected();
         this.codec = text;
-        this.resp = resp;
+        this.respFactory = respFactory;
     }
 
     ClientCodec codec() {
@@ -62,13 +62,13 @@ final class SpokenProtocol {
     }
 
     /** Uses RESP from the first byte, without detection. */
-    void speak(RespCodec its) {
-        isKnown = true;
-        codec = its;
+    void useResp(RespCodec respCodec) {
+        isDetected = true;
+        codec = respCodec;
     }
 
     /** Switches to the codec for connections between servers. */
-    void isOfServer(Limits limits) {
+    void useServerCodec(Limits limits) {
         codec = new TextCodec(new ClientState(0, "", false), Login.ofServer(), limits, any -> true, System::currentTimeMillis);
         isCounted = false;
         counts.wasServer();
@@ -83,26 +83,26 @@ final class SpokenProtocol {
     }
 
     /** Rejects all input, with an error in the client's protocol, because the connection does not use TLS. */
-    void refuse() {
+    void refusePlaintext() {
         lacksTls = true;
     }
 
     /** Decodes the next request. Empty lines before the first request are ignored when detecting the protocol. */
     @Nullable
     Inbound next(ByteBuf bytes) {
-        while (!isKnown && bytes.isReadable()) {
+        while (!isDetected && bytes.isReadable()) {
             byte first = bytes.getByte(bytes.readerIndex());
             if (first == '\r' || first == '\n') {
                 bytes.skipBytes(1);
             } else {
-                isKnown = true;
+                isDetected = true;
                 if (RespCodec.startsWith(first)) {
-                    codec = resp.get();
+                    codec = respFactory.get();
                 }
             }
         }
-        if (lacksTls && isKnown) {
-            String text = !isResp() && isServer(bytes) ? FOR_SERVERS : FOR_CLIENTS;
+        if (lacksTls && isDetected) {
+            String text = !isResp() && isServer(bytes) ? SERVER_TLS_ERROR : CLIENT_TLS_ERROR;
             codec.close();
             return tlsRequired(text, isResp());
         }
@@ -127,16 +127,16 @@ final class SpokenProtocol {
 
     /** Whether the first request is the HELLO of another server. */
     private boolean isServer(ByteBuf bytes) {
-        return codec.next(bytes) instanceof Request request && Admission.introducesServer(request);
+        return codec.next(bytes) instanceof Request request && Admission.isServerHello(request);
     }
 
     private static Refusal tlsRequired(String text, boolean isResp) {
-        ByteBuf answer = Unpooled.buffer();
-        ReplyEncoder.encode(Reply.error(ErrorCode.TLS_REQUIRED, text), answer);
+        ByteBuf encoded = Unpooled.buffer();
+        ReplyEncoder.encode(Reply.error(ErrorCode.TLS_REQUIRED, text), encoded);
         return Refusal.raw(
                 isResp
                         ? ("-ERR " + text + "\r\n").getBytes(StandardCharsets.US_ASCII)
-                        : ByteBufUtil.getBytes(answer),
+                        : ByteBufUtil.getBytes(encoded),
                 true);
     }
 }

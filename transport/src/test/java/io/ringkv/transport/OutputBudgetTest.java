@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Tests the memory limit for unread replies on real sockets, with many clients that never read and some that do. */
 @Timeout(60)
-class UnsentOutputTest {
+class OutputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final String VALUE_LINE = "VALUE " + VALUE_BYTES + "\r\n";
     private static final long BYTES_MAX = 16L << 20;
@@ -74,7 +74,7 @@ class UnsentOutputTest {
             send(socket, "GET a\n");
             String line = line(in);
             if (line.startsWith("ERR BUSY OVERLOADED")) {
-                letPass(UnsentOutput.STALLED_NANOS);
+                letPass(OutputBudget.STALLED_NANOS);
             } else {
                 assertThat(line).isEqualTo(VALUE_LINE);
                 in.readFully(value);
@@ -96,7 +96,7 @@ class UnsentOutputTest {
 
     private void awaitClosed(int count) {
         while (actor.disconnects.get() < count) {
-            letPass(UnsentOutput.STALLED_NANOS);
+            letPass(OutputBudget.STALLED_NANOS);
         }
     }
 
@@ -166,7 +166,7 @@ class UnsentOutputTest {
             // Read more than the kernel must free in a send buffer before it wakes the writer.
             skipValues(in, 2);
             actor.awaitReads();
-            letPass(UnsentOutput.STALLED_NANOS / 2);
+            letPass(OutputBudget.STALLED_NANOS / 2);
         }
         skipValues(in, 6);
         awaitClosed(1);

@@ -6,20 +6,20 @@ package io.ringkv.transport;
  * and the rest of its requests stay in its socket. No client waits for another client's replies. For the event loop
  * thread only.
  */
-final class Crowd {
-    static final int OPEN_MAX = 4_096;
+final class GlobalInFlightLimit {
+    static final int IN_FLIGHT_MAX = 4_096;
     static final int SHORT_PIPELINE = 16;
 
-    private int open;
+    private int inFlight;
 
     void add(int requests) {
-        open += requests;
+        inFlight += requests;
     }
 
     /**
      * Whether a client with this many in-flight requests must wait for replies before more of its requests are read.
      */
-    boolean holdsUp(int ofClient) {
-        return open >= OPEN_MAX && ofClient >= SHORT_PIPELINE;
+    boolean throttles(int clientInFlight) {
+        return inFlight >= IN_FLIGHT_MAX && clientInFlight >= SHORT_PIPELINE;
     }
 }

@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
  * stalled clients free memory for active ones. If that is not enough, the request that needs the memory is rejected,
  * and its client has to send it again.
  */
-final class UnfinishedInput {
+final class InputBudget {
     static final long STALLED_NANOS = 1_000_000_000L;
 
     /** A request that is incomplete after this time, and still small, counts as stalled when others need the memory. */
     static final long SLOW_NANOS = 10_000_000_000L;
 
-    private static final long SLOW_BYTES_A_SECOND = 128 << 10;
+    private static final long SLOW_BYTES_PER_SECOND = 128 << 10;
 
     private final long bytesMax;
     private final LongSupplier clock;
@@ -28,13 +28,13 @@ final class UnfinishedInput {
     private long bytes;
 
     /** @param clock monotonic, in nanoseconds */
-    UnfinishedInput(long bytesMax, LongSupplier clock) {
+    InputBudget(long bytesMax, LongSupplier clock) {
         this.bytesMax = bytesMax;
         this.clock = clock;
     }
 
-    Share share(AcceptedConnection of) {
-        return new Share(of);
+    Share share(AcceptedConnection connection) {
+        return new Share(connection);
     }
 
     /** Returns the bytes of all connections together. */
@@ -42,35 +42,35 @@ final class UnfinishedInput {
         return bytes;
     }
 
-    private boolean makeRoom(Share asks, long more, long now) {
-        while (bytes + more > bytesMax && !holders.isEmpty()) {
+    private boolean reclaim(Share requester, long extraBytes, long now) {
+        while (bytes + extraBytes > bytesMax && !holders.isEmpty()) {
             Share oldest = holders.iterator().next();
             if (now - oldest.grewAt < STALLED_NANOS) {
-                return closeSlowest(asks, more, now);
+                return closeSlowest(requester, extraBytes, now);
             }
-            if (oldest.isHeldUp()) {
+            if (oldest.isBackpressured()) {
                 oldest.grew(now);
             } else {
                 oldest.close();
             }
         }
-        return bytes + more <= bytesMax;
+        return bytes + extraBytes <= bytesMax;
     }
 
     /**
      * Handles the case that no connection is stalled, but some send only a few bytes at a time. They are closed if that
      * frees enough memory.
      */
-    private boolean closeSlowest(Share asks, long more, long now) {
+    private boolean closeSlowest(Share requester, long extraBytes, long now) {
         List<Share> slow = holders.stream()
-                .filter(share -> share != asks && share.isSlow(now) && !share.isHeldUp())
+                .filter(share -> share != requester && share.isSlow(now) && !share.isBackpressured())
                 .sorted(Comparator.comparingLong(share -> share.since))
                 .toList();
-        if (bytes - slow.stream().mapToLong(share -> share.held).sum() + more > bytesMax) {
+        if (bytes - slow.stream().mapToLong(share -> share.held).sum() + extraBytes > bytesMax) {
             return false;
         }
         for (Share share : slow) {
-            if (bytes + more > bytesMax) {
+            if (bytes + extraBytes > bytesMax) {
                 share.close();
             }
         }
@@ -79,17 +79,17 @@ final class UnfinishedInput {
 
     /** One connection's share of the limit. */
     final class Share {
-        private final AcceptedConnection of;
+        private final AcceptedConnection connection;
         private long held;
-        private long taken;
+        private long sentBytes;
         private long grewAt;
         /** When the current request started. */
         private long since;
 
         private boolean released;
 
-        private Share(AcceptedConnection of) {
-            this.of = of;
+        private Share(AcceptedConnection connection) {
+            this.connection = connection;
         }
 
         /**
@@ -98,7 +98,7 @@ final class UnfinishedInput {
          */
         boolean tryHold(long wanted) {
             if (released || wanted == 0) {
-                holds(wanted);
+                setHeld(wanted);
                 return true;
             }
             long now = clock.getAsLong();
@@ -106,15 +106,15 @@ final class UnfinishedInput {
                 // The connection has just sent something, so it is not the one to close.
                 grew(now);
             }
-            boolean fits = wanted <= held || makeRoom(this, wanted - held, now);
+            boolean fits = wanted <= held || reclaim(this, wanted - held, now);
             if (fits) {
-                holds(wanted);
+                setHeld(wanted);
             }
             return fits;
         }
 
         /** Sets how many bytes the connection holds from now on, even if that exceeds the limit. */
-        void holds(long now) {
+        void setHeld(long now) {
             if (released) {
                 return;
             }
@@ -131,32 +131,32 @@ final class UnfinishedInput {
 
         private void grew(long now) {
             grewAt = now;
-            taken = of.takenBytes();
+            sentBytes = connection.sentBytes();
             holders.remove(this);
             holders.add(this);
         }
 
         private boolean isSlow(long now) {
             long age = now - since;
-            return age >= SLOW_NANOS && held < SLOW_BYTES_A_SECOND * (age / 1_000_000_000L);
+            return age >= SLOW_NANOS && held < SLOW_BYTES_PER_SECOND * (age / 1_000_000_000L);
         }
 
         /**
          * Whether this process itself has paused the input, which it does until earlier requests have their replies and
          * the client has read them.
          */
-        private boolean isHeldUp() {
-            return of.waitsForAnswers() || of.takenBytes() > taken;
+        private boolean isBackpressured() {
+            return connection.waitsForReplies() || connection.sentBytes() > sentBytes;
         }
 
         private void close() {
             release();
-            of.giveUpInput();
+            connection.closeStalledInput();
         }
 
         /** Stops counting this connection. Either it is closed, or it comes from a node and has its own limits. */
         void release() {
-            holds(0);
+            setHeld(0);
             released = true;
         }
     }

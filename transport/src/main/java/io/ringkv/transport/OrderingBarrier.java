@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * or be overtaken. So it starts only after the earlier requests have their replies, and later ones start only after its
  * reply. Several requests with the same verb need no order.
  */
-final class Barrier {
+final class OrderingBarrier {
     /** The verb of the in-flight requests if they are keyspace-wide. */
-    private @Nullable Verb open;
+    private @Nullable Verb inFlightVerb;
 
     private @Nullable Request waiting;
 
@@ -21,13 +21,13 @@ final class Barrier {
      * Returns whether the request may start. If not, it is kept for {@link #release}, and no further request may be
      * read until then.
      */
-    boolean lets(Request request, boolean othersAreOpen) {
+    boolean tryStart(Request request, boolean othersInFlight) {
         Verb verb = needsOrder(request.verb()) ? request.verb() : null;
-        if (othersAreOpen && verb != open) {
+        if (othersInFlight && verb != inFlightVerb) {
             waiting = request;
             return false;
         }
-        open = verb;
+        inFlightVerb = verb;
         return true;
     }
 
@@ -39,7 +39,7 @@ final class Barrier {
         };
     }
 
-    boolean holdsOne() {
+    boolean hasWaitingRequest() {
         return waiting != null;
     }
 

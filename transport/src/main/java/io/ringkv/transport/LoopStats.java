@@ -12,12 +12,12 @@ import java.util.Map;
  * @param cpuNanos the CPU time of the event loop thread; -1 if the JVM cannot measure it
  * @param failedLogins the number of failed logins, by reason
  */
-public record LoopFigures(
+public record LoopStats(
         int clients,
         int servers,
         int connectionsMax,
         long cpuNanos,
-        List<OfCommand> commands,
+        List<CommandStats> commands,
         Map<String, Long> failedLogins) {
 
     /** The upper bounds of the latency histogram's buckets. One more bucket counts all slower requests. */
@@ -42,5 +42,5 @@ public record LoopFigures(
      * @param outcomes the number of requests that succeeded, had another status, or failed with each error class
      * @param buckets the latency histogram, by {@link #BOUNDS_MICROS}
      */
-    public record OfCommand(String name, Map<String, Long> outcomes, long[] buckets, long nanos) {}
+    public record CommandStats(String name, Map<String, Long> outcomes, long[] buckets, long nanos) {}
 }

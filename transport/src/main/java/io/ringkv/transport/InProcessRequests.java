@@ -19,57 +19,57 @@ import java.util.function.Consumer;
  * Submits the requests of this process's HTTP port to its actor. The actor sees them as coming from one local client,
  * which has no socket. Must be used only on the event loop thread.
  */
-final class OwnRequests {
-    private static final int OPEN_MAX = 1_000;
+final class InProcessRequests {
+    private static final int PENDING_MAX = 1_000;
 
     private final long connection;
-    private final LocalAnswers localAnswers;
+    private final LocalReplies localReplies;
     private final RequestTimes times;
-    private final SecretRequests secretRequests;
-    private final Map<Long, CompletableFuture<Reply>> open = new HashMap<>();
+    private final PasswordRequests passwordRequests;
+    private final Map<Long, CompletableFuture<Reply>> pending = new HashMap<>();
     private long sequence;
     private Users users = Users.NONE;
 
-    OwnRequests(
+    InProcessRequests(
             long connection,
-            LocalAnswers localAnswers,
+            LocalReplies localReplies,
             RequestTimes times,
-            SecretRequests secretRequests) {
+            PasswordRequests passwordRequests) {
         this.connection = connection;
-        this.localAnswers = localAnswers;
+        this.localReplies = localReplies;
         this.times = times;
-        this.secretRequests = secretRequests;
+        this.passwordRequests = passwordRequests;
     }
 
-    void admit(Users changed) {
+    void updateUsers(Users changed) {
         users = changed;
     }
 
     /** Submits a request for an HTTP caller, if the caller's user is allowed to send it. */
-    void ask(Actor actor, Request request, Visitor visitor, CompletableFuture<Reply> answer) {
-        judge(request, visitor, login -> ask(actor, request, answer), answer::complete);
+    void submit(Actor actor, Request request, HttpCaller caller, CompletableFuture<Reply> onReply) {
+        authorize(request, caller, login -> submit(actor, request, onReply), onReply::complete);
     }
 
     /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
-    void judge(Request request, Visitor visitor, Consumer<Login> allowed, Consumer<Reply> refused) {
+    void authorize(Request request, HttpCaller caller, Consumer<Login> allowed, Consumer<Reply> refused) {
         Login login = new Login(users);
-        login.logInByCertificate(visitor.certified());
-        Request auth = visitor.auth();
+        login.logInByCertificate(caller.certificateUser());
+        Request auth = caller.auth();
         if (auth == null) {
-            judge(request, login, allowed, refused);
+            authorize(request, login, allowed, refused);
             return;
         }
-        secretRequests.take(login, auth, visitor.address(), next -> {
+        passwordRequests.handle(login, auth, caller.address(), next -> {
             Reply reply = next instanceof Refusal refusal ? refusal.reply() : null;
             if (reply != null && reply.isError()) {
                 refused.accept(reply);
             } else {
-                judge(request, login, allowed, refused);
+                authorize(request, login, allowed, refused);
             }
         });
     }
 
-    private static void judge(
+    private static void authorize(
             Request request, Login login, Consumer<Login> allowed, Consumer<Reply> refused) {
         Reply refusal = VerbPermissions.refusal(login, request);
         if (refusal == null) {
@@ -79,16 +79,16 @@ final class OwnRequests {
         }
     }
 
-    void ask(Actor actor, Request request, CompletableFuture<Reply> answer) {
-        Reply local = localAnswers.to(request, false);
+    void submit(Actor actor, Request request, CompletableFuture<Reply> onReply) {
+        Reply local = localReplies.replyTo(request, false);
         if (local != null) {
-            answer.complete(local);
+            onReply.complete(local);
             return;
         }
-        if (open.size() >= OPEN_MAX) {
-            answer.complete(Reply.error(
+        if (pending.size() >= PENDING_MAX) {
+            onReply.complete(Reply.error(
                             ErrorCode.OVERLOADED,
-                            OPEN_MAX + " requests of the HTTP port are in flight; try again soon")
+                            PENDING_MAX + " requests of the HTTP port are in flight; try again soon")
                     .with("retry-after", "1s"));
             return;
         }
@@ -96,22 +96,22 @@ final class OwnRequests {
         if (sequence == 0) {
             actor.accepted(now, connection, true);
         }
-        open.put(++sequence, answer);
+        pending.put(++sequence, onReply);
         if (request.verb().isData()) {
             // Only data requests are timed, so that the status page's requests stay out of the slow
             // log.
-            times.began(sequence, now, request);
+            times.started(sequence, now, request);
         }
         actor.request(now, connection, sequence, request);
     }
 
     /** Completes a request. Ignores a reply for another connection, whose client has disconnected. */
-    void answer(long ofConnection, long ofSequence, Reply reply) {
-        CompletableFuture<Reply> answer =
-                ofConnection == connection ? open.remove(ofSequence) : null;
-        if (answer != null) {
-            times.answered(ofSequence, System.nanoTime(), reply);
-            answer.complete(reply);
+    void onReply(long replyConnection, long replySequence, Reply reply) {
+        CompletableFuture<Reply> onReply =
+                replyConnection == connection ? pending.remove(replySequence) : null;
+        if (onReply != null) {
+            times.finished(replySequence, System.nanoTime(), reply);
+            onReply.complete(reply);
         }
     }
 }
